@@ -11,7 +11,7 @@ import { SIX_COPIES } from './scenario/six-copies.ts';
 import type { Intervention } from './sim/aurora/intervention.ts';
 import { viewOf } from './sim/aurora/view/cluster-view.ts';
 import { Lazy } from './sim/engine/lazy.ts';
-import { afterAll, millis, type Position } from './sim/engine/time.ts';
+import { endOfInstant, millis, type Position } from './sim/engine/time.ts';
 
 const LOAD_ALL = 'src/scenario/load-all-modules.ts';
 const LOAD_ACTIONS = 'src/scenario/acts/load-action-modules.ts';
@@ -148,7 +148,7 @@ it('the first picture runs, and can be broken, before the rest of the program ha
   const modules = SLOTS.map(({ module }) => module);
   for (const slot of SLOTS) slot.load(null);
   try {
-    const at = (ms: number): Position => afterAll(millis(ms));
+    const at = (ms: number): Position => endOfInstant(millis(ms));
     const interventions: readonly Intervention[] = [
       { at: at(20), act: { op: 'crash', target: 'B1' } },
       { at: at(40), act: { op: 'write', count: 20 } },
@@ -160,7 +160,7 @@ it('the first picture runs, and can be broken, before the rest of the program ha
     const timeline = openTimeline({ scenario: SIX_COPIES, seed: 114, interventions });
     const views = [10, 100, 250, 2_000, 11_000].map((ms) => {
       timeline.seek(at(ms));
-      return viewOf(timeline.world);
+      return viewOf(timeline.kernel);
     });
     expect(views.map(({ restored }) => restored)).toEqual([null, null, null, null, null]);
     expect(views.at(-1)?.timeUs).toBe(millis(11_000));

@@ -13,7 +13,7 @@ import type { Intervention } from '../../src/sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../src/sim/aurora/settings/config.ts';
 import { viewOf } from '../../src/sim/aurora/view/cluster-view.ts';
 import { Kernel } from '../../src/sim/engine/kernel/kernel.ts';
-import { afterAll } from '../../src/sim/engine/time.ts';
+import { endOfInstant } from '../../src/sim/engine/time.ts';
 import { Timeline } from '../../src/sim/engine/timeline.ts';
 import { Checker } from '../../src/verify/checker.ts';
 import { quantile, type Spread, spreadOf } from './table.ts';
@@ -146,7 +146,7 @@ function costByGroups(): EngineFigures['byGroups'] {
   return runs.map((run, at) => ({
     groups: GROUPS[at] ?? 0,
     usPerEvent: (spreadOf(times[at] ?? []).median * 1_000) / GROUP_EVENTS,
-    viewMs: spreadOf(Array.from({ length: 20 }, () => timeOf(() => viewOf(run.world)))).median,
+    viewMs: spreadOf(Array.from({ length: 20 }, () => timeOf(() => viewOf(run.kernel)))).median,
   }));
 }
 
@@ -199,7 +199,7 @@ function heapAfter(minutes: number): EngineFigures['heap'] {
   const run = opened(atRate(200));
   const course: number[] = [];
   for (let tenth = 1; tenth <= 10; tenth++) {
-    run.onward(afterAll((minutes * 60 * SECOND_US * tenth) / 10), Number.MAX_SAFE_INTEGER);
+    run.advanceTo(endOfInstant((minutes * 60 * SECOND_US * tenth) / 10), Number.MAX_SAFE_INTEGER);
     course.push(heapMegabytes());
   }
   return { minutes, megabytes: course[course.length - 1] ?? 0, course };

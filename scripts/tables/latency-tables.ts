@@ -6,7 +6,11 @@
  */
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { QUANTILE_COUNT, type Quantiles, rankOf } from '../../src/sim/engine/random/quantiles.ts';
+import {
+  QUANTILE_COUNT,
+  type QuantileTable,
+  quantileRankAt,
+} from '../../src/sim/engine/random/quantiles.ts';
 
 interface LogNormal {
   readonly medianUs: number;
@@ -62,10 +66,10 @@ export function deviationsAt(rank: number): number {
   return (low + high) / 2;
 }
 
-export function tableOf({ medianUs, p99Us }: LogNormal): Quantiles {
+export function tableOf({ medianUs, p99Us }: LogNormal): QuantileTable {
   const sigma = Math.log(p99Us / medianUs) / Z99;
   return Array.from({ length: QUANTILE_COUNT }, (_, index) => {
-    const rank = Math.min(Math.max(rankOf(index), FIRST_RANK), LAST_RANK);
+    const rank = Math.min(Math.max(quantileRankAt(index), FIRST_RANK), LAST_RANK);
     return Math.max(1, Math.round(medianUs * Math.exp(sigma * deviationsAt(rank))));
   });
 }

@@ -6,7 +6,7 @@ import { narrate } from '../sim/aurora/narration/narrate.ts';
 import type { Lookups, NarrationLine } from '../sim/aurora/narration/told.ts';
 import { hostOfSegment, WRITER } from '../sim/aurora/volume/topology.ts';
 import { groupOf } from '../sim/database/pages/layout.ts';
-import { millis, START, afterAll as wholeMicrosecond } from '../sim/engine/time.ts';
+import { millis, START_POSITION, endOfInstant as wholeMicrosecond } from '../sim/engine/time.ts';
 import { openTimeline } from './open.ts';
 import { DEFAULT_RUN, presetOf } from './presets.ts';
 
@@ -38,7 +38,7 @@ const lookups: Lookups = {
 function simEvents(): readonly AuroraEvent[] {
   const timeline = openTimeline({ scenario, seed: 1, interventions });
   timeline.seek(wholeMicrosecond(millis(200)));
-  return timeline.eventsBetween(START, timeline.position);
+  return timeline.eventsBetween(START_POSITION, timeline.position);
 }
 
 describe('the story of a run with every kind of fault', () => {

@@ -2,7 +2,7 @@ import { auroraModel } from '../sim/aurora/aurora.ts';
 import type { Aurora } from '../sim/aurora/aurora-happening.ts';
 import type { World } from '../sim/aurora/view/view-actors.ts';
 import { Kernel } from '../sim/engine/kernel/kernel.ts';
-import { type Landmark, Timeline } from '../sim/engine/timeline.ts';
+import { type LandmarkPredicate, Timeline } from '../sim/engine/timeline.ts';
 import type { Run } from './run.ts';
 
 /**
@@ -11,7 +11,7 @@ import type { Run } from './run.ts';
  */
 export const openTimeline = (
   { scenario, seed, interventions }: Run,
-  isLandmark?: Landmark<Aurora>,
+  isLandmark?: LandmarkPredicate<Aurora>,
 ): Timeline<Aurora> =>
   new Timeline(auroraModel(scenario.config), seed, interventions, undefined, undefined, isLandmark);
 

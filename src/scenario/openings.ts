@@ -1,4 +1,4 @@
-import { type Position, START } from '../sim/engine/time.ts';
+import { type Position, START_POSITION } from '../sim/engine/time.ts';
 import { DEMONSTRATIONS } from './demonstrations/demonstrations.ts';
 import { DEFAULT_RUN, presetOf } from './presets.ts';
 import type { Run } from './run.ts';
@@ -17,5 +17,5 @@ export function openingOf(id: string): Opening | undefined {
     return { run: { scenario, seed, interventions }, at };
   }
   const scenario = presetOf(id);
-  return scenario && { run: { ...DEFAULT_RUN, scenario }, at: START };
+  return scenario && { run: { ...DEFAULT_RUN, scenario }, at: START_POSITION };
 }

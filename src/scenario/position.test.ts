@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { afterAll as wholeMicrosecond } from '../sim/engine/time.ts';
+import { endOfInstant as wholeMicrosecond } from '../sim/engine/time.ts';
 import { parsePosition, printPosition } from './position.ts';
 
 const parsed = (text: string) => {

@@ -1,5 +1,5 @@
 import { err, ok, type Result } from '../sim/engine/result.ts';
-import { afterAll, type Micros, type Position } from '../sim/engine/time.ts';
+import { endOfInstant, type Micros, type Position } from '../sim/engine/time.ts';
 
 /** Decimals each unit can show: as many as it has microseconds' digits. */
 const DIGITS: Readonly<Record<string, number>> = {
@@ -19,7 +19,7 @@ const SHAPE = /^(\d{1,12})(?:\.(\d{1,6}))?(s|ms|us|µs|μs)(?:\.(\d{1,12}))?$/;
  */
 export function printPosition({ timeUs, n }: Position): string {
   const text = printMillis(timeUs);
-  return n === afterAll(timeUs).n ? text : `${text}.${n}`;
+  return n === endOfInstant(timeUs).n ? text : `${text}.${n}`;
 }
 
 /** Milliseconds with all three digits of microseconds: exact, and never a float on the way. */
@@ -43,5 +43,5 @@ export function parsePosition(text: string): Result<Position> {
   // Padded with zeros, the digits are whole microseconds: nothing is ever rounded.
   const timeUs = Number(integer + decimals.padEnd(digits, '0'));
   if (!Number.isSafeInteger(timeUs)) return err('That time is too large.');
-  return ok(n === undefined ? afterAll(timeUs) : { timeUs, n: Number(n) });
+  return ok(n === undefined ? endOfInstant(timeUs) : { timeUs, n: Number(n) });
 }

@@ -4,13 +4,13 @@ import type { LinkUi } from '../../scenario/links/payload.ts';
 import { DEFAULT_RUN, presetOf } from '../../scenario/presets.ts';
 import type { Scenario } from '../../scenario/run.ts';
 import { SIX_COPIES } from '../../scenario/six-copies.ts';
-import { afterAll, type Position } from '../../sim/engine/time.ts';
+import { endOfInstant, type Position } from '../../sim/engine/time.ts';
 import { testApp } from '../app.testkit.ts';
 import { openScenario } from './open-scenario.ts';
 
 const LOSSY = presetOf('lossy')!;
 const CUSTOM = { ...DEFAULT_RUN.scenario, says: 'Homework 3: <b>kill</b> two nodes.' };
-const LATER = afterAll(2_000);
+const LATER = endOfInstant(2_000);
 
 it('describes a chosen scenario until the run uses another one', async () => {
   const { player, store } = (await testApp()).app;

@@ -3,7 +3,7 @@ import type { ClusterView, HostView, InstanceView } from '../../sim/aurora/view/
 import { AZS, type Az } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import { afterAll } from '../../sim/engine/time.ts';
+import { endOfInstant } from '../../sim/engine/time.ts';
 import { isPausedOrAwaiting, playUntilReply } from '../answers/answering.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore, EntityRef } from '../store/app-store.ts';
@@ -40,7 +40,7 @@ export function zoneOfSelected(selection: EntityRef | null, view: ClusterView): 
 
 /** What an act brings about arrives within its own microsecond: while time stands, that passes. */
 export function letArrive(player: RunPlayer): void {
-  if (player.state() === 'paused') player.seek(afterAll(player.position().timeUs));
+  if (player.state() === 'paused') player.seek(endOfInstant(player.position().timeUs));
 }
 
 /** Does an act and says so in a toast that offers to take it back. */

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { openingOf } from '../../scenario/openings.ts';
 import { MAX_INTERVENTIONS } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { START } from '../../sim/engine/time.ts';
+import { START_POSITION } from '../../sim/engine/time.ts';
 import { submitSqlDraft } from '../answers/answering.ts';
 import { testApp } from '../app.testkit.ts';
 import { leaveSession, perform } from './acts.ts';
@@ -118,7 +118,7 @@ it('whoever plays, steps, goes elsewhere or takes it back is not paused by an an
   player.play();
   frames.pass(10_000);
   expect(player.state()).toBe('playing');
-  player.seek(START);
+  player.seek(START_POSITION);
   act({ op: 'write', count: 1 });
   player.step('event', 1);
   frames.pass(5_000);
@@ -235,7 +235,11 @@ it('the end of a script and the past are places to ask as well', async () => {
   const { player, frames, act, commits, pass } = await desk();
   const { run } = openingOf('quiet')!;
   const scenario = { ...run.scenario, lengthUs: 2_000 };
-  player.open({ ...run, scenario, interventions: [{ at: START, act: { op: 'write', count: 1 } }] });
+  player.open({
+    ...run,
+    scenario,
+    interventions: [{ at: START_POSITION, act: { op: 'write', count: 1 } }],
+  });
   player.play();
   frames.pass(5_000);
   expect(player.replays()).toBe(true);
@@ -252,7 +256,7 @@ it('the end of a script and the past are places to ask as well', async () => {
 it('a run that holds no more acts says so, and the text stays in the box', async () => {
   const { player, store, run, answers } = await desk();
   const { scenario, seed } = player.run();
-  const nothing = { at: START, act: { op: 'loss', ppm: 0 } } as const;
+  const nothing = { at: START_POSITION, act: { op: 'loss', ppm: 0 } } as const;
   player.open({ scenario, seed, interventions: Array(MAX_INTERVENTIONS).fill(nothing) });
   player.seek({ timeUs: 10, n: 0 });
   await run('SELECT 1');

@@ -1,5 +1,5 @@
 import { isCommit } from '../../sim/aurora/narration/beats.ts';
-import { START } from '../../sim/engine/time.ts';
+import { START_POSITION } from '../../sim/engine/time.ts';
 import { isWaiting } from '../answers/hindrance.ts';
 import { DEFAULT_RATE, nextRate } from '../player/playback.ts';
 import type { Direction, Grain } from '../run/contract.ts';
@@ -151,7 +151,7 @@ const jumpCommands = (player: RunPlayer): readonly Command[] => [
     keys: [],
     timelineKeys: ['Home'],
     enabled: always,
-    run: () => player.seek(START),
+    run: () => player.seek(START_POSITION),
   },
   {
     id: 'live',

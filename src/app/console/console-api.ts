@@ -1,5 +1,5 @@
 import type { Run } from '../../scenario/run.ts';
-import { type Position, START } from '../../sim/engine/time.ts';
+import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import type { FrameReport, FrameStats } from '../clock/frame-stats.ts';
 import { nextTask } from '../clock/next-task.ts';
 import type { CheckerVerdict } from '../reading/verdict.ts';
@@ -83,7 +83,7 @@ export function commandsOf({ player }: Pick<ApiParts, 'player'>) {
     async open(source: unknown): Promise<void> {
       const { readRun } = await import('./console-runs.ts');
       const { run, at } = must(readRun(source));
-      player.open(run, at ?? START);
+      player.open(run, at ?? START_POSITION);
       await current();
     },
     async seek(at: number | Position): Promise<void> {

@@ -1,7 +1,7 @@
 import { isRecord } from '../../scenario/plain.ts';
 import { quoted } from '../../scenario/quoted.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
-import { afterAll, type Position } from '../../sim/engine/time.ts';
+import { endOfInstant, type Position } from '../../sim/engine/time.ts';
 
 /**
  * What people type into the developer console is checked like anything else from outside; by hand,
@@ -22,7 +22,7 @@ const knows = (input: object, fields: readonly string[]): boolean =>
 
 /** A moment: microseconds, after every event of that microsecond, or an exact position. */
 export function readPosition(at: unknown): Result<Position> {
-  if (isIntegerAtLeast(at, 0)) return ok(afterAll(at));
+  if (isIntegerAtLeast(at, 0)) return ok(endOfInstant(at));
   if (isRecord(at) && knows(at, ['timeUs', 'n'])) {
     const { timeUs, n } = at;
     if (isIntegerAtLeast(timeUs, 0) && isIntegerAtLeast(n, 0)) return ok({ timeUs, n });

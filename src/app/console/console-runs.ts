@@ -12,7 +12,7 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import { settingsOf } from '../../sim/aurora/settings/config.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
-import { afterAll, type Position } from '../../sim/engine/time.ts';
+import { endOfInstant, type Position } from '../../sim/engine/time.ts';
 import { readPosition } from './console-arguments.ts';
 
 /** Runs and acts as people give them to the developer console. Loaded when the first one is given. */
@@ -131,7 +131,7 @@ export function readIntervention(input: unknown, run: Run): Result<Intervening> 
   const position = at === undefined ? ok(null) : readPosition(at);
   if (!position.ok) return position;
   const { scenario, seed } = run;
-  const interventions = [{ at: afterAll(0), act }];
+  const interventions = [{ at: endOfInstant(0), act }];
   const raw = rawRun({ scenario, seed });
   if (!raw.ok) return raw;
   const validated = checkRun({ ...raw.value, interventions }, 'The action');

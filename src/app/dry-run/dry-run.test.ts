@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { PRESETS } from '../../scenario/presets.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { afterAll as endOf } from '../../sim/engine/time.ts';
+import { endOfInstant as endOf } from '../../sim/engine/time.ts';
 import { testApp } from '../app.testkit.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { dryRun, type Foreseen } from './dry-run.ts';

@@ -6,9 +6,9 @@ import { auroraModel } from '../../sim/aurora/aurora.ts';
 import type { Aurora, AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { protocolActions, step } from '../../sim/engine/charts/step.ts';
-import { arm, type Delivery, type Outcome, send } from '../../sim/engine/effect.ts';
-import type { Model } from '../../sim/engine/model.ts';
+import { protocolActions, ruleAction } from '../../sim/engine/charts/step.ts';
+import { arm, type Delivery, type RuleResult, send } from '../../sim/engine/effect.ts';
+import type { SystemModel } from '../../sim/engine/model.ts';
 import { Timeline } from '../../sim/engine/timeline.ts';
 import type { Frames } from '../clock/frames.ts';
 import { type OpenTimeline, overTimeline } from '../run/run-timeline.ts';
@@ -80,7 +80,7 @@ interface Ticks {
 }
 
 /** Every 250 µs one event; every fourth is a beat, every eighth a commit. */
-const tick = ({ ticks }: Ticks, _: Delivery): Outcome<Ticks> => {
+const tick = ({ ticks }: Ticks, _: Delivery): RuleResult<Ticks> => {
   const type = ticks % 8 === 7 ? 'commit-returned' : ticks % 4 === 3 ? 'mtr-closed' : 'received';
   return [
     { ticks: ticks + 1 },
@@ -91,7 +91,10 @@ const tick = ({ ticks }: Ticks, _: Delivery): Outcome<Ticks> => {
     ],
   ];
 };
-const countMessage = ({ ticks }: Ticks, _: Delivery): Outcome<Ticks> => [{ ticks: ticks + 1 }, []];
+const countMessage = ({ ticks }: Ticks, _: Delivery): RuleResult<Ticks> => [
+  { ticks: ticks + 1 },
+  [],
+];
 
 const metronome = setup({
   types: { context: {} as Ticks, events: {} as Delivery },
@@ -99,22 +102,24 @@ const metronome = setup({
 }).createMachine({
   context: { ticks: 0 },
   on: {
-    TICK: { actions: step(tick) },
-    ECHO: { actions: step(countMessage) },
-    POKE: { actions: step(countMessage) },
+    TICK: { actions: ruleAction(tick) },
+    ECHO: { actions: ruleAction(countMessage) },
+    POKE: { actions: ruleAction(countMessage) },
   },
 });
 
-const toy: Model<Aurora> = {
+const toy: SystemModel<Aurora> = {
   network: auroraModel(DEFAULT_RUN.scenario.config).network,
-  start: [{ to: 'metronome', message: { type: 'TICK' } }],
-  birth: () => ({ machine: metronome, input: undefined }),
+  initialMessages: [{ to: 'metronome', message: { type: 'TICK' } }],
+  actorSpec: () => ({ machine: metronome, input: undefined }),
   // Echoes arrive with the tick after: two events in one microsecond.
-  transmit: (network) => ({ network, delayUs: 250, lost: null, againUs: null }),
-  sample: () => 1,
-  react: (network, { act }) => ({
+  transmit: (network) => ({ network, delayUs: 250, lost: null, duplicateUs: null }),
+  sampleLatency: () => 1,
+  applyIntervention: (network, { act }) => ({
     network,
-    posts: [{ to: 'target' in act ? (act.target ?? 'poked') : 'poked', message: { type: 'POKE' } }],
+    messages: [
+      { to: 'target' in act ? (act.target ?? 'poked') : 'poked', message: { type: 'POKE' } },
+    ],
     notes: [],
   }),
 };

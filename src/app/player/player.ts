@@ -6,7 +6,7 @@ import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import { afterAll, type Micros, type Position, START } from '../../sim/engine/time.ts';
+import { endOfInstant, type Micros, type Position, START_POSITION } from '../../sim/engine/time.ts';
 import { type SlicedTask, TimeSlice } from '../clock/errand.ts';
 import type { Frames } from '../clock/frames.ts';
 import type { Direction, Grain, PlayerState } from '../run/contract.ts';
@@ -134,7 +134,7 @@ export class TimelinePlayer implements RunPlayer {
     to: this.#head.seenCount,
   });
 
-  events(from: Position = START, to: Position = this.edge()): readonly AuroraEvent[] {
+  events(from: Position = START_POSITION, to: Position = this.edge()): readonly AuroraEvent[] {
     return this.#head.events(from, to);
   }
 
@@ -153,7 +153,7 @@ export class TimelinePlayer implements RunPlayer {
     return this.#tasks.settled();
   }
 
-  open(run: Run, at: Position = START, endUs: Micros | null = null, lockedActs = 0): void {
+  open(run: Run, at: Position = START_POSITION, endUs: Micros | null = null, lockedActs = 0): void {
     this.#do(() => {
       this.#chart.send({ type: 'JUMP' });
       this.#fault = null;
@@ -185,7 +185,7 @@ export class TimelinePlayer implements RunPlayer {
 
   plays = (): boolean => this.state() === 'playing' || this.#tasks.plays;
 
-  beginAnew(run: Run, from: Position = START): void {
+  beginAnew(run: Run, from: Position = START_POSITION): void {
     this.#become(begunAnew(this.#history, run), from);
   }
 
@@ -299,7 +299,7 @@ export class TimelinePlayer implements RunPlayer {
   }
 
   carryOut(act: Act): string {
-    return this.#act(act, afterAll(this.position().timeUs));
+    return this.#act(act, endOfInstant(this.position().timeUs));
   }
 
   #act(act: Act, to?: Position): string {
@@ -308,7 +308,11 @@ export class TimelinePlayer implements RunPlayer {
     if (applied >= MAX_INTERVENTIONS) return runFullMessage();
     const already = alreadySo(() => this.#withAllDone(at.timeUs), act);
     if (already !== null) return already;
-    this.#become(acted(this.#history, act, { at, applied, ...this.#leaving() }), START, to);
+    this.#become(
+      acted(this.#history, act, { at, applied, ...this.#leaving() }),
+      START_POSITION,
+      to,
+    );
     return this.#describeIntervention({ at, act });
   }
 
@@ -370,7 +374,7 @@ export class TimelinePlayer implements RunPlayer {
   }
 
   /** Puts another run in place of the present one: at the same moment or at `to`; at `from` when it is another world. */
-  #become(history: RunHistory | null, from: Position = START, to?: Position): boolean {
+  #become(history: RunHistory | null, from: Position = START_POSITION, to?: Position): boolean {
     if (history === null) return false;
     this.#do(() => {
       this.#fault = null;

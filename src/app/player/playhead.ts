@@ -5,11 +5,11 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { WRITER } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import {
-  afterAll,
   comparePositions,
+  endOfInstant,
   type Micros,
   type Position,
-  START,
+  START_POSITION,
 } from '../../sim/engine/time.ts';
 import { CHUNK, type SlicedTask, type TimeSlice } from '../clock/errand.ts';
 import type { Grain } from '../run/contract.ts';
@@ -72,7 +72,7 @@ export class Playhead {
   #timeline: RunTimeline;
   #shownUs = 0;
   /** The furthest position shown: a step looks ahead, and what it finds is nobody's past yet. */
-  #seen: Position = START;
+  #seen: Position = START_POSITION;
   #seenCount = 0;
   #stepping: Stepping | null = null;
   #origins: readonly Origin[] = [];
@@ -148,7 +148,7 @@ export class Playhead {
 
   *seek(to: Position): SlicedTask {
     this.#leaveStep();
-    this.#timeline.leap(to);
+    this.#timeline.restoreKeyframe(to);
     yield* this.#goOn(to);
   }
 
@@ -156,9 +156,9 @@ export class Playhead {
   *rerun(run: Run, at: Position): SlicedTask {
     this.#leaveStep();
     const shownUs = this.#shownUs;
-    this.#timeline.replan(run.interventions);
+    this.#timeline.setInterventions(run.interventions);
     this.#restart();
-    this.#timeline.leap(at);
+    this.#timeline.restoreKeyframe(at);
     yield* this.#goOn(at);
     // Time as shown does not jump because something was done; only an earlier event may cut it short.
     const next = this.#timeline.nextUs() ?? shownUs;
@@ -169,7 +169,7 @@ export class Playhead {
   *#goOn(to: Position): SlicedTask {
     this.#origins = [];
     const fromUs = this.#timeline.position.timeUs;
-    while (!this.#timeline.onward(to, CHUNK)) {
+    while (!this.#timeline.advanceTo(to, CHUNK)) {
       if (!this.#slice.late()) continue;
       this.#seekRange = { fromUs, toUs: to.timeUs };
       this.#arrived();
@@ -254,7 +254,7 @@ export class Playhead {
     this.#shownUs = fromUs + (target.timeUs - fromUs) * Math.max(part, 0);
     // Events that share the target's microsecond wait for the end: it may lie among them.
     const floorUs = Math.min(Math.floor(this.#shownUs), target.timeUs - 1);
-    if (floorUs > this.#timeline.position.timeUs) this.#timeline.seek(afterAll(floorUs));
+    if (floorUs > this.#timeline.position.timeUs) this.#timeline.seek(endOfInstant(floorUs));
     this.#note();
     return false;
   }
@@ -321,7 +321,7 @@ export class Playhead {
     const { count, position } = this.#timeline;
     if (this.#comeBack((origin) => origin.count === count - 1)) return;
     const origins = this.#origins;
-    this.#timeline.leapToCount(Math.max(count - 1, 0));
+    this.#timeline.restoreKeyframeByCount(Math.max(count - 1, 0));
     const range = { fromUs: this.#timeline.position.timeUs, toUs: position.timeUs };
     while (this.#timeline.count < count - 1) {
       this.#timeline.stepForward();
@@ -345,8 +345,8 @@ export class Playhead {
   }
 
   #advance(toUs: number): 'arrived' | 'late' {
-    const to = afterAll(Math.floor(toUs));
-    while (!this.#timeline.onward(to, CHUNK)) if (this.#slice.late()) return 'late';
+    const to = endOfInstant(Math.floor(toUs));
+    while (!this.#timeline.advanceTo(to, CHUNK)) if (this.#slice.late()) return 'late';
     return 'arrived';
   }
 
@@ -358,7 +358,7 @@ export class Playhead {
       if (event !== null && stops(event)) return 'stopped';
       if (done % CHUNK === 0 && this.#slice.late()) return 'late';
     }
-    this.#timeline.onward(afterAll(Math.floor(toUs)), CHUNK);
+    this.#timeline.advanceTo(endOfInstant(Math.floor(toUs)), CHUNK);
     return 'arrived';
   }
 

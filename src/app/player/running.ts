@@ -1,5 +1,5 @@
 import type { Run } from '../../scenario/run.ts';
-import { afterAll, type Micros, type Position } from '../../sim/engine/time.ts';
+import { endOfInstant, type Micros, type Position } from '../../sim/engine/time.ts';
 import type { SlicedTask } from '../clock/errand.ts';
 import type { Grain } from '../run/contract.ts';
 import { Course, type Loop } from '../run/course.ts';
@@ -132,7 +132,7 @@ export class Running {
     const { head, pause } = this.#parts;
     const toUs = Math.min(this.#limitUs(), head.shownUs + (this.#rateUs * STILL_MS) / 1_000);
     const stopped = yield* head.seekStop(toUs, this.#pauseAt());
-    if (!stopped) yield* head.seek(afterAll(Math.floor(toUs)));
+    if (!stopped) yield* head.seek(endOfInstant(Math.floor(toUs)));
     if (stopped || this.beginning() !== null) pause();
   }
 
@@ -141,7 +141,7 @@ export class Running {
     const limitUs = this.#limitUs();
     const found = yield* head.beginStep('beat', this.#rateUs);
     if (limitUs < (found ? head.targetUs : Number.POSITIVE_INFINITY)) {
-      yield* head.seek(afterAll(limitUs));
+      yield* head.seek(endOfInstant(limitUs));
       if (this.beginning() !== null) pause();
       return;
     }

@@ -1,5 +1,5 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import { type Position, START } from '../../sim/engine/time.ts';
+import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import { CHUNK, type SlicedTask, type TimeSlice } from '../clock/errand.ts';
 import type { Grain } from '../run/contract.ts';
 import type { RunTimeline } from '../run/run-timeline.ts';
@@ -81,7 +81,7 @@ export function* findBack(
   slice: TimeSlice,
 ): SlicedTask<Position> {
   const ends = endOf(grains, grain);
-  let oldest: Position = START;
+  let oldest: Position = START_POSITION;
   for (let count = timeline.count - 1; count > 0; count--) {
     const event = timeline.eventAt(count);
     // Older accounts are no longer kept: as far back as is known, rather than all the way.
@@ -90,5 +90,5 @@ export function* findBack(
     if (ends(event)) return oldest;
     if (slice.late()) yield;
   }
-  return START;
+  return START_POSITION;
 }

@@ -1,7 +1,7 @@
 import { openWorld } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
-import { comparePositions, type Position, START } from '../../sim/engine/time.ts';
+import { comparePositions, type Position, START_POSITION } from '../../sim/engine/time.ts';
 import type { Checker } from '../../verify/checker.ts';
 import { OlderEngineFaults, olderEngineNotice } from '../../verify/older-engine-faults.ts';
 import { type CheckerVerdict, NOTHING_CHECKED } from './verdict.ts';
@@ -21,7 +21,7 @@ export class FaultChecker {
   #world: World;
   #checker: InvariantChecker | undefined;
   #faults = new OlderEngineFaults();
-  #upTo: Position = START;
+  #upTo: Position = START_POSITION;
 
   constructor(run: Run, createChecker?: (world: World) => InvariantChecker) {
     this.#createChecker = createChecker;
@@ -51,7 +51,7 @@ export class FaultChecker {
   }
 
   #seeUntil(upTo: Position, late: () => boolean): boolean {
-    for (let done = 1; this.#world.reaches(upTo); done++) {
+    for (let done = 1; this.#world.hasEventBy(upTo); done++) {
       const event = this.#world.step();
       if (event === null) break;
       this.#checker?.see(event, this.#world);

@@ -1,6 +1,11 @@
 import { type Track, TrackHistory } from '../../analysis/history/track/track-history.ts';
 import type { Run } from '../../scenario/run.ts';
-import { comparePositions, type Micros, type Position, START } from '../../sim/engine/time.ts';
+import {
+  comparePositions,
+  type Micros,
+  type Position,
+  START_POSITION,
+} from '../../sim/engine/time.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
 /** Where two runs part: at the beginning, at the first act that only one of them has, or nowhere. */
@@ -22,7 +27,7 @@ const readBefore = (fromUs: Micros, { unread }: Track): Micros =>
  */
 export class TrackReader {
   #run: Run | null = null;
-  #upTo: Position = START;
+  #upTo: Position = START_POSITION;
   /** The number of the last event read; 0 when that is not known. */
   #count = 0;
   #history: TrackHistory | null = null;
@@ -40,7 +45,7 @@ export class TrackReader {
     const fromUs = this.#run ? forkOf(this.#run, run) : 0;
     if (this.#history === null || fromUs === 0) {
       this.#history = new TrackHistory(run.scenario.config);
-      this.#upTo = START;
+      this.#upTo = START_POSITION;
       this.#count = 0;
     } else if (fromUs <= this.#upTo.timeUs) {
       const backUs = readBefore(fromUs, this.#history);

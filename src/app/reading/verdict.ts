@@ -1,4 +1,4 @@
-import { type Position, START } from '../../sim/engine/time.ts';
+import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import type { Violation } from '../../verify/invariants/invariant.ts';
 
 /** What the checker has to say of the run so far. */
@@ -17,5 +17,5 @@ export const NOTHING_CHECKED: CheckerVerdict = {
   rules: 0,
   violations: [],
   olderEngineNotice: null,
-  upTo: START,
+  upTo: START_POSITION,
 };

@@ -3,7 +3,7 @@ import { openMirrored } from '../../scenario/comparison/mirrored.ts';
 import { openTimeline } from '../../scenario/open.ts';
 import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
-import { afterAll, millis } from '../../sim/engine/time.ts';
+import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { baselineViewOf } from '../../sim/mysql/view.ts';
 import { HandFrames } from '../player/player.testkit.ts';
 import { TimelinePlayer } from '../player/player.ts';
@@ -38,15 +38,15 @@ beforeEach(() => {
 
 const watch = () => mirrored.watch(() => moves++);
 const seek = (ms: number): void => {
-  player.seek(afterAll(millis(ms)));
+  player.seek(endOfInstant(millis(ms)));
   frames.pass(2_000);
 };
 
 /** How many commits the other system has, computed afresh to where the player stands. */
 function afreshCommits(): number {
   const timeline = openMirrored(player.run());
-  timeline.seek(afterAll(player.shownUs()));
-  return baselineViewOf(timeline.world).counters.commits;
+  timeline.seek(endOfInstant(player.shownUs()));
+  return baselineViewOf(timeline.kernel).counters.commits;
 }
 
 it('computes nothing until somebody watches, and nothing more when nobody does', () => {

@@ -5,7 +5,7 @@ import {
   openMirrored,
 } from '../../scenario/comparison/mirrored.ts';
 import type { Run } from '../../scenario/run.ts';
-import { afterAll, type Micros } from '../../sim/engine/time.ts';
+import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import { type BaselineView, baselineViewOf } from '../../sim/mysql/view.ts';
 import type { Frames } from '../clock/frames.ts';
 import { sameWorld } from './run-history.ts';
@@ -63,7 +63,7 @@ export class MirroredRun {
   /** What may be shown of it; null before anybody watched. */
   view(): BaselineView | null {
     if (this.#timeline === null) return null;
-    this.#view ??= baselineViewOf(this.#timeline.world);
+    this.#view ??= baselineViewOf(this.#timeline.kernel);
     return this.#view;
   }
 
@@ -99,11 +99,11 @@ export class MirroredRun {
     const playing = player.state() === 'playing';
     const until = frames.now() + (playing ? PLAYING_MS : IDLE_MS);
     const timeline = this.#adopt(player.run());
-    const to = afterAll(Math.floor(player.shownUs()));
-    timeline.leap(to);
+    const to = endOfInstant(Math.floor(player.shownUs()));
+    timeline.restoreKeyframe(to);
     let arrived = false;
     do {
-      arrived = timeline.onward(to, CHUNK);
+      arrived = timeline.advanceTo(to, CHUNK);
       this.#readOn(timeline);
     } while (!arrived && frames.now() < until);
     this.#isCaughtUp = arrived;
@@ -122,7 +122,7 @@ export class MirroredRun {
       this.#timeline = openMirrored(run);
       this.#forget(0);
     } else if (before !== run) {
-      this.#timeline.replan(mirroredActs(run));
+      this.#timeline.setInterventions(mirroredActs(run));
       // What was read of a future that is no more cannot be taken out again.
       if (this.#timeline.edgeCount < this.#read) this.#forget(this.#timeline.oldestCachedCount - 1);
     }

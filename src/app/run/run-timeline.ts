@@ -16,7 +16,7 @@ export interface Fork {
 }
 
 /** The engine's own timeline, seen through the Aurora model. */
-export interface RunTimeline extends Omit<Timeline<Aurora>, 'world'> {
+export interface RunTimeline extends Omit<Timeline<Aurora>, 'kernel'> {
   /** Remembers this moment; what it returns comes back to it at once, as long as the past stays the same. */
   mark(): () => void;
   view(): ClusterView;
@@ -33,16 +33,16 @@ export function overTimeline(
   timeline: Timeline<Aurora>,
   view: (world: World) => ClusterView,
 ): RunTimeline {
-  const { world } = timeline;
+  const { kernel } = timeline;
   return Object.assign(timeline, {
     mark: () => {
-      const moment = world.save();
-      return () => world.restore(moment);
+      const moment = kernel.save();
+      return () => kernel.restore(moment);
     },
-    view: () => view(world),
-    see: <Seen>(read: (world: World) => Seen): Seen => read(world),
+    view: () => view(kernel),
+    see: <Seen>(read: (world: World) => Seen): Seen => read(kernel),
     fork: (later: readonly Intervention[]) => {
-      const other = world.fork(later);
+      const other = kernel.fork(later);
       return {
         get position() {
           return other.position;

@@ -1,5 +1,5 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import { afterAll, millis } from '../../sim/engine/time.ts';
+import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import type { RunPlayer } from './run-player.ts';
 
 /** After so much time it is asked again whether anything is still to come. Further ahead nothing is looked for. */
@@ -25,5 +25,5 @@ export async function skipTo(
     if (hasCome || player.position().timeUs < toUs || !isToCome()) break;
   }
   // What an event brings about comes in later ones of the same microsecond.
-  player.seek(afterAll(player.position().timeUs));
+  player.seek(endOfInstant(player.position().timeUs));
 }

@@ -1,7 +1,7 @@
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { NarrationLine } from '../../sim/aurora/narration/told.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { type Position, START } from '../../sim/engine/time.ts';
+import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import type { Help } from '../../status/cluster/help.ts';
 import { type CheckerVerdict, NOTHING_CHECKED } from '../reading/verdict.ts';
 import type { PlayerState } from '../run/contract.ts';
@@ -90,9 +90,9 @@ export interface SummarySlice {
 
 const NO_SUMMARY: Summary = {
   state: 'paused',
-  position: START,
+  position: START_POSITION,
   shownUs: 0,
-  edge: START,
+  edge: START_POSITION,
   rateUs: 1_000,
   slowBy: 1,
   seeking: null,

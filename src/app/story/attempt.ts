@@ -3,7 +3,7 @@ import { type StoryStepRange, stepRangeOf } from '../../lessons/steps/way.ts';
 import { deepEqual } from '../../scenario/plain.ts';
 import { interventionsUpTo, type Run } from '../../scenario/run.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
-import { afterAll, comparePositions, type Position } from '../../sim/engine/time.ts';
+import { comparePositions, endOfInstant, type Position } from '../../sim/engine/time.ts';
 import { RunReader } from '../reading/run-reader.ts';
 import { StepReader } from './step-reader.ts';
 
@@ -70,4 +70,5 @@ export const isStillPast = ({ past }: Met, { interventions }: Run): boolean =>
 
 /** Whether a position lies before an attempt. The end of an instant has no number: nobody in that instant is before it. */
 export const isBeforeAttempt = (position: Position, { since }: Attempt): boolean =>
-  comparePositions(position, since) < 0 && comparePositions(since, afterAll(position.timeUs)) !== 0;
+  comparePositions(position, since) < 0 &&
+  comparePositions(since, endOfInstant(position.timeUs)) !== 0;

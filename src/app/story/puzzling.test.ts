@@ -1,12 +1,12 @@
 import { expect, it, vi } from 'vitest';
 import type { Puzzle } from '../../lessons/puzzles/puzzle.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
-import { afterAll, millis } from '../../sim/engine/time.ts';
+import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { testApp } from '../app.testkit.ts';
 import { beginPuzzle, judgeNow, openPuzzle } from './puzzling.ts';
 
 const puzzle = PUZZLES.find(({ id }) => id === 'without-the-writer') as Puzzle;
-const LATER = afterAll(millis(1_500));
+const LATER = endOfInstant(millis(1_500));
 
 it('opens a puzzle where it begins, judges what was done there, and keeps what was solved', async () => {
   const { app, frames } = await testApp();

@@ -10,7 +10,7 @@ import type {
 } from '../../scenario/links/link.ts';
 import type { LinkUi } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
-import { type Position, START } from '../../sim/engine/time.ts';
+import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import { describeOpened } from '../browser/description.ts';
 import type { parseFleetLinkOptions } from '../browser/fleet-sight.ts';
 import type { Frames } from '../clock/frames.ts';
@@ -174,7 +174,7 @@ export class LinkSync {
     const adjusted = fullRun ? [] : opened.value.adjusted;
     state.setLinkProblem(null);
     this.#bar.setOpenedRun(run, fullRun !== null);
-    player.open(run, link.at ?? START);
+    player.open(run, link.at ?? START_POSITION);
     this.#applyUi(link.ui, run);
     describeOpened(store, run.scenario, link.at, link.ui);
     // Last: a look that only the workbench has would lead there.

@@ -3,4 +3,4 @@ import { comparePositions, type Position } from '../../sim/engine/time.ts';
 
 /** True once the world is at or past a position, or has no event left to process before it. */
 export const hasReached = (world: World, to: Position): boolean =>
-  comparePositions(world.position, to) >= 0 || !world.reaches(to);
+  comparePositions(world.position, to) >= 0 || !world.hasEventBy(to);

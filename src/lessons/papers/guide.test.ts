@@ -5,7 +5,7 @@ import { openedApp, testApp } from '../../app/app.testkit.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { type Opening, openingOf } from '../../scenario/openings.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
-import { afterAll, millis } from '../../sim/engine/time.ts';
+import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { printPlace } from '../steps/place.ts';
 import { SYSTEM_COMPARISONS } from './comparisons.ts';
 import { PAPER_GUIDE } from './guide.ts';
@@ -91,7 +91,7 @@ it('shows the description of a scenario that a row opens', async () => {
 describe('the runs that only the guide uses', () => {
   async function playedTo({ run }: Opening, untilMs: number) {
     const { app, api } = await testApp();
-    app.player.open(run, afterAll(millis(untilMs)));
+    app.player.open(run, endOfInstant(millis(untilMs)));
     await app.player.settled();
     return api.events().flatMap(({ notes }) => notes);
   }

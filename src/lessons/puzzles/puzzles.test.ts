@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_LINK, decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import type { Run } from '../../scenario/run.ts';
-import { afterAll, millis } from '../../sim/engine/time.ts';
+import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { wordCount } from '../glossary/prose.ts';
 import type { Timed } from '../setup/openings.ts';
 import { type Judgement, judging } from './judge.ts';
@@ -9,7 +9,7 @@ import type { Puzzle } from './puzzle.ts';
 import { PUZZLES } from './puzzles.ts';
 
 /** Longer than any solution takes. */
-const END = afterAll(millis(1_500));
+const END = endOfInstant(millis(1_500));
 
 function judge(puzzle: Puzzle, run: Run, upTo = END): Judgement {
   const judged = judging(puzzle, run, upTo);
@@ -18,7 +18,7 @@ function judge(puzzle: Puzzle, run: Run, upTo = END): Judgement {
 
 /** The run of a puzzle in which somebody did these. */
 function played({ opening: { run } }: Puzzle, acts: Timed): Run {
-  const own = acts.map(([ms, act]) => ({ at: afterAll(Math.round(millis(ms))), act }));
+  const own = acts.map(([ms, act]) => ({ at: endOfInstant(Math.round(millis(ms))), act }));
   return { ...run, interventions: [...run.interventions, ...own] };
 }
 

@@ -3,7 +3,7 @@ import { BASE, QUIET } from '../../scenario/demonstrations/base-config.ts';
 import type { Opening } from '../../scenario/openings.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
-import { afterAll, millis, START } from '../../sim/engine/time.ts';
+import { endOfInstant, millis, START_POSITION } from '../../sim/engine/time.ts';
 
 /** A cluster at rest: nothing happens until somebody does something. */
 export const quiet = (changes: Partial<ClusterConfig> = {}, seed = 1): Opening => ({
@@ -18,7 +18,7 @@ export const quiet = (changes: Partial<ClusterConfig> = {}, seed = 1): Opening =
     seed,
     interventions: [],
   },
-  at: START,
+  at: START_POSITION,
 });
 
 /** A cluster at work: one small write after another, with some of them on their way. */
@@ -40,7 +40,7 @@ export const working = (seed = 1): Opening => ({
 /** An opening some time later, after something was done in it at its beginning. */
 export const openingLater = ({ run, at }: Opening, acts: readonly Act[], ms: number): Opening => ({
   run: withActs(run, at, acts),
-  at: afterAll(millis(ms)),
+  at: endOfInstant(millis(ms)),
 });
 
 /** Something done to a cluster, and when, in milliseconds. */
@@ -54,6 +54,9 @@ export function prepared(
   seed = 1,
 ): Opening {
   const { run } = quiet(changes, seed);
-  const interventions = acts.map(([ms, act]) => ({ at: afterAll(Math.round(millis(ms))), act }));
-  return { run: { ...run, interventions }, at: afterAll(Math.round(millis(atMs))) };
+  const interventions = acts.map(([ms, act]) => ({
+    at: endOfInstant(Math.round(millis(ms))),
+    act,
+  }));
+  return { run: { ...run, interventions }, at: endOfInstant(Math.round(millis(atMs))) };
 }

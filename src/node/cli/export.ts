@@ -4,7 +4,7 @@ import { printPosition } from '../../scenario/position.ts';
 import type { Run } from '../../scenario/run.ts';
 import { type NodeEvent, toNodeEvents } from '../../scenario/tools/machine-events.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
-import { afterAll, type Micros } from '../../sim/engine/time.ts';
+import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import { inputFrom } from './input.ts';
 import { playedUntil } from './played.ts';
@@ -29,7 +29,7 @@ export function exportCommand(
   if (toUs < fromUs) return err('The time range ends before it begins.');
   const { events, cutAt } = eventsOf(run, fromUs, toUs, tool.maxEvents);
   if (events.length === 0) return err('There are no events in that time range.');
-  const link = encodeLink({ run, at: afterAll(fromUs), play: false, title: '', ui: {} });
+  const link = encodeLink({ run, at: endOfInstant(fromUs), play: false, title: '', ui: {} });
   const file = tool.write(events, run, link);
   const cut = `Truncated: a ${tool.name} export holds at most ${formatCount(tool.maxEvents, 'event')}. To export the rest, use --from ${cutAt}.`;
   const remarks = [...opened.value.remarks, ...(cutAt === null ? [] : [cut])];
@@ -47,7 +47,7 @@ function eventsOf(
   const played = playedUntil(run, () => toUs);
   for (const event of toNodeEvents(played, run.scenario, fromUs)) {
     if (events.length === maxEvents)
-      return { events, cutAt: printPosition(afterAll(event.event.timeUs)) };
+      return { events, cutAt: printPosition(endOfInstant(event.event.timeUs)) };
     events.push(event);
   }
   return { events, cutAt: null };

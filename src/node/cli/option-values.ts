@@ -9,7 +9,7 @@ import {
 } from '../../sim/aurora/settings/engine-version.ts';
 import { MUTATIONS, type MutationName } from '../../sim/aurora/settings/mutation-list.ts';
 import type { Result } from '../../sim/engine/result.ts';
-import { afterAll, type Micros } from '../../sim/engine/time.ts';
+import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import { aimAt } from '../../verify/fuzz/aims.ts';
 import type { Task } from '../../verify/fuzz/batch.ts';
 import { PROFILES, profileOf } from '../../verify/fuzz/profiles/profiles.ts';
@@ -47,7 +47,7 @@ export const position = (flag: string) => (text: string) =>
 
 export const time = (flag: string) => (text: string) => {
   const { timeUs, n } = position(flag)(text);
-  if (n === afterAll(timeUs).n) return timeUs;
+  if (n === endOfInstant(timeUs).n) return timeUs;
   return fail(`${flag} takes a time without an event number, like 50ms.`);
 };
 

@@ -88,7 +88,7 @@ function carriedOut(
 } {
   const begun = performance.now();
   const timeline = openTimeline(run);
-  const checker = engineOnly ? null : new Checker(timeline.world);
+  const checker = engineOnly ? null : new Checker(timeline.kernel);
   const faults = new OlderEngineFaults();
   const usage = new Usage();
   const passed = progressTo(() => untilUs);
@@ -109,13 +109,13 @@ function carriedOut(
     commits += commitsIn(event.notes);
     usage.read(event);
     trace?.add(event);
-    checker?.see(event, timeline.world);
-    faults.see(event, timeline.world);
+    checker?.see(event, timeline.kernel);
+    faults.see(event, timeline.kernel);
     passed(event);
   }
   checker?.finish();
   const wallMs = performance.now() - begun;
-  const { volume, groups, instances } = viewOf(timeline.world);
+  const { volume, groups, instances } = viewOf(timeline.kernel);
   const volumeBytes = volumeBytesOf(usage, groups.length, run.scenario.config);
   const cluster = { usage, untilUs, volumeBytes, instances: instances.length };
   const { standard, optimized } = billOf(cluster, pricesWith({})).total;

@@ -3,7 +3,7 @@ import type { Run } from '../../scenario/run.ts';
 import { type SequenceSubject, sequenceDiagram } from '../../scenario/sequence/sequence.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { ok, type Result } from '../../sim/engine/result.ts';
-import { afterAll, millis, type Position, START } from '../../sim/engine/time.ts';
+import { endOfInstant, millis, type Position, START_POSITION } from '../../sim/engine/time.ts';
 import { inputFrom } from './input.ts';
 import { playedUntil } from './played.ts';
 import type { CliCommand } from './program.ts';
@@ -42,9 +42,9 @@ function played(run: Run, subject: SequenceSubject): Played {
   if (subject.kind === 'range') {
     for (const event of playedUntil(run, () => subject.toUs))
       if (event.timeUs >= subject.fromUs) events.push(event);
-    return { events, at: afterAll(subject.fromUs) };
+    return { events, at: endOfInstant(subject.fromUs) };
   }
-  let at = START;
+  let at = START_POSITION;
   let untilUs = run.scenario.lengthUs;
   for (const event of playedUntil(run, () => untilUs)) {
     events.push(event);

@@ -8,7 +8,7 @@ import type { Violation } from '../../verify/invariants/invariant.ts';
 export function checkedUpTo(run: Run, to: Position): readonly Violation[] {
   const world = openWorld(run);
   const checker = new Checker(world);
-  while (world.reaches(to)) {
+  while (world.hasEventBy(to)) {
     const event = world.step();
     if (event === null) break;
     checker.see(event, world);

@@ -1,7 +1,7 @@
 import type { AuroraMessage } from '../../sim/aurora/aurora-happening.ts';
 import { recordBytes } from '../../sim/aurora/volume/record-bytes.ts';
 import type { SimEvent } from '../../sim/engine/happening.ts';
-import type { System } from '../../sim/engine/model.ts';
+import type { SystemTypes } from '../../sim/engine/model.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { Timeline } from '../../sim/engine/timeline.ts';
 import type { BaselineNote } from '../../sim/mysql/notes.ts';
@@ -80,7 +80,7 @@ export const compare = (run: Run, untilUs: Micros, watch?: Watch): SystemCompari
   mysql: mysqlSide(run, untilUs, watch),
 });
 
-function* stepUntil<S extends System>(
+function* stepUntil<S extends SystemTypes>(
   timeline: Timeline<S>,
   untilUs: Micros,
   watch?: Watch,

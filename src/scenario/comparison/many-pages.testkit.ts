@@ -1,4 +1,4 @@
-import { afterAll, millis, seconds } from '../../sim/engine/time.ts';
+import { endOfInstant, millis, seconds } from '../../sim/engine/time.ts';
 import { WIDE, wideWrite } from '../demonstrations/demonstrations-writes.ts';
 import { openingOf } from '../openings.ts';
 import type { Run } from '../run.ts';
@@ -20,7 +20,7 @@ export function manyPagesRun(load: ManyPages): Run {
     const turn = Math.floor(i / sessions);
     // A new value each time: an update that changes nothing writes no redo.
     const act = wideWrite(turn, i % sessions, `tea ${turn}`);
-    return { at: afterAll(millis(1 + turn * everyMs)), act };
+    return { at: endOfInstant(millis(1 + turn * everyMs)), act };
   });
   const lengthUs = millis((transactions / sessions) * everyMs) + seconds(1);
   return { scenario: { ...scenario, lengthUs }, seed, interventions };

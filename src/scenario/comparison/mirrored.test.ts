@@ -45,7 +45,7 @@ it('what two runs have in common stays computed: the same acts are the same ther
   expect(mirroredActs(forked)[0]).toBe(first);
   const timeline = openMirrored(runOf([SLOW, ISOLATE]));
   timeline.seek({ timeUs: millis(60), n: 0 });
-  timeline.replan(mirroredActs(forked));
+  timeline.setInterventions(mirroredActs(forked));
   // Up to the crash nothing has to be forgotten.
   expect(timeline.position.timeUs).toBeLessThanOrEqual(CRASH.at.timeUs);
   timeline.seek({ timeUs: millis(60), n: 0 });

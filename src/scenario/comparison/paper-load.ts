@@ -1,4 +1,4 @@
-import { afterAll, millis } from '../../sim/engine/time.ts';
+import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { BASE, GENTLE } from '../demonstrations/base-config.ts';
 import type { Opening } from '../openings.ts';
 import { DEFAULT_RUN } from '../presets.ts';
@@ -22,5 +22,5 @@ export const PAPER_LOAD: Opening = {
     },
   },
   // Later MySQL is further behind than Aurora's commits are kept, and no transaction can be shown on both.
-  at: afterAll(millis(80)),
+  at: endOfInstant(millis(80)),
 };

@@ -29,9 +29,9 @@ function recountAurora(run: Run, untilUs: Micros): Count {
 
 /** Blocks that arrive at the active instance's volume, and replies that arrive at clients. */
 function recountMysql(run: Run, untilUs: Micros): Count {
-  const { world } = openMirrored(run);
+  const { kernel } = openMirrored(run);
   const count = { ios: 0, transactions: 0 };
-  for (let event = world.step(); event && event.timeUs <= untilUs; event = world.step()) {
+  for (let event = kernel.step(); event && event.timeUs <= untilUs; event = kernel.step()) {
     const { message, to } = event.envelope;
     if (message.type === 'REPLY') count.transactions++;
     if (message.type !== 'WRITE_BLOCK' || to !== VOLUMES.A) continue;

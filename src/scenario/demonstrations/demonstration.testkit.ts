@@ -2,7 +2,7 @@ import type { Aurora, AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { NoteOf, NoteType } from '../../sim/aurora/notes/notes.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { afterAll, type Micros, millis } from '../../sim/engine/time.ts';
+import { endOfInstant, type Micros, millis } from '../../sim/engine/time.ts';
 import type { Timeline } from '../../sim/engine/timeline.ts';
 import { openTimeline } from '../open.ts';
 import { openingOf } from '../openings.ts';
@@ -31,12 +31,12 @@ export class Shown {
       if (event !== null) this.events.push(event);
       next = this.timeline.nextUs();
     }
-    this.timeline.seek(afterAll(until));
+    this.timeline.seek(endOfInstant(until));
     return this;
   }
 
   get view(): ClusterView {
-    return viewOf(this.timeline.world);
+    return viewOf(this.timeline.kernel);
   }
 
   /** Everything told of one kind so far. */

@@ -2,7 +2,7 @@ import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { type ClusterConfig, HARDINESS } from '../../sim/aurora/settings/config.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { WorkloadConfig } from '../../sim/database/workload.ts';
-import { afterAll, type Micros, millis, type Position } from '../../sim/engine/time.ts';
+import { endOfInstant, type Micros, millis, type Position } from '../../sim/engine/time.ts';
 import type { Scenario } from '../run.ts';
 
 /**
@@ -36,8 +36,8 @@ export function demonstration(quiet: ClusterConfig, script: Script): Demonstrati
   return {
     scenario: { id, title, says, config: { ...quiet, ...overrides }, lengthUs },
     seed,
-    interventions: acts.map(([ms, act]) => ({ at: afterAll(fine(ms)), act })),
-    at: afterAll(fine(atMs)),
+    interventions: acts.map(([ms, act]) => ({ at: endOfInstant(fine(ms)), act })),
+    at: endOfInstant(fine(atMs)),
   };
 }
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
-import { millis, START, afterAll as wholeMicrosecond } from '../../sim/engine/time.ts';
+import { millis, START_POSITION, endOfInstant as wholeMicrosecond } from '../../sim/engine/time.ts';
 import { openTimeline } from '../open.ts';
 import { openingOf } from '../openings.ts';
 import { DEFAULT_RUN, presetOf } from '../presets.ts';
@@ -27,7 +27,7 @@ function demonstrated(id: string): Run {
 function linesOf(run: Run, untilMs: number): readonly string[] {
   const timeline = openTimeline(run);
   timeline.seek(wholeMicrosecond(millis(untilMs)));
-  const events = timeline.eventsBetween(START, timeline.position);
+  const events = timeline.eventsBetween(START_POSITION, timeline.position);
   return [traceHeader(run), ...events.map(traceLine)];
 }
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
-import { afterAll, millis } from '../../sim/engine/time.ts';
+import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { openTimeline } from '../open.ts';
 import { reconfigured } from '../reconfigured.ts';
 import type { Run } from '../run.ts';
@@ -25,7 +25,7 @@ function runOf(link: string): Run {
  */
 it.each(RUNS)('engine 2 plays "$says" as it always did', ({ link, untilMs, hash }) => {
   const timeline = openTimeline(runOf(link));
-  timeline.seek(afterAll(millis(untilMs)));
+  timeline.seek(endOfInstant(millis(untilMs)));
   expect(timeline.hash()).toBe(hash);
 });
 
@@ -42,7 +42,7 @@ it.each(
   const run = runOf(link);
   const config = { ...run.scenario.config, engine };
   const timeline = openTimeline({ ...run, scenario: { ...run.scenario, config } });
-  timeline.seek(afterAll(millis(untilMs)));
+  timeline.seek(endOfInstant(millis(untilMs)));
   expect(timeline.hash()).toBe(hash);
 });
 
@@ -65,7 +65,7 @@ it.each([
     }
   }
   expect(answers).toEqual(answered.answers);
-  timeline.seek(afterAll(untilUs));
+  timeline.seek(endOfInstant(untilUs));
   expect(timeline.hash()).toBe(answered.hash);
 });
 

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { type ClusterConfig, settingsOf } from '../../sim/aurora/settings/config.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
-import { afterAll, type Position } from '../../sim/engine/time.ts';
+import { endOfInstant, type Position } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import { isOp, takesOf } from '../acts/acts.ts';
 import { checkRun, type RawIntervention } from '../check-run.ts';
@@ -115,13 +115,13 @@ export function fromPayload(payload: unknown): Result<OpenedPayload> {
 
 /** An intervention as [µs, n, op, …its fields in order]. */
 function rowOf({ at, act }: Intervention): Row {
-  const n = at.n === afterAll(at.timeUs).n ? AFTER_ALL : at.n;
+  const n = at.n === endOfInstant(at.timeUs).n ? AFTER_ALL : at.n;
   const fields: Readonly<Record<string, unknown>> = { ...act };
   return [at.timeUs, n, act.op, ...Object.keys(takesOf(act.op)).map((field) => fields[field])];
 }
 
 function interventionOf([timeUs, n, op, ...values]: Row, index: number): Result<RawIntervention> {
-  const at: Position = n === AFTER_ALL ? afterAll(timeUs) : { timeUs, n };
+  const at: Position = n === AFTER_ALL ? endOfInstant(timeUs) : { timeUs, n };
   // An unknown op is refused by name, with all others that are there, when the act is checked.
   if (!isOp(op)) return ok({ at, act: { op } });
   const fields = Object.keys(takesOf(op));

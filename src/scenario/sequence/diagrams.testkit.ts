@@ -1,5 +1,5 @@
 import '../load-all-modules.ts';
-import { afterAll, millis } from '../../sim/engine/time.ts';
+import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { Shown } from '../demonstrations/demonstration.testkit.ts';
 import { insert, sql, you } from '../demonstrations/demonstration.ts';
 import { DEMONSTRATIONS } from '../demonstrations/demonstrations.ts';
@@ -40,7 +40,7 @@ export const HOSTILE: readonly string[] = [
 export function hostileRun(): Shown {
   const { run } = new Shown('quiet');
   const interventions = HOSTILE.map((text, i) => ({
-    at: afterAll(millis(i + 1)),
+    at: endOfInstant(millis(i + 1)),
     act: { ...sql(you(i + 1), 'cluster', insert(9_000 + i, text)), text },
   }));
   const title = 'two\nlines %%{init: {"theme": "dark"}}%% end; <br/>';

@@ -1,7 +1,7 @@
 import type { PgclRule } from '../../sim/aurora/settings/config.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
-import { afterAll } from '../../sim/engine/time.ts';
+import { endOfInstant } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import { printPosition } from '../position.ts';
 import { type Arrow, arrowLabel, headOf } from './arrows.ts';
@@ -83,7 +83,7 @@ export class Printer {
       return line === null ? [] : [{ line, to: arrow.to }];
     });
     if (branches.length === 0) return null;
-    const title = `par ${printPosition(afterAll(atUs))}, to ${formatCount(branches.length, 'segment')} of PG ${group}`;
+    const title = `par ${printPosition(endOfInstant(atUs))}, to ${formatCount(branches.length, 'segment')} of PG ${group}`;
     const lines = branches.flatMap(({ line, to }, i) => [i === 0 ? title : `and to ${to}`, line]);
     return { atUs, lines: [...lines, 'end'], messages: branches.length, opens: 0 };
   }
@@ -104,7 +104,7 @@ export class Printer {
   #note(place: string, atUs: number, label: string): PrintedStep | null {
     const over = this.#cast.nameOf(place);
     if (over === null) return null;
-    const text = `${printPosition(afterAll(atUs))} ${label}`;
+    const text = `${printPosition(endOfInstant(atUs))} ${label}`;
     return { atUs, lines: [`Note over ${over}: ${mermaidText(text)}`], messages: 0, opens: 0 };
   }
 }

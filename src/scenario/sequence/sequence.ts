@@ -2,7 +2,7 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { FlightKind } from '../../sim/aurora/view/view.ts';
 import type { TxnId } from '../../sim/database/ids.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
-import { afterAll, type Micros } from '../../sim/engine/time.ts';
+import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import { printPosition } from '../position.ts';
 import { clipped, shortList } from '../quoted.ts';
@@ -52,7 +52,7 @@ export function sequenceDiagram(
   const { fromUs, toUs } = subject;
   if (toUs < fromUs) return err('The time range ends before it begins.');
   const within = events.filter(({ timeUs }) => fromUs <= timeUs && timeUs <= toUs);
-  const title = `From ${printPosition(afterAll(fromUs))} to ${printPosition(afterAll(toUs))}`;
+  const title = `From ${printPosition(endOfInstant(fromUs))} to ${printPosition(endOfInstant(toUs))}`;
   const diagram = new Diagram(run, link, title, null, null);
   let text = '';
   for (const without of SHEDDING) {
@@ -144,7 +144,7 @@ class Diagram {
       if (remainingChars < 0) {
         this.wasCut = true;
         const left = printed.slice(index).reduce((sum, { messages }) => sum + messages, 0);
-        const text = `Truncated at ${printPosition(afterAll(atUs))}: ${formatCount(left, 'more message')} omitted`;
+        const text = `Truncated at ${printPosition(endOfInstant(atUs))}: ${formatCount(left, 'more message')} omitted`;
         return [
           ...lines,
           ...Array<string>(open).fill('end'),

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import type { AuroraEnvelope } from '../../sim/aurora/aurora-happening.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { afterAll, type Micros, millis } from '../../sim/engine/time.ts';
+import { endOfInstant, type Micros, millis } from '../../sim/engine/time.ts';
 import { Shown } from '../demonstrations/demonstration.testkit.ts';
 import { type NodeEvent, toNodeEvents } from './machine-events.ts';
 
@@ -27,7 +27,7 @@ export const troubled: fc.Arbitrary<Shown> = fc
   })
   .map(({ seed, acts }) => {
     const inTime = acts.toSorted((a, b) => a.ms - b.ms);
-    const interventions = inTime.map(({ ms, act }) => ({ at: afterAll(millis(ms)), act }));
+    const interventions = inTime.map(({ ms, act }) => ({ at: endOfInstant(millis(ms)), act }));
     return new Shown('busy', { seed, interventions }).to(8);
   });
 
@@ -37,7 +37,7 @@ export const eventsOf = ({ events, run }: Shown, fromUs: Micros = 0): readonly N
 
 /** The machine that a message arrives on, as the network sees it; null when it never left one. */
 export function arrivesOn({ timeline }: Shown, { from, to }: AuroraEnvelope): string | null {
-  const { placeOf } = timeline.world.network.cluster;
+  const { placeOf } = timeline.kernel.network.cluster;
   const { host } = placeOf(to);
   return from === 'outside' || host === placeOf(from).host ? null : host;
 }

@@ -1,7 +1,7 @@
 import { undoPageOf } from '../database/pages/layout.ts';
 import { clientOf } from '../database/statements/connections.ts';
 import type { ActorId } from '../engine/effect.ts';
-import type { Post, Reaction } from '../engine/model.ts';
+import type { ExternalMessage, InterventionResult } from '../engine/model.ts';
 import { signal } from '../engine/signal.ts';
 import type { Aurora } from './aurora-happening.ts';
 import { type Blocked, type Network, reconnected, withItem, without } from './cluster/network.ts';
@@ -40,7 +40,7 @@ export function reactTo(
   network: Network,
   act: Act,
   actorExists: (actor: ActorId) => boolean,
-): Reaction<Aurora> {
+): InterventionResult<Aurora> {
   const reaction = directReaction(network, act, actorExists);
   return playsBy(network.cluster.config.engine, 'no instance in a failed zone')
     ? withZoneOutages(network, act, reaction)
@@ -51,7 +51,7 @@ function directReaction(
   network: Network,
   act: Act,
   actorExists: (actor: ActorId) => boolean,
-): Reaction<Aurora> {
+): InterventionResult<Aurora> {
   switch (act.op) {
     case 'crash':
       return posted(network, [{ to: act.target, message: signal('CRASH') }]);
@@ -125,7 +125,7 @@ type Order = Extract<
 >;
 
 /** Acts that an operator would ask of the control plane, or do to one machine. */
-function order({ cluster }: Network, act: Order): Post {
+function order({ cluster }: Network, act: Order): ExternalMessage {
   switch (act.op) {
     case 'control':
       return { to: CONTROL, message: signal(act.on ? 'CONTROL_UP' : 'CONTROL_DOWN') };
@@ -173,7 +173,7 @@ function order({ cluster }: Network, act: Order): Post {
 function partition(
   network: Network,
   { from, to, on }: Extract<Act, { readonly op: 'partition' }>,
-): Reaction<Aurora> {
+): InterventionResult<Aurora> {
   const isMeant = (pair: Blocked): boolean => from.includes(pair.from) && to.includes(pair.to);
   const others = network.blocked.filter((pair) => !isMeant(pair));
   const cut = from.flatMap((one) => to.map((other) => ({ from: one, to: other })));
@@ -186,7 +186,7 @@ function island(
   network: Network,
   { az, on }: Extract<Act, { readonly op: 'isolate-zone' }>,
   actorExists: (actor: ActorId) => boolean,
-): Reaction<Aurora> {
+): InterventionResult<Aurora> {
   const all = nodesInZone(network, az, actorExists);
   const isolated = [...new Set([...network.isolated, ...all, az])];
   const message = signal(on ? 'ISOLATE' : 'CONNECT');
@@ -199,7 +199,7 @@ function island(
 type Request = Extract<Act, { readonly op: 'sql' | 'write' | 'read' | 'workload' }>;
 
 /** Acts that ask the application or a connection for work. */
-function request(act: Request): Post {
+function request(act: Request): ExternalMessage {
   switch (act.op) {
     case 'sql': {
       const { endpoint, statements, text } = act;
@@ -227,15 +227,18 @@ function healed(network: Network, hosts: readonly ActorId[]): Network {
   return reconnected({ ...network, slow }, hosts);
 }
 
-const posted = (network: Network, posts: readonly Post[]): Reaction<Aurora> => ({
+const posted = (
+  network: Network,
+  messages: readonly ExternalMessage[],
+): InterventionResult<Aurora> => ({
   network,
-  posts,
+  messages,
   notes: [],
 });
 
-const reactionWithNote = (network: Network, note: AuroraNote): Reaction<Aurora> => ({
+const reactionWithNote = (network: Network, note: AuroraNote): InterventionResult<Aurora> => ({
   network,
-  posts: [],
+  messages: [],
   notes: [note],
 });
 
@@ -264,10 +267,14 @@ function zone(
   az: string,
   power: 'CRASH' | 'RESTORE',
   actorExists: (actor: ActorId) => boolean,
-): Reaction<Aurora> {
+): InterventionResult<Aurora> {
   const all = nodesInZone(network, az, actorExists);
   const state = power === 'CRASH' ? 'down' : 'restored';
   const note: AuroraNote = { type: 'zone', az, state };
   const next = power === 'CRASH' ? network : healed(network, all);
-  return { network: next, posts: all.map((to) => ({ to, message: signal(power) })), notes: [note] };
+  return {
+    network: next,
+    messages: all.map((to) => ({ to, message: signal(power) })),
+    notes: [note],
+  };
 }

@@ -1,6 +1,6 @@
 import type { EventFrom } from 'xstate';
 import type { Envelope, SimEvent } from '../engine/happening.ts';
-import type { Intervened, System } from '../engine/model.ts';
+import type { InterventionMessage, SystemTypes } from '../engine/model.ts';
 import type { objectStoreMachine } from './backup/object-store-chart.ts';
 import type { restoredVolumeMachine } from './backup/restored-chart.ts';
 import type { clientMachine } from './client/client.ts';
@@ -25,10 +25,10 @@ type Chart =
   | typeof writerMachine;
 
 /** Whatever a chart takes, and what a person does. */
-export type AuroraMessage = EventFrom<Chart>['message'] | Intervened<Intervention>;
+export type AuroraMessage = EventFrom<Chart>['message'] | InterventionMessage<Intervention>;
 
 /** The cluster as the engine knows it. */
-export interface Aurora extends System {
+export interface Aurora extends SystemTypes {
   readonly network: Network;
   readonly intervention: Intervention;
   readonly note: AuroraNote;

@@ -1,6 +1,6 @@
 import { isApplication, sessionOfClient } from '../database/statements/connections.ts';
 import type { ActorId } from '../engine/effect.ts';
-import type { Birth, Model, Post } from '../engine/model.ts';
+import type { ActorSpec, ExternalMessage, SystemModel } from '../engine/model.ts';
 import { signal } from '../engine/signal.ts';
 import { reactTo } from './aurora-acts.ts';
 import type { Aurora } from './aurora-happening.ts';
@@ -42,7 +42,7 @@ import {
 } from './volume/topology.ts';
 
 /** The whole of Aurora as far as it is simulated, as a model for the engine. */
-export function auroraModel(config: ClusterConfig): Model<Aurora> {
+export function auroraModel(config: ClusterConfig): SystemModel<Aurora> {
   const cluster = buildCluster(config);
   const network: Network = {
     cluster,
@@ -62,20 +62,21 @@ export function auroraModel(config: ClusterConfig): Model<Aurora> {
   const begin: SetWorkload = { type: 'SET_WORKLOAD', workload };
   return {
     network,
-    start: [...watched(cluster), { to: LOAD, message: begin }],
-    birth: (id) => birthOf(cluster, id),
+    initialMessages: [...watched(cluster), { to: LOAD, message: begin }],
+    actorSpec: (id) => birthOf(cluster, id),
     transmit: (now, envelope) => transmit(now, envelope, cluster.placeOf),
-    sample: (table, actor, now, random) => workUs(now, table, cluster.placeOf(actor), random),
-    react: (now, { act }, actorExists) => reactTo(now, act, actorExists),
+    sampleLatency: (table, actor, now, random) =>
+      workUs(now, table, cluster.placeOf(actor), random),
+    applyIntervention: (now, { act }, actorExists) => reactTo(now, act, actorExists),
     affect: (now, message) => {
       const [simulated, note] = afterSimulation(now.simulated, message as Simulation);
-      return { network: { ...now, simulated }, posts: [], notes: [note] };
+      return { network: { ...now, simulated }, messages: [], notes: [note] };
     },
   };
 }
 
 /** Where failures are to be noticed, instances begin to say that they live, and somebody to listen. */
-function watched({ config, replicas }: Cluster): readonly Post[] {
+function watched({ config, replicas }: Cluster): readonly ExternalMessage[] {
   if (!config.detection.on) return [];
   return [
     ...[WRITER, ...replicas].map((to) => ({ to, message: signal('HEARTBEAT_DUE') })),
@@ -84,7 +85,7 @@ function watched({ config, replicas }: Cluster): readonly Post[] {
 }
 
 /** The machine of an actor and what its first context is made from. */
-export function birthOf(cluster: Cluster, id: ActorId): Birth {
+export function birthOf(cluster: Cluster, id: ActorId): ActorSpec {
   if (isSegment(id)) return { machine: segmentMachineOf(id), input: segmentInput(cluster, id) };
   const { role } = cluster.placeOf(id);
   if (role === 'storage node') {

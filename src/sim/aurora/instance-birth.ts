@@ -1,6 +1,6 @@
 import { openDatabase } from '../database/database.ts';
 import type { ActorId } from '../engine/effect.ts';
-import type { Birth } from '../engine/model.ts';
+import type { ActorSpec } from '../engine/model.ts';
 import { type Cluster, firstSeats } from './cluster/cluster.ts';
 import { absentMachine, readerMachine, writerMachine } from './instance/instance-chart.ts';
 import type { ReplicaInput } from './replica/replica.ts';
@@ -11,7 +11,7 @@ import { WRITER } from './volume/topology.ts';
 import type { WriterInput } from './writer/writer.ts';
 
 /** The machine of an instance and what its first context is made from. */
-export function instanceBirth(cluster: Cluster, id: ActorId): Birth {
+export function instanceBirth(cluster: Cluster, id: ActorId): ActorSpec {
   if (id === WRITER) return { machine: writerMachine, input: writerInput(cluster) };
   const machine = cluster.replicas.includes(id) ? readerMachine : absentMachine;
   return { machine, input: replicaInput(cluster, id) };

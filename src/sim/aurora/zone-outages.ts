@@ -1,4 +1,4 @@
-import type { Reaction } from '../engine/model.ts';
+import type { InterventionResult } from '../engine/model.ts';
 import type { Aurora } from './aurora-happening.ts';
 import { type Network, withItem, without } from './cluster/network.ts';
 import { unavailableZones } from './cluster/zones.ts';
@@ -10,13 +10,13 @@ import { CONTROL, isInstance, zoneOfHost, zoneOfInstance } from './volume/topolo
 export function withZoneOutages(
   before: Network,
   act: Act,
-  reaction: Reaction<Aurora>,
-): Reaction<Aurora> {
+  reaction: InterventionResult<Aurora>,
+): InterventionResult<Aurora> {
   const az = act.op === 'restore' && isInstance(act.target) ? zoneOfInstance(act.target) : null;
   if (az !== null && before.outages.includes(az))
     return {
       network: before,
-      posts: [],
+      messages: [],
       notes: [{ type: 'instance-not-started', az, reason: 'zone-down' }],
     };
   const outages = outagesAfter(before.outages, act);
@@ -24,7 +24,7 @@ export function withZoneOutages(
   const unavailable = unavailableZones(network);
   if (unavailable.join() === unavailableZones(before).join()) return { ...reaction, network };
   const message: ZoneStatus = { type: 'ZONE_STATUS', unavailable };
-  return { ...reaction, network, posts: [...reaction.posts, { to: CONTROL, message }] };
+  return { ...reaction, network, messages: [...reaction.messages, { to: CONTROL, message }] };
 }
 
 function outagesAfter(outages: Network['outages'], act: Act): Network['outages'] {

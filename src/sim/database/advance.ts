@@ -1,6 +1,6 @@
 import { InvariantError } from '../engine/assert.ts';
 import type { Effect } from '../engine/effect.ts';
-import { guardLoop } from '../engine/stall.ts';
+import { checkLoopLimit } from '../engine/stall.ts';
 import type { Micros } from '../engine/time.ts';
 import {
   cloneDatabase,
@@ -57,7 +57,7 @@ export function advance(start: Database, id: SessionId, view: ReadPoint): Progre
     return page;
   };
   for (let steps = 0; ; steps++) {
-    guardLoop(steps, 'a statement');
+    checkLoopLimit(steps, 'a statement');
     needed = [];
     const session = sessionOf(db, id);
     if (session.work === null) throw new InvariantError(`session ${id} is idle`);

@@ -1,5 +1,5 @@
-import type { Delay } from '../engine/effect.ts';
-import { below, redraw } from '../engine/random/chance.ts';
+import type { TimerDelay } from '../engine/effect.ts';
+import { deriveRandom, randomIntBelow } from '../engine/random/chance.ts';
 import type { Condition } from './statements/select.ts';
 import type { Statement } from './statements/statement.ts';
 import { DEFAULT_KEYS, itemFor } from './volume.ts';
@@ -40,7 +40,7 @@ export const RECORDS_PAGE = 1;
 export const FIRST_TRANSACTION_US = 300;
 
 /** When the next transaction is due: around the mean time between two, by half of it at most. */
-export function nextDue({ perSecond }: WorkloadConfig): Delay {
+export function nextDue({ perSecond }: WorkloadConfig): TimerDelay {
   const meanUs = Math.max(1, Math.floor(1_000_000 / perSecond));
   const half = Math.floor(meanUs / 2);
   return { fromUs: meanUs - half, toUs: meanUs + half + 1 };
@@ -54,7 +54,7 @@ export function burstOf(
 ): readonly (readonly Statement[])[] {
   const writes = { ...options, readPermille: 0 };
   return Array.from({ length: count }, (_, i) =>
-    nextTransaction(writes, redraw(random, DRAW.burst + i)),
+    nextTransaction(writes, deriveRandom(random, DRAW.burst + i)),
   );
 }
 
@@ -65,10 +65,10 @@ export function burstOf(
  * it from deadlocks with itself. Reads are SELECTs without BEGIN, which a replica takes as well.
  */
 export function nextTransaction(options: WorkloadOptions, random: number): readonly Statement[] {
-  const reads = below(redraw(random, DRAW.reads), 1000) < options.readPermille;
+  const reads = randomIntBelow(deriveRandom(random, DRAW.reads), 1000) < options.readPermille;
   const count = Math.min(MAX_STATEMENTS, Math.max(1, options.statementsPerTransaction));
   const access = (i: number): Access => {
-    const draw = redraw(random, DRAW.statement + (i << 8));
+    const draw = deriveRandom(random, DRAW.statement + (i << 8));
     return reads ? readOf(keyFor(options, draw), draw) : writeOf(keyFor(options, draw), draw);
   };
   if (count === 1) return [access(0).statement];
@@ -85,10 +85,10 @@ interface Access {
 
 /** The number of a prefilled key, 0 to 119: one of the hot few, or any. */
 function keyFor({ skewPermille }: WorkloadOptions, draw: number): number {
-  const isHot = below(redraw(draw, DRAW.hot), 1000) < skewPermille;
-  const among = redraw(draw, DRAW.key);
-  if (!isHot) return below(among, DEFAULT_KEYS.count);
-  return below(among, HOT_KEYS) * Math.floor(DEFAULT_KEYS.count / HOT_KEYS);
+  const isHot = randomIntBelow(deriveRandom(draw, DRAW.hot), 1000) < skewPermille;
+  const among = deriveRandom(draw, DRAW.key);
+  if (!isHot) return randomIntBelow(among, DEFAULT_KEYS.count);
+  return randomIntBelow(among, HOT_KEYS) * Math.floor(DEFAULT_KEYS.count / HOT_KEYS);
 }
 
 const idOf = (key: number): number => DEFAULT_KEYS.first + key * DEFAULT_KEYS.step;
@@ -101,7 +101,7 @@ const toggleOf = (key: number): number =>
 function readOf(key: number, draw: number): Access {
   const id = idOf(key);
   const last = id + (RANGE_ROWS - 1) * DEFAULT_KEYS.step;
-  const isRange = below(redraw(draw, DRAW.what), CHOICES) === 0;
+  const isRange = randomIntBelow(deriveRandom(draw, DRAW.what), CHOICES) === 0;
   const where: readonly Condition[] = isRange
     ? [
         { column: 'id', is: '>=', value: id },
@@ -112,9 +112,9 @@ function readOf(key: number, draw: number): Access {
 }
 
 function writeOf(key: number, draw: number): Access {
-  const value = itemFor(redraw(draw, DRAW.item));
+  const value = itemFor(deriveRandom(draw, DRAW.item));
   const set = [{ column: 'item', value }];
-  const choice = below(redraw(draw, DRAW.what), CHOICES);
+  const choice = randomIntBelow(deriveRandom(draw, DRAW.what), CHOICES);
   const id = choice < 2 ? toggleOf(key) : idOf(key);
   const where: readonly Condition[] = [{ column: 'id', is: '=', value: id }];
   switch (choice) {

@@ -33,7 +33,7 @@ export interface Delivery<M extends Message = Message> {
  * How long a timer runs: a whole number of microseconds, a draw from a named latency table
  * (times `permille`/1000), or a uniform draw from `fromUs` up to but excluding `toUs`.
  */
-export type Delay =
+export type TimerDelay =
   | Micros
   | { readonly table: string; readonly permille?: number; readonly extraUs?: Micros }
   | { readonly fromUs: Micros; readonly toUs: Micros };
@@ -44,7 +44,7 @@ export type Effect =
   | {
       readonly kind: 'arm';
       readonly timer: string;
-      readonly delay: Delay;
+      readonly delay: TimerDelay;
       readonly message: Message;
     }
   | { readonly kind: 'disarm'; readonly timer: string }
@@ -52,10 +52,10 @@ export type Effect =
   | { readonly kind: 'note'; readonly note: Note };
 
 /** What a rule returns: the next context, and what it asks for. */
-export type Outcome<C> = readonly [context: C, effects: readonly Effect[]];
+export type RuleResult<C> = readonly [context: C, effects: readonly Effect[]];
 
 /** A protocol rule: pure, told when by the chart. */
-export type Rule<C, D> = (context: C, delivery: D) => Outcome<C>;
+export type Rule<C, D> = (context: C, delivery: D) => RuleResult<C>;
 
 export const NO_EFFECTS: readonly Effect[] = [];
 
@@ -66,7 +66,7 @@ export const send = (to: ActorId, message: Message): Effect => ({ kind: 'send', 
  * Asks for a timer of this name, in the place of one that runs already; the message comes back when it is
  * due.
  */
-export const arm = (timer: string, delay: Delay, message: Message): Effect => ({
+export const arm = (timer: string, delay: TimerDelay, message: Message): Effect => ({
   kind: 'arm',
   timer,
   delay,
@@ -74,7 +74,7 @@ export const arm = (timer: string, delay: Delay, message: Message): Effect => ({
 });
 
 /** Asks the network itself to change, at once. */
-export const affect = (message: Message): Effect => ({ kind: 'affect', message });
+export const affectNetwork = (message: Message): Effect => ({ kind: 'affect', message });
 
 /** Takes back a timer by its name, or with `*` all that the actor has armed. */
 export const disarm = (timer: string): Effect => ({ kind: 'disarm', timer });

@@ -1,8 +1,8 @@
 import type { ActorId, Message } from './effect.ts';
-import type { System } from './model.ts';
+import type { SystemTypes } from './model.ts';
 import type { Micros } from './time.ts';
 
-interface Carrying<M extends Message> {
+interface EnvelopeOf<M extends Message> {
   /** Order of scheduling: unique in the run, and the tie-break between equal times. */
   readonly order: number;
   readonly type: M['type'];
@@ -23,10 +23,10 @@ interface Carrying<M extends Message> {
  * the `Delivery` its receiver's rule is given: XState hands actions only a context and an event, but a rule needs the
  * time and may need luck. So delivery makes no object.
  */
-export type Envelope<M extends Message> = M extends Message ? Carrying<M> : never;
+export type Envelope<M extends Message> = M extends Message ? EnvelopeOf<M> : never;
 
 /** One event of a system, as it really happened: what arrived, what the rule reported, what it sent. */
-export interface SimEvent<S extends System> {
+export interface SimEvent<S extends SystemTypes> {
   /** Number of this event in the run, from 1. */
   readonly count: number;
   readonly timeUs: Micros;

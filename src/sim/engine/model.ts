@@ -3,13 +3,13 @@ import type { ActorId, Message, Note } from './effect.ts';
 import type { Micros, Position } from './time.ts';
 
 /** A machine and what its first context is made from. */
-export interface Birth {
+export interface ActorSpec {
   readonly machine: AnyStateMachine;
   readonly input: unknown;
 }
 
 /** A message about to leave, with the luck that decides its fate. */
-export interface Envelope {
+export interface OutgoingMessage {
   readonly from: ActorId;
   readonly to: ActorId;
   readonly message: Message;
@@ -23,58 +23,58 @@ export interface Transmission<N> {
   readonly delayUs: Micros;
   readonly lost: string | null;
   /** Time to a second arrival of the same message; null when it arrives once. */
-  readonly againUs: Micros | null;
+  readonly duplicateUs: Micros | null;
 }
 
 /** A message that starts without having been sent by an actor. */
-export interface Post {
+export interface ExternalMessage {
   readonly to: ActorId;
   readonly message: Message;
 }
 
 /** An action from outside, at a place in the run. */
-export interface Scheduled {
+export interface ScheduledIntervention {
   readonly at: Position;
 }
 
 /** The message by which an action from outside is told. */
-export interface Intervened<I extends Scheduled> {
+export interface InterventionMessage<I extends ScheduledIntervention> {
   readonly type: 'INTERVENTION';
   readonly intervention: I;
 }
 
 /** What a system is made of, as types: each has its own, and whatever happens in it is told in them. */
-export interface System {
+export interface SystemTypes {
   readonly network: unknown;
-  readonly intervention: Scheduled;
+  readonly intervention: ScheduledIntervention;
   readonly note: Note;
   readonly message: Message;
 }
 
 /** What an action from outside does at once: a new network, messages to actors, facts to tell. */
-export interface Reaction<S extends System> {
+export interface InterventionResult<S extends SystemTypes> {
   readonly network: S['network'];
-  readonly posts: readonly Post[];
+  readonly messages: readonly ExternalMessage[];
   readonly notes: readonly S['note'][];
 }
 
 /** Everything the kernel does not know: who the actors are and how the network between them behaves. */
-export interface Model<S extends System> {
+export interface SystemModel<S extends SystemTypes> {
   readonly network: S['network'];
   /** Messages delivered at time 0. */
-  readonly start: readonly Post[];
+  readonly initialMessages: readonly ExternalMessage[];
   /** The machine of an actor that is heard of for the first time. */
-  birth(id: ActorId): Birth;
+  actorSpec(id: ActorId): ActorSpec;
   /** Decides one message's fate. Pure. */
-  transmit(network: S['network'], envelope: Envelope): Transmission<S['network']>;
+  transmit(network: S['network'], outgoing: OutgoingMessage): Transmission<S['network']>;
   /** A draw from a named latency table, for a timer of the given actor. Pure. */
-  sample(table: string, actor: ActorId, network: S['network'], random: number): Micros;
+  sampleLatency(table: string, actor: ActorId, network: S['network'], random: number): Micros;
   /** Carries out an action from outside; `actorExists` tells the actors that exist by then. Pure. */
-  react(
+  applyIntervention(
     network: S['network'],
     intervention: S['intervention'],
     actorExists: (actor: ActorId) => boolean,
-  ): Reaction<S>;
+  ): InterventionResult<S>;
   /** Carries out what a rule asks of the network, where one does. Pure. */
-  affect?(network: S['network'], message: Message): Reaction<S>;
+  affect?(network: S['network'], message: Message): InterventionResult<S>;
 }

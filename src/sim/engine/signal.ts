@@ -9,4 +9,4 @@ export interface Signal<T extends string> {
 export const signal = <T extends string>(type: T): Signal<T> => ({ type });
 
 /** The deliveries of a union of signals. */
-export type Signals<T extends string> = T extends string ? Delivery<Signal<T>> : never;
+export type SignalDelivery<T extends string> = T extends string ? Delivery<Signal<T>> : never;

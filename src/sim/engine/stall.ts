@@ -15,8 +15,8 @@ const MAX_LOOP_STEPS = 1_000_000;
 export class LoopLimitError extends InvariantError {}
 
 /** Call on every iteration of a loop that ends only if the pages it follows are intact. */
-export function guardLoop(steps: number, what: string): void {
-  if (steps >= MAX_LOOP_STEPS) throw new LoopLimitError(`${what} is in an endless loop`);
+export function checkLoopLimit(steps: number, description: string): void {
+  if (steps >= MAX_LOOP_STEPS) throw new LoopLimitError(`${description} is in an endless loop`);
 }
 
 /** The run cannot get past the event at `at`. The kernel that throws this still stands just before that event. */

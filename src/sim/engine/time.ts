@@ -11,9 +11,9 @@ export interface Position {
 }
 
 /** The position after every event of a microsecond. */
-export const afterAll = (timeUs: Micros): Position => ({ timeUs, n: Number.MAX_SAFE_INTEGER });
+export const endOfInstant = (timeUs: Micros): Position => ({ timeUs, n: Number.MAX_SAFE_INTEGER });
 
-export const START: Position = { timeUs: 0, n: 0 };
+export const START_POSITION: Position = { timeUs: 0, n: 0 };
 
 /** Negative, zero or positive as `a` lies before, at or after `b`. */
 export const comparePositions = (a: Position, b: Position): number =>

@@ -3,20 +3,27 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SimEvent } from './happening.ts';
 import { Kernel } from './kernel/kernel.ts';
-import { comparePositions, afterAll as endOf, type Position } from './time.ts';
-import { type Memory, Timeline } from './timeline.ts';
-import { type Act, digest, frozen, placeOf, type Toy, toyModel } from './toy.testkit.ts';
+import { comparePositions, endOfInstant as endOf, type Position } from './time.ts';
+import { type RetentionPolicy, Timeline } from './timeline.ts';
+import {
+  freezingDriver,
+  kernelDigest,
+  positionOf,
+  type ToyAct,
+  type ToySystem,
+  toyModel,
+} from './toy.testkit.ts';
 
 const SEED = 3;
 /** So little that a short run needs everything that a long one does. */
-const SMALL: Memory = { spacing: 16, near: 96, density: 6, page: 32, pages: 3 };
+const SMALL: RetentionPolicy = { spacing: 16, denseWindow: 96, density: 6, pageSize: 32, pages: 3 };
 
-const act = (timeUs: number, n: number, does: Act['does'], to = 'S1'): Act => ({
+const act = (timeUs: number, n: number, does: ToyAct['does'], to = 'S1'): ToyAct => ({
   at: { timeUs, n },
   does,
   to,
 });
-const busy: readonly Act[] = [
+const busy: readonly ToyAct[] = [
   act(90, 0, 'CHOKE', 'S2'),
   act(200, 1, 'KILL', 'S1'),
   act(200, 1, 'slow', 'S3'),
@@ -25,16 +32,16 @@ const busy: readonly Act[] = [
   act(700, 3, 'REVIVE', 'S1'),
 ];
 
-const open = (acts: readonly Act[], memory?: Memory) =>
-  new Timeline(toyModel(), SEED, acts, frozen(), memory);
+const open = (acts: readonly ToyAct[], memory?: RetentionPolicy) =>
+  new Timeline(toyModel(), SEED, acts, freezingDriver(), memory);
 
 /** A run played straight from its start, which knows nothing of time travel. */
 class Straight {
-  readonly #acts: readonly Act[];
-  readonly #kernel: Kernel<Toy>;
-  readonly events: SimEvent<Toy>[] = [];
+  readonly #acts: readonly ToyAct[];
+  readonly #kernel: Kernel<ToySystem>;
+  readonly events: SimEvent<ToySystem>[] = [];
 
-  constructor(acts: readonly Act[]) {
+  constructor(acts: readonly ToyAct[]) {
     this.#acts = acts;
     this.#kernel = new Kernel(toyModel(), SEED, acts);
   }
@@ -43,23 +50,23 @@ class Straight {
   countAt(to: Position): number {
     for (;;) {
       const last = this.events.at(-1);
-      if (last !== undefined && comparePositions(placeOf(last), to) > 0) break;
+      if (last !== undefined && comparePositions(positionOf(last), to) > 0) break;
       const next = this.#kernel.step();
       if (next === null) break;
       this.events.push(next);
     }
-    return this.events.findLastIndex((each) => comparePositions(placeOf(each), to) <= 0) + 1;
+    return this.events.findLastIndex((each) => comparePositions(positionOf(each), to) <= 0) + 1;
   }
 
   digestAt(to: Position): string {
     const kernel = new Kernel(toyModel(), SEED, this.#acts);
     const count = this.countAt(to);
     while (kernel.count < count) kernel.step();
-    kernel.settle(to.timeUs);
-    return digest(kernel);
+    kernel.advanceClock(to.timeUs);
+    return kernelDigest(kernel);
   }
 
-  between(from: Position, to: Position): readonly SimEvent<Toy>[] {
+  between(from: Position, to: Position): readonly SimEvent<ToySystem>[] {
     return this.events.slice(this.countAt(from), this.countAt(to));
   }
 }
@@ -72,31 +79,31 @@ const same = (actual: unknown, expected: unknown): void => {
 type Line = ReturnType<typeof open>;
 
 /** Another list of acts, and back to the present. */
-function rerun(line: Line, acts: readonly Act[], present = line.position): void {
-  line.replan(acts);
+function rerun(line: Line, acts: readonly ToyAct[], present = line.position): void {
+  line.setInterventions(acts);
   line.seek(present);
 }
 
 /** Walks about in a timeline and compares every place it comes to with a straight run. */
 class Walker {
-  #acts: readonly Act[] = [];
+  #acts: readonly ToyAct[] = [];
   #line: Line = open(this.#acts, SMALL);
   #straight = new Straight(this.#acts);
-  #undone: Act[] = [];
+  #undone: ToyAct[] = [];
 
-  rerun(acts: readonly Act[], present?: Position): void {
+  rerun(acts: readonly ToyAct[], present?: Position): void {
     rerun(this.#line, acts, present);
     this.#remember(acts);
     if (present !== undefined) this.#expectAt(present);
   }
 
-  #remember(acts: readonly Act[]): void {
+  #remember(acts: readonly ToyAct[]): void {
     this.#acts = acts;
     this.#straight = new Straight(acts);
   }
 
   /** An act at the present, or at a place that may lie in the past or among events of one time. */
-  act(does: Act['does'], at: Position | null): void {
+  act(does: ToyAct['does'], at: Position | null): void {
     const place = at ?? this.#line.position;
     const acts = [...this.#acts, { at: place, does, to: does === 'KILL' ? 'W' : 'S2' }];
     this.#undone = [];
@@ -129,7 +136,7 @@ class Walker {
   advance(spanUs: number, events: number): void {
     const toUs = this.#line.position.timeUs + spanUs;
     const before = this.#line.count;
-    if (this.#line.onward(endOf(toUs), events)) this.#expectAt(endOf(toUs));
+    if (this.#line.advanceTo(endOf(toUs), events)) this.#expectAt(endOf(toUs));
     else expect(this.#line.count).toBe(before + events);
   }
 
@@ -155,7 +162,7 @@ class Walker {
 
   check(from: Position, to: Position): void {
     const { position, edge, edgeCount } = this.#line;
-    expect(digest(this.#line.world)).toBe(this.#straight.digestAt(position));
+    expect(kernelDigest(this.#line.kernel)).toBe(this.#straight.digestAt(position));
     expect(comparePositions(position, edge)).toBeLessThanOrEqual(0);
     expect(edgeCount).toBe(this.#straight.countAt(edge));
     const end = comparePositions(to, edge) < 0 ? to : edge;
@@ -178,7 +185,7 @@ describe('a timeline', () => {
     ),
     n: fc.oneof(fc.nat(6), fc.constant(Number.MAX_SAFE_INTEGER)),
   });
-  const does = fc.constantFrom<Act['does'][]>('KILL', 'CHOKE', 'slow', 'REVIVE', 'storm');
+  const does = fc.constantFrom<ToyAct['does'][]>('KILL', 'CHOKE', 'slow', 'REVIVE', 'storm');
   type Move = (walker: Walker) => void;
   const move: fc.Arbitrary<readonly [string, Move]> = fc.oneof(
     place.map((to) => [`seek ${to.timeUs}.${to.n}`, (w: Walker) => w.seek(to)] as const),
@@ -218,7 +225,7 @@ describe('a timeline', () => {
     const line = open(busy, SMALL);
     line.seek({ timeUs: 900, n: 0 });
     for (const event of straight.events.toReversed()) {
-      line.seek(placeOf(event));
+      line.seek(positionOf(event));
       expect(line.count).toBe(event.count);
       expect(line.eventAt(line.count)).toEqual(event);
     }
@@ -250,11 +257,11 @@ describe('a timeline', () => {
     for (let i = 1; i <= 6_000; i++) {
       straight.step();
       line.stepForward();
-      if (i % 61 === 0) moments.push([straight.position, digest(straight)]);
+      if (i % 61 === 0) moments.push([straight.position, kernelDigest(straight)]);
     }
     for (const [position, was] of [...moments, ...moments.toReversed()]) {
       line.seek(position);
-      expect(digest(line.world)).toBe(was);
+      expect(kernelDigest(line.kernel)).toBe(was);
     }
     expect(line.edgeCount).toBe(6_000);
   });
@@ -275,9 +282,9 @@ describe('a timeline', () => {
 
   it('knows the furthest moment it computed, and keeps it when going back', () => {
     const line = open(busy, SMALL);
-    expect(line.onward(endOf(400), 10)).toBe(false);
+    expect(line.advanceTo(endOf(400), 10)).toBe(false);
     expect([line.count, line.edgeCount]).toEqual([10, 10]);
-    expect(line.onward(endOf(403), 10_000)).toBe(true);
+    expect(line.advanceTo(endOf(403), 10_000)).toBe(true);
     const { edge, edgeCount } = line;
     expect(edge.timeUs).toBe(403);
     line.stepBack();
@@ -303,8 +310,8 @@ describe('a timeline', () => {
   });
 
   it('keeps the account of a landmark as long as the run, and no longer', () => {
-    const isLandmark = ({ count }: SimEvent<Toy>): boolean => count % 50 === 7;
-    const line = new Timeline(toyModel(), SEED, busy, frozen(), SMALL, isLandmark);
+    const isLandmark = ({ count }: SimEvent<ToySystem>): boolean => count % 50 === 7;
+    const line = new Timeline(toyModel(), SEED, busy, freezingDriver(), SMALL, isLandmark);
     const counts = () => line.landmarks.map(({ count }) => count);
     line.seek(endOf(3_000));
     const all = Array.from({ length: line.edgeCount }, (_, i) => i + 1);
@@ -324,7 +331,7 @@ describe('a timeline', () => {
     const straight = new Straight(busy);
     line.seek(endOf(3_000));
     line.seek({ timeUs: 1_000, n: 2 });
-    expect(digest(line.world)).toBe(straight.digestAt({ timeUs: 1_000, n: 2 }));
+    expect(kernelDigest(line.kernel)).toBe(straight.digestAt({ timeUs: 1_000, n: 2 }));
     expect(line.oldestCachedCount).toBe(1);
   });
 });

@@ -1,7 +1,7 @@
 /** A small world with everything the kernel can do: loss, ties, timers, nesting, late births. */
 import { setup } from 'xstate';
-import { compiled, type Driver, type Stepped } from './charts/driver.ts';
-import { protocolActions, step } from './charts/step.ts';
+import { type ChartDriver, createCompiledDriver, type TransitionResult } from './charts/driver.ts';
+import { protocolActions, ruleAction } from './charts/step.ts';
 import { AppendLog } from './containers/append-log.ts';
 import {
   type ActorId,
@@ -11,13 +11,19 @@ import {
   type Effect,
   type Message,
   type Note,
-  type Outcome,
+  type RuleResult,
   send,
 } from './effect.ts';
 import type { Envelope, SimEvent } from './happening.ts';
 import type { Kernel } from './kernel/kernel.ts';
-import type { Birth, Model, Post, Scheduled, System } from './model.ts';
-import { below } from './random/chance.ts';
+import type {
+  ActorSpec,
+  ExternalMessage,
+  ScheduledIntervention,
+  SystemModel,
+  SystemTypes,
+} from './model.ts';
+import { randomIntBelow } from './random/chance.ts';
 import type { Position } from './time.ts';
 
 interface Write extends Message {
@@ -33,7 +39,7 @@ const note = (type: string, lsn: number): Effect => {
   const entry: Note & { readonly lsn: number } = { type, lsn };
   return { kind: 'note', note: entry };
 };
-const bare = (type: string): Message => ({ type });
+const bareMessage = (type: string): Message => ({ type });
 
 interface Writer {
   readonly segments: readonly ActorId[];
@@ -41,24 +47,24 @@ interface Writer {
   readonly waiting: readonly { readonly lsn: number; readonly acks: number }[];
 }
 
-const toAll = ({ segments }: Writer, lsn: number): readonly Effect[] =>
+const sendToSegments = ({ segments }: Writer, lsn: number): readonly Effect[] =>
   segments.map((segment) => send(segment, { type: 'WRITE', lsn } as Write));
 
-function issue(writer: Writer): Outcome<Writer> {
+function issue(writer: Writer): RuleResult<Writer> {
   const lsn = writer.lsn + 1;
   const waiting = [...writer.waiting, { lsn, acks: 0 }].slice(-8);
   return [
     { ...writer, lsn, waiting },
     [
       note('issued', lsn),
-      ...toAll(writer, lsn),
-      arm('tick', { fromUs: 5, toUs: 40 }, bare('TICK')),
-      arm('resend', 200, bare('RESEND')),
+      ...sendToSegments(writer, lsn),
+      arm('tick', { fromUs: 5, toUs: 40 }, bareMessage('TICK')),
+      arm('resend', 200, bareMessage('RESEND')),
     ],
   ];
 }
 
-function onAck(writer: Writer, { message }: Delivery<LsnMessage>): Outcome<Writer> {
+function onAck(writer: Writer, { message }: Delivery<LsnMessage>): RuleResult<Writer> {
   const { lsn } = message;
   const updated = writer.waiting.map((each) =>
     each.lsn === lsn ? { lsn, acks: each.acks + 1 } : each,
@@ -66,16 +72,22 @@ function onAck(writer: Writer, { message }: Delivery<LsnMessage>): Outcome<Write
   const waiting = updated.filter(({ acks }) => acks < 4);
   if (waiting.length === updated.length) return [{ ...writer, waiting }, []];
   const news = lsn % 5 === 0 ? [send(`L${lsn % 3}`, { type: 'NEWS', lsn } as LsnMessage)] : [];
-  const quiet = waiting.length === 0 ? [disarm('resend')] : [];
-  return [{ ...writer, waiting }, [note('committed', lsn), ...news, ...quiet]];
+  const stopResend = waiting.length === 0 ? [disarm('resend')] : [];
+  return [{ ...writer, waiting }, [note('committed', lsn), ...news, ...stopResend]];
 }
 
-const resend = (writer: Writer): Outcome<Writer> => [
+const resend = (writer: Writer): RuleResult<Writer> => [
   writer,
-  [...writer.waiting.flatMap(({ lsn }) => toAll(writer, lsn)), arm('resend', 200, bare('RESEND'))],
+  [
+    ...writer.waiting.flatMap(({ lsn }) => sendToSegments(writer, lsn)),
+    arm('resend', 200, bareMessage('RESEND')),
+  ],
 ];
-const start = (writer: Writer): Outcome<Writer> => [writer, [arm('tick', 0, bare('TICK'))]];
-const stop = (writer: Writer): Outcome<Writer> => [writer, [disarm('*')]];
+const start = (writer: Writer): RuleResult<Writer> => [
+  writer,
+  [arm('tick', 0, bareMessage('TICK'))],
+];
+const stop = (writer: Writer): RuleResult<Writer> => [writer, [disarm('*')]];
 
 const writerMachine = setup({
   types: {} as { context: Writer; events: Delivery; input: readonly ActorId[] },
@@ -87,14 +99,17 @@ const writerMachine = setup({
   states: {
     open: {
       on: {
-        START: { actions: step(start) },
-        TICK: { actions: step(issue) },
-        ACK: { actions: step(onAck) as never },
-        RESEND: { actions: step(resend) },
-        KILL: { target: 'down', actions: step(stop) },
+        START: { actions: ruleAction(start) },
+        TICK: { actions: ruleAction(issue) },
+        ACK: { actions: ruleAction(onAck) as never },
+        RESEND: { actions: ruleAction(resend) },
+        KILL: { target: 'down', actions: ruleAction(stop) },
       },
     },
-    down: { after: { 300: { target: 'open', actions: step(start) } }, on: { REVIVE: 'open' } },
+    down: {
+      after: { 300: { target: 'open', actions: ruleAction(start) } },
+      on: { REVIVE: 'open' },
+    },
   },
 });
 
@@ -104,7 +119,7 @@ interface Segment {
   readonly gossiping: boolean;
 }
 
-const persist = (segment: Segment, { message }: Delivery<Write>): Outcome<Segment> => [
+const persist = (segment: Segment, { message }: Delivery<Write>): RuleResult<Segment> => [
   segment,
   [
     arm(`persist ${message.lsn % 4}`, { table: 'disk', permille: 1_500, extraUs: 1 }, {
@@ -114,27 +129,29 @@ const persist = (segment: Segment, { message }: Delivery<Write>): Outcome<Segmen
   ],
 ];
 
-function hold(segment: Segment, { message }: Delivery<LsnMessage>): Outcome<Segment> {
+function onPersisted(segment: Segment, { message }: Delivery<LsnMessage>): RuleResult<Segment> {
   const { lsn } = message;
   const held = segment.held.push(lsn);
-  const gossip = segment.gossiping ? [] : [arm('gossip', { fromUs: 20, toUs: 60 }, bare('GOSSIP'))];
+  const gossip = segment.gossiping
+    ? []
+    : [arm('gossip', { fromUs: 20, toUs: 60 }, bareMessage('GOSSIP'))];
   return [
     { ...segment, held: held.drop(held.length - 20), gossiping: true },
     [note('held', lsn), send('W', { type: 'ACK', lsn } as LsnMessage), ...gossip],
   ];
 }
 
-function gossip(segment: Segment, { random }: Delivery): Outcome<Segment> {
-  const peer = segment.peers[below(random, segment.peers.length)] ?? 'S0';
+function gossip(segment: Segment, { random }: Delivery): RuleResult<Segment> {
+  const peer = segment.peers[randomIntBelow(random, segment.peers.length)] ?? 'S0';
   const message: LsnMessage = { type: 'PUSH', lsn: segment.held.last ?? 0 };
   return [{ ...segment, gossiping: false }, [send(peer, message)]];
 }
 
-const fill = (segment: Segment, { message }: Delivery<LsnMessage>): Outcome<Segment> =>
+const onPush = (segment: Segment, { message }: Delivery<LsnMessage>): RuleResult<Segment> =>
   [...segment.held].includes(message.lsn)
     ? [segment, []]
     : [{ ...segment, held: segment.held.push(message.lsn) }, [note('filled', message.lsn)]];
-const forget = (segment: Segment): Outcome<Segment> => [
+const onKill = (segment: Segment): RuleResult<Segment> => [
   { ...segment, gossiping: false },
   [disarm('*')],
 ];
@@ -154,15 +171,15 @@ const segmentMachine = setup({
     up: {
       initial: 'normal',
       on: {
-        PERSISTED: { actions: step(hold) as never },
-        PUSH: { actions: step(fill) as never },
-        KILL: { target: 'down', actions: step(forget) },
+        PERSISTED: { actions: ruleAction(onPersisted) as never },
+        PUSH: { actions: ruleAction(onPush) as never },
+        KILL: { target: 'down', actions: ruleAction(onKill) },
       },
       states: {
         normal: {
           on: {
-            WRITE: { actions: step(persist) as never },
-            GOSSIP: { actions: step(gossip) },
+            WRITE: { actions: ruleAction(persist) as never },
+            GOSSIP: { actions: ruleAction(gossip) },
             CHOKE: 'busy',
           },
         },
@@ -188,7 +205,7 @@ const listenerMachine = setup({
     NEWS: {
       target: '.fresh',
       reenter: true,
-      actions: step((c: Listener, { message }: Delivery<LsnMessage>) => [
+      actions: ruleAction((c: Listener, { message }: Delivery<LsnMessage>) => [
         { news: [...c.news, message.lsn].slice(-5) },
         [],
       ]) as never,
@@ -197,7 +214,7 @@ const listenerMachine = setup({
   states: { fresh: { after: { 120: 'stale' } }, stale: {} },
 });
 
-export interface Act extends Scheduled {
+export interface ToyAct extends ScheduledIntervention {
   readonly does: 'KILL' | 'REVIVE' | 'CHOKE' | 'slow' | 'storm';
   readonly to: ActorId;
 }
@@ -206,47 +223,48 @@ interface ToyNetwork {
   readonly slow: readonly ActorId[];
   readonly lossPpm: number;
   /** Messages handed over: a network may carry state. */
-  readonly carried: number;
+  readonly sentCount: number;
 }
 
-export interface Toy extends System {
+export interface ToySystem extends SystemTypes {
   readonly network: ToyNetwork;
-  readonly intervention: Act;
+  readonly intervention: ToyAct;
 }
 
-const names = (count: number): readonly ActorId[] =>
+const segmentIds = (count: number): readonly ActorId[] =>
   Array.from({ length: count }, (_, i) => `S${i}`);
 
-function birth(id: ActorId, segments: readonly ActorId[]): Birth {
+function toyActorSpec(id: ActorId, segments: readonly ActorId[]): ActorSpec {
   if (id === 'W') return { machine: writerMachine, input: segments };
   if (id.startsWith('L')) return { machine: listenerMachine, input: undefined };
   return { machine: segmentMachine, input: segments.filter((other) => other !== id) };
 }
 
 /** One writer and six segments in which many things happen in the same microsecond. */
-export function toyModel(segmentCount = 6): Model<Toy> {
-  const segments = names(segmentCount);
+export function toyModel(segmentCount = 6): SystemModel<ToySystem> {
+  const segments = segmentIds(segmentCount);
   return {
-    network: { slow: [], lossPpm: 30_000, carried: 0 },
-    start: [{ to: 'W', message: bare('START') }],
-    birth: (id) => birth(id, segments),
+    network: { slow: [], lossPpm: 30_000, sentCount: 0 },
+    initialMessages: [{ to: 'W', message: bareMessage('START') }],
+    actorSpec: (id) => toyActorSpec(id, segments),
     transmit: (network, { from, to, delayRandom, lossRandom }) => ({
-      network: { ...network, carried: network.carried + 1 },
+      network: { ...network, sentCount: network.sentCount + 1 },
       delayUs:
-        below(delayRandom, 6) * 5 + (network.slow.some((id) => id === from || id === to) ? 50 : 0),
-      lost: below(lossRandom, 1_000_000) < network.lossPpm ? 'on the way' : null,
-      againUs: lossRandom % 50 === 0 ? 7 : null,
+        randomIntBelow(delayRandom, 6) * 5 +
+        (network.slow.some((id) => id === from || id === to) ? 50 : 0),
+      lost: randomIntBelow(lossRandom, 1_000_000) < network.lossPpm ? 'on the way' : null,
+      duplicateUs: lossRandom % 50 === 0 ? 7 : null,
     }),
-    sample: (table, actor, { slow }, random) =>
-      below(random, table === 'disk' ? 12 : 2) * (slow.includes(actor) ? 10 : 1),
-    react: (network, { does, to }) => {
+    sampleLatency: (table, actor, { slow }, random) =>
+      randomIntBelow(random, table === 'disk' ? 12 : 2) * (slow.includes(actor) ? 10 : 1),
+    applyIntervention: (network, { does, to }) => {
       const notes: readonly Note[] = [{ type: does }];
       if (does === 'slow')
-        return { network: { ...network, slow: [...network.slow, to] }, posts: [], notes };
+        return { network: { ...network, slow: [...network.slow, to] }, messages: [], notes };
       if (does === 'storm')
-        return { network: { ...network, lossPpm: 500_000 }, posts: [], notes: [] };
-      const posts: readonly Post[] = [{ to, message: bare(does) }];
-      return { network, posts, notes };
+        return { network: { ...network, lossPpm: 500_000 }, messages: [], notes: [] };
+      const messages: readonly ExternalMessage[] = [{ to, message: bareMessage(does) }];
+      return { network, messages, notes };
     },
   };
 }
@@ -258,8 +276,8 @@ function deepFreeze(value: unknown): void {
 }
 
 /** Freezes whatever a rule returns, so that a change in place throws where it is made. */
-export function frozen(driver: Driver = compiled()): Driver {
-  return (...args): Stepped => {
+export function freezingDriver(driver: ChartDriver = createCompiledDriver()): ChartDriver {
+  return (...args): TransitionResult => {
     deepFreeze(args[2]);
     deepFreeze(args[3]);
     const stepped = driver(...args);
@@ -272,14 +290,14 @@ export function frozen(driver: Driver = compiled()): Driver {
 const byOrder = (a: Envelope<Message>, b: Envelope<Message>): number => a.order - b.order;
 
 /** Everything that a moment of a run consists of. */
-export const digest = (kernel: Kernel<Toy>): string =>
+export const kernelDigest = (kernel: Kernel<ToySystem>): string =>
   JSON.stringify({
     hash: kernel.hash(),
     position: kernel.position,
     count: kernel.count,
     applied: kernel.applied,
     network: kernel.network,
-    waiting: kernel.waiting.toSorted(byOrder),
+    waiting: kernel.pending.toSorted(byOrder),
     next: kernel.nextUs(),
     actors: kernel
       .actorIds()
@@ -290,4 +308,4 @@ export const digest = (kernel: Kernel<Toy>): string =>
       }),
   });
 
-export const placeOf = ({ timeUs, n }: SimEvent<System>): Position => ({ timeUs, n });
+export const positionOf = ({ timeUs, n }: SimEvent<SystemTypes>): Position => ({ timeUs, n });

@@ -3,7 +3,7 @@ import { AuroraCommits } from '../../analysis/history/commits/aurora-commits.ts'
 import { MirroredCommits } from '../../analysis/history/commits/mirrored-commits.ts';
 import type { AuroraEvent } from '../aurora/aurora-happening.ts';
 import type { SimEvent } from '../engine/happening.ts';
-import type { System } from '../engine/model.ts';
+import type { SystemTypes } from '../engine/model.ts';
 import type { BaselineEvent } from './baseline-happening.ts';
 
 // The compiler holds these: `tsc` fails when one system's readers take what happened on the other.
@@ -14,5 +14,5 @@ it('what happened on one system is refused by readers of the other', () => {
   expectTypeOf<AuroraEvent>().not.toExtend<BaselineEvent>();
   expectTypeOf<BaselineEvent['notes']>().not.toExtend<AuroraEvent['notes']>();
   expectTypeOf<BaselineEvent['envelope']>().not.toExtend<AuroraEvent['envelope']>();
-  expectTypeOf<SimEvent<System>>().not.toExtend<AuroraEvent>();
+  expectTypeOf<SimEvent<SystemTypes>>().not.toExtend<AuroraEvent>();
 });

@@ -1,6 +1,6 @@
 import type { EventFrom } from 'xstate';
 import type { SimEvent } from '../engine/happening.ts';
-import type { Intervened, System } from '../engine/model.ts';
+import type { InterventionMessage, SystemTypes } from '../engine/model.ts';
 import type { BaselineIntervention } from './act.ts';
 import type { blockVolumeMachine } from './block-volume.ts';
 import type { clientMachine } from './client.ts';
@@ -17,11 +17,11 @@ type Chart =
   | typeof loadMachine;
 
 /** The mirrored database as the engine knows it. */
-export interface Baseline extends System {
+export interface Baseline extends SystemTypes {
   readonly network: BaselineNetwork;
   readonly intervention: BaselineIntervention;
   readonly note: BaselineNote;
-  readonly message: EventFrom<Chart>['message'] | Intervened<BaselineIntervention>;
+  readonly message: EventFrom<Chart>['message'] | InterventionMessage<BaselineIntervention>;
 }
 
 export type BaselineEvent = SimEvent<Baseline>;

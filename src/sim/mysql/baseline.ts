@@ -5,7 +5,12 @@ import { freePage, type Page } from '../database/pages/page.ts';
 import { clientOf, sessionOfClient } from '../database/statements/connections.ts';
 import { type Bootstrap, bootstrapVolume } from '../database/volume.ts';
 import type { ActorId } from '../engine/effect.ts';
-import type { Birth, Model, Post, Reaction } from '../engine/model.ts';
+import type {
+  ActorSpec,
+  ExternalMessage,
+  InterventionResult,
+  SystemModel,
+} from '../engine/model.ts';
 import { signal } from '../engine/signal.ts';
 import type { BaselineAct } from './act.ts';
 import type { Baseline } from './baseline-happening.ts';
@@ -30,26 +35,26 @@ import { type Mysql, NO_COUNTERS, newMemory } from './server/mysql.ts';
 import { activeMachine, standbyMachine } from './server/mysql-chart.ts';
 
 /** Mirrored MySQL over EBS (SIGMOD'17 §3.1), as a model for the same engine. */
-export function baselineModel(config: BaselineConfig): Model<Baseline> {
+export function baselineModel(config: BaselineConfig): SystemModel<Baseline> {
   const { groups, pagesPerGroup, volume, workload, comparing } = config;
   const boot = bootstrapVolume(volume, { groups, pagesPerGroup }, comparing);
   const cast: Cast = { config, boot };
   const begin: SetWorkload = { type: 'SET_WORKLOAD', workload };
   return {
     network: { cast, slow: [] },
-    start: [
+    initialMessages: [
       { to: LOAD, message: begin },
       { to: INSTANCES.A, message: signal('BEAT') },
     ],
-    birth: (id) => birthOf(cast, id),
+    actorSpec: (id) => birthOf(cast, id),
     transmit,
-    sample: (table, actor, now, random) => workUs(now, table, actor, random),
-    react: (now, { act }) => reactTo(now, act),
+    sampleLatency: (table, actor, now, random) => workUs(now, table, actor, random),
+    applyIntervention: (now, { act }) => reactTo(now, act),
   };
 }
 
 /** The machine of an actor and what its first context is made from. */
-export function birthOf({ config, boot }: Cast, id: ActorId): Birth {
+export function birthOf({ config, boot }: Cast, id: ActorId): ActorSpec {
   const { zone, role } = placeOf(id);
   if (zone !== null && role === 'volume')
     return { machine: blockVolumeMachine, input: volumeInput(config, boot, zone, id) };
@@ -145,7 +150,7 @@ function loadInput({ workload, source, connections }: BaselineConfig): Load {
 }
 
 /** What an act does at once. */
-function reactTo(network: BaselineNetwork, act: BaselineAct): Reaction<Baseline> {
+function reactTo(network: BaselineNetwork, act: BaselineAct): InterventionResult<Baseline> {
   switch (act.op) {
     case 'crash':
       return posted(network, [{ to: act.target, message: signal('CRASH') }]);
@@ -188,20 +193,23 @@ const healed = ({ cast, slow }: BaselineNetwork, back: readonly ActorId[]): Base
   slow: slow.filter((id) => !back.includes(id)),
 });
 
-const posted = (network: BaselineNetwork, posts: readonly Post[]): Reaction<Baseline> => ({
+const posted = (
+  network: BaselineNetwork,
+  messages: readonly ExternalMessage[],
+): InterventionResult<Baseline> => ({
   network,
-  posts,
+  messages,
   notes: [],
 });
 
 /** A whole zone: instance, volume and mirror. Volumes come back before who reads them. */
-function zone(network: BaselineNetwork, az: Zone, down: boolean): Reaction<Baseline> {
+function zone(network: BaselineNetwork, az: Zone, down: boolean): InterventionResult<Baseline> {
   const members = membersOf(az);
   const message = signal(down ? 'CRASH' : 'RESTORE');
   const order = down ? members : members.toReversed();
   return {
     network: down ? network : healed(network, members),
-    posts: order.map((to) => ({ to, message })),
+    messages: order.map((to) => ({ to, message })),
     notes: [{ type: 'zone', az, state: down ? 'down' : 'restored' }],
   };
 }

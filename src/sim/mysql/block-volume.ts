@@ -2,7 +2,7 @@ import { setup } from 'xstate';
 import type { PageNo } from '../database/ids.ts';
 import { freePage, type Page } from '../database/pages/page.ts';
 import { each, get, put, remove, type SortedMap } from '../database/sorted-map.ts';
-import { protocolActions, step } from '../engine/charts/step.ts';
+import { protocolActions, ruleAction } from '../engine/charts/step.ts';
 import {
   type ActorId,
   arm,
@@ -10,10 +10,10 @@ import {
   disarm,
   type Effect,
   NO_EFFECTS,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../engine/effect.ts';
-import { type Signal, type Signals, signal } from '../engine/signal.ts';
+import { type Signal, type SignalDelivery, signal } from '../engine/signal.ts';
 import type { Micros } from '../engine/time.ts';
 import { bytesOf, iosOf, type Store, type VolumeBlock, written } from './blocks.ts';
 import type {
@@ -87,7 +87,7 @@ function occupancyUs({ iops, bytesPerSecond }: BlockVolume, job: Job): Micros {
 }
 
 /** A job is done at once while there is bandwidth, and otherwise in its turn. */
-function taken(volume: BlockVolume, job: Job, atUs: Micros): Outcome<BlockVolume> {
+function taken(volume: BlockVolume, job: Job, atUs: Micros): RuleResult<BlockVolume> {
   const { store, queue, busyUntilUs, unmirrored } = volume;
   if (queue.length === 0 && busyUntilUs <= atUs) return done(volume, job, atUs);
   const waiting = volumeWith(volume, store, [...queue, job], busyUntilUs, unmirrored);
@@ -96,7 +96,10 @@ function taken(volume: BlockVolume, job: Job, atUs: Micros): Outcome<BlockVolume
 }
 
 /** Bandwidth is free again: the next in the queue, and the turn after it. */
-function next(volume: BlockVolume, { atUs }: Delivery<Signal<'BANDWIDTH'>>): Outcome<BlockVolume> {
+function next(
+  volume: BlockVolume,
+  { atUs }: Delivery<Signal<'BANDWIDTH'>>,
+): RuleResult<BlockVolume> {
   const [job, ...queue] = volume.queue;
   if (job === undefined) return [volume, NO_EFFECTS];
   const { store, busyUntilUs, unmirrored } = volume;
@@ -107,7 +110,7 @@ function next(volume: BlockVolume, { atUs }: Delivery<Signal<'BANDWIDTH'>>): Out
   return [after, [...effects, turn]];
 }
 
-function done(volume: BlockVolume, job: Job, atUs: Micros): Outcome<BlockVolume> {
+function done(volume: BlockVolume, job: Job, atUs: Micros): RuleResult<BlockVolume> {
   const busyUntilUs = atUs + occupancyUs(volume, job);
   const { queue, unmirrored } = volume;
   if (job.kind === 'read') {
@@ -155,17 +158,19 @@ const pageOn = ({ pages }: Store, initial: BlockVolume['initial'], no: PageNo): 
 const write = (
   volume: BlockVolume,
   { message, atUs }: Delivery<WriteBlock | MirrorBlock>,
-): Outcome<BlockVolume> =>
+): RuleResult<BlockVolume> =>
   taken(volume, { kind: 'write', io: message.io, block: message.block }, atUs);
 
-const read = (volume: BlockVolume, { message, atUs }: Delivery<ReadVolume>): Outcome<BlockVolume> =>
-  taken(volume, { kind: 'read', what: message.what }, atUs);
+const read = (
+  volume: BlockVolume,
+  { message, atUs }: Delivery<ReadVolume>,
+): RuleResult<BlockVolume> => taken(volume, { kind: 'read', what: message.what }, atUs);
 
 /** The mirror has the block too: only now the instance is told (SIGMOD'17 §3.1: steps 1 and 2). */
 function mirrored(
   volume: BlockVolume,
   { message, atUs }: Delivery<Mirrored>,
-): Outcome<BlockVolume> {
+): RuleResult<BlockVolume> {
   const { io } = message;
   const waiting = get(volume.unmirrored, io);
   if (waiting === undefined) return [volume, NO_EFFECTS];
@@ -181,19 +186,19 @@ function mirrored(
 }
 
 /** Power lost: what waited for bandwidth is gone; what is stored stays. */
-function crash(volume: BlockVolume): Outcome<BlockVolume> {
+function crash(volume: BlockVolume): RuleResult<BlockVolume> {
   const { store, unmirrored } = volume;
   return [volumeWith(volume, store, [], 0, unmirrored), [disarm('*')]];
 }
 
 /** Back: whoever writes here repeats what was not answered, and so does this volume to its mirror. */
-const restore = (volume: BlockVolume): Outcome<BlockVolume> => [
+const restore = (volume: BlockVolume): RuleResult<BlockVolume> => [
   volume,
   [send(volume.owner, signal('VOLUME_UP')), ...repeated(volume)],
 ];
 
 /** The mirror is back: it is sent what it has not confirmed. */
-const repeat = (volume: BlockVolume): Outcome<BlockVolume> => [volume, repeated(volume)];
+const repeat = (volume: BlockVolume): RuleResult<BlockVolume> => [volume, repeated(volume)];
 
 function repeated({ mirror, unmirrored }: BlockVolume): readonly Effect[] {
   const effects: Effect[] = [];
@@ -209,7 +214,7 @@ type BlockVolumeEvent =
   | Delivery<MirrorBlock>
   | Delivery<Mirrored>
   | Delivery<ReadVolume>
-  | Signals<'BANDWIDTH' | 'VOLUME_UP' | 'CRASH' | 'RESTORE' | 'SLOW' | 'NORMAL'>;
+  | SignalDelivery<'BANDWIDTH' | 'VOLUME_UP' | 'CRASH' | 'RESTORE' | 'SLOW' | 'NORMAL'>;
 
 /** A block volume: serving at its speed, or down. It never votes: each one must take every write. */
 export const blockVolumeMachine = setup({
@@ -223,19 +228,19 @@ export const blockVolumeMachine = setup({
     up: {
       initial: 'normal',
       on: {
-        WRITE_BLOCK: { actions: step(write) },
-        MIRROR_BLOCK: { actions: step(write) },
-        MIRRORED: { actions: step(mirrored) },
-        READ_VOLUME: { actions: step(read) },
-        BANDWIDTH: { actions: step(next) },
-        VOLUME_UP: { actions: step(repeat) },
-        CRASH: { target: 'down', actions: step(crash) },
+        WRITE_BLOCK: { actions: ruleAction(write) },
+        MIRROR_BLOCK: { actions: ruleAction(write) },
+        MIRRORED: { actions: ruleAction(mirrored) },
+        READ_VOLUME: { actions: ruleAction(read) },
+        BANDWIDTH: { actions: ruleAction(next) },
+        VOLUME_UP: { actions: ruleAction(repeat) },
+        CRASH: { target: 'down', actions: ruleAction(crash) },
       },
       states: {
         normal: { on: { SLOW: { target: 'slow' } } },
         slow: { on: { NORMAL: { target: 'normal' }, RESTORE: { target: 'normal' } } },
       },
     },
-    down: { on: { RESTORE: { target: 'up', actions: step(restore) } } },
+    down: { on: { RESTORE: { target: 'up', actions: ruleAction(restore) } } },
   },
 });

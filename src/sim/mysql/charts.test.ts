@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { AnyStateMachine, StateValue } from 'xstate';
 import type { Statement } from '../database/statements/statement.ts';
-import { interpreted } from '../engine/charts/driver.ts';
+import { createInterpretedDriver } from '../engine/charts/driver.ts';
 import { Timeline } from '../engine/timeline.ts';
 import type { BaselineAct } from './act.ts';
 import { type BaselineTimeline, CONFIG, seconds, timelineOf } from './baseline.testkit.ts';
@@ -111,7 +111,7 @@ function takenIn(timeline: BaselineTimeline, untilUs: number): ReadonlySet<strin
     const event = timeline.stepForward();
     if (event === null) break;
     const { to, type } = event.envelope;
-    const actor = timeline.world.actor(to);
+    const actor = timeline.kernel.actor(to);
     if (actor === undefined) continue;
     const { machine, snapshot } = actor;
     const before = values.get(to) ?? machine.getInitialSnapshot({} as never, {}).value;
@@ -260,7 +260,12 @@ it('the fast driver and XState’s own agree, and a run can be sought', () => {
   for (const [changes, acts] of RUNS.slice(0, 4)) {
     const run = acts.map(([timeUs, act]) => ({ at: { timeUs, n: 0 }, act }));
     const fast = timelineOf(changes, acts);
-    const slow = new Timeline(baselineModel({ ...CONFIG, ...changes }), 7, run, interpreted());
+    const slow = new Timeline(
+      baselineModel({ ...CONFIG, ...changes }),
+      7,
+      run,
+      createInterpretedDriver(),
+    );
     const to = { timeUs: seconds(1), n: 5 };
     fast.seek(to);
     slow.seek(to);

@@ -7,17 +7,17 @@ import {
   type Queued,
   rollbackOf,
 } from '../database/statements/connections.ts';
-import { protocolActions, step } from '../engine/charts/step.ts';
+import { protocolActions, ruleAction } from '../engine/charts/step.ts';
 import {
   type ActorId,
   arm,
   type Delivery,
   disarm,
   NO_EFFECTS,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../engine/effect.ts';
-import { type Signals, signal } from '../engine/signal.ts';
+import { type SignalDelivery, signal } from '../engine/signal.ts';
 import type { Query, Reply, Submit } from './messages.ts';
 import { INSTANCES, peerOf } from './places.ts';
 
@@ -49,7 +49,7 @@ export const newClient = (id: ActorId, session: SessionId): Client => ({
   batches: 0,
 });
 
-function submit(client: Client, { message }: Delivery<Submit>): Outcome<Client> {
+function submit(client: Client, { message }: Delivery<Submit>): RuleResult<Client> {
   if (client.application && client.queue.length >= QUEUE_LIMIT) return [client, NO_EFFECTS];
   const batch = client.batches + 1;
   const { statements, text } = message;
@@ -58,7 +58,7 @@ function submit(client: Client, { message }: Delivery<Submit>): Outcome<Client> 
   return client.current === null ? next(queued) : [queued, NO_EFFECTS];
 }
 
-function next(client: Client): Outcome<Client> {
+function next(client: Client): RuleResult<Client> {
   const [current = null, ...queue] = client.queue;
   const { session, endpoint } = client;
   const updated: Client = { ...client, current, queue };
@@ -69,7 +69,7 @@ function next(client: Client): Outcome<Client> {
 }
 
 /** The answer is here: on with the next statement. Where nobody is open, the other instance is next. */
-function onReply(client: Client, { message }: Delivery<Reply>): Outcome<Client> {
+function onReply(client: Client, { message }: Delivery<Reply>): RuleResult<Client> {
   const after: Client = { ...client, queue: queueAfter(client, message) };
   if (!message.elsewhere) return next(after);
   const moved: Client = { ...after, endpoint: peerOf(client.endpoint), current: null };
@@ -87,13 +87,13 @@ function queueAfter({ queue, current, application }: Client, reply: Reply): read
 }
 
 /** Nobody answers: the machine is gone, and with it the connection. */
-function timedOut(client: Client): Outcome<Client> {
+function timedOut(client: Client): RuleResult<Client> {
   const { current } = client;
   const rest = client.queue.filter(({ batch }) => batch !== current?.batch);
   return next({ ...client, endpoint: peerOf(client.endpoint), queue: rest });
 }
 
-type ClientEvent = Delivery<Submit> | Delivery<Reply> | Signals<'TRY_AGAIN' | 'TIMEOUT'>;
+type ClientEvent = Delivery<Submit> | Delivery<Reply> | SignalDelivery<'TRY_AGAIN' | 'TIMEOUT'>;
 
 /** What is left after an answer decides where the connection stands. */
 const hasMore = (client: Client, reply: Reply): boolean => queueAfter(client, reply).length > 0;
@@ -113,32 +113,32 @@ export const clientMachine = setup({
   context: ({ input }) => input,
   initial: 'idle',
   states: {
-    idle: { on: { SUBMIT: { target: 'waiting', actions: step(submit) } } },
+    idle: { on: { SUBMIT: { target: 'waiting', actions: ruleAction(submit) } } },
     waiting: {
       on: {
-        SUBMIT: { actions: step(submit) },
+        SUBMIT: { actions: ruleAction(submit) },
         REPLY: [
-          { guard: 'refused', target: 'looking', actions: step(onReply) },
-          { guard: 'more', actions: step(onReply) },
-          { target: 'idle', actions: step(onReply) },
+          { guard: 'refused', target: 'looking', actions: ruleAction(onReply) },
+          { guard: 'more', actions: ruleAction(onReply) },
+          { target: 'idle', actions: ruleAction(onReply) },
         ],
         TIMEOUT: [
-          { guard: 'lastOne', target: 'idle', actions: step(timedOut) },
-          { actions: step(timedOut) },
+          { guard: 'lastOne', target: 'idle', actions: ruleAction(timedOut) },
+          { actions: ruleAction(timedOut) },
         ],
       },
     },
     looking: {
       on: {
-        SUBMIT: { actions: step(queueOnly) },
-        TRY_AGAIN: { target: 'waiting', actions: step(next) },
+        SUBMIT: { actions: ruleAction(queueOnly) },
+        TRY_AGAIN: { target: 'waiting', actions: ruleAction(next) },
       },
     },
   },
 });
 
 /** Work that comes while nobody is open waits. */
-function queueOnly(client: Client, delivery: Delivery<Submit>): Outcome<Client> {
+function queueOnly(client: Client, delivery: Delivery<Submit>): RuleResult<Client> {
   const [queued] = submit({ ...client, current: NOTHING }, delivery);
   return [{ ...queued, current: null }, NO_EFFECTS];
 }

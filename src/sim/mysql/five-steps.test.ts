@@ -114,7 +114,7 @@ it('every kind of block is written, and every byte is counted once', () => {
   const sums = new Map<string, number>();
   for (const { block, bytes } of only(timeline, seconds(2), 'write-begun'))
     sums.set(block, (sums.get(block) ?? 0) + bytes);
-  const { counters } = baselineViewOf(timeline.world);
+  const { counters } = baselineViewOf(timeline.kernel);
   expect([...sums.keys()].toSorted()).toEqual([
     'binlog',
     'checkpoint',

@@ -9,9 +9,16 @@ import {
   RECORDS_PAGE,
   type WorkloadConfig,
 } from '../database/workload.ts';
-import { protocolActions, step } from '../engine/charts/step.ts';
-import { arm, type Delivery, disarm, type Effect, type Outcome, send } from '../engine/effect.ts';
-import { type Signals, signal } from '../engine/signal.ts';
+import { protocolActions, ruleAction } from '../engine/charts/step.ts';
+import {
+  arm,
+  type Delivery,
+  disarm,
+  type Effect,
+  type RuleResult,
+  send,
+} from '../engine/effect.ts';
+import { type SignalDelivery, signal } from '../engine/signal.ts';
 import type { BaselineConfig } from './config.ts';
 import type { Burst, Raw, ReadOnce, SetWorkload, Submit } from './messages.ts';
 import { INSTANCES } from './places.ts';
@@ -24,7 +31,7 @@ export interface Load {
   readonly count: number;
 }
 
-function setWorkload(load: Load, { message }: Delivery<SetWorkload>): Outcome<Load> {
+function setWorkload(load: Load, { message }: Delivery<SetWorkload>): RuleResult<Load> {
   const { workload } = message;
   const { on, perSecond } = workload;
   const effects: Effect[] = [disarm('tick')];
@@ -33,7 +40,7 @@ function setWorkload(load: Load, { message }: Delivery<SetWorkload>): Outcome<Lo
 }
 
 /** One transaction starts, and the next is due after a time around the mean. */
-function tick(load: Load, { random }: Signals<'TICK'>): Outcome<Load> {
+function tick(load: Load, { random }: SignalDelivery<'TICK'>): RuleResult<Load> {
   const due = arm('tick', nextDue(load.workload), signal('TICK'));
   return [counted(load, 1), [due, transaction(load, random)]];
 }
@@ -59,7 +66,7 @@ function submitTo(load: Load, turn: number, statements: readonly Statement[]): E
 }
 
 /** So many write transactions at once, over all connections. */
-function burst(load: Load, { message, random }: Delivery<Burst>): Outcome<Load> {
+function burst(load: Load, { message, random }: Delivery<Burst>): RuleResult<Load> {
   const effects = burstOf(load.workload, message.count, random).map((statements, i) =>
     submitTo(load, load.count + i, statements),
   );
@@ -67,12 +74,16 @@ function burst(load: Load, { message, random }: Delivery<Burst>): Outcome<Load> 
 }
 
 /** One read of a row. */
-function readOnce(load: Load, { random }: Delivery<ReadOnce>): Outcome<Load> {
+function readOnce(load: Load, { random }: Delivery<ReadOnce>): RuleResult<Load> {
   const statements = nextTransaction({ ...load.workload, readPermille: 1000 }, random);
   return [counted(load, 1), [submitTo(load, load.count, statements)]];
 }
 
-type LoadEvent = Delivery<SetWorkload> | Delivery<Burst> | Delivery<ReadOnce> | Signals<'TICK'>;
+type LoadEvent =
+  | Delivery<SetWorkload>
+  | Delivery<Burst>
+  | Delivery<ReadOnce>
+  | SignalDelivery<'TICK'>;
 
 /** The application's load: one state, because a tick that is not armed never comes. */
 export const loadMachine = setup({
@@ -85,10 +96,10 @@ export const loadMachine = setup({
   states: {
     ready: {
       on: {
-        SET_WORKLOAD: { actions: step(setWorkload) },
-        TICK: { actions: step(tick) },
-        BURST: { actions: step(burst) },
-        READ_ONCE: { actions: step(readOnce) },
+        SET_WORKLOAD: { actions: ruleAction(setWorkload) },
+        TICK: { actions: ruleAction(tick) },
+        BURST: { actions: ruleAction(burst) },
+        READ_ONCE: { actions: ruleAction(readOnce) },
       },
     },
   },

@@ -1,9 +1,9 @@
 import type { Bootstrap } from '../database/volume.ts';
 import type { ActorId } from '../engine/effect.ts';
-import type { Envelope, Transmission } from '../engine/model.ts';
-import { below, redraw } from '../engine/random/chance.ts';
+import type { OutgoingMessage, Transmission } from '../engine/model.ts';
+import { deriveRandom, randomIntBelow } from '../engine/random/chance.ts';
 import { LATENCY_TABLES, type LatencyTableName } from '../engine/random/latency-tables.ts';
-import { quantileAt } from '../engine/random/quantiles.ts';
+import { sampleDurationUs } from '../engine/random/quantiles.ts';
 import type { Micros } from '../engine/time.ts';
 import type { BaselineConfig } from './config.ts';
 import { type Place, placeOf } from './places.ts';
@@ -33,14 +33,14 @@ const BLOCK_REQUESTS: readonly string[] = ['WRITE_BLOCK', 'MIRROR_BLOCK', 'READ_
  */
 export function transmit(
   network: BaselineNetwork,
-  { from, to, message, delayRandom }: Envelope,
+  { from, to, message, delayRandom }: OutgoingMessage,
 ): Transmission<BaselineNetwork> {
   const table = tableFor(placeOf(from), placeOf(to), message.type);
-  if (table === null) return { network, delayUs: 0, lost: null, againUs: null };
-  const drawn = quantileAt(LATENCY_TABLES[table], delayRandom);
+  if (table === null) return { network, delayUs: 0, lost: null, duplicateUs: null };
+  const drawn = sampleDurationUs(LATENCY_TABLES[table], delayRandom);
   const scaled = isSlow(network, from) || isSlow(network, to) ? drawn * SLOWNESS : drawn;
   const delayUs = table === 'ebs' ? scaled + tailUs(network, delayRandom) : scaled;
-  return { network, delayUs, lost: null, againUs: null };
+  return { network, delayUs, lost: null, duplicateUs: null };
 }
 
 function tableFor(from: Place, to: Place, type: string): LatencyTableName | null {
@@ -54,7 +54,9 @@ function tableFor(from: Place, to: Place, type: string): LatencyTableName | null
 /** Now and then any volume takes longer, as any disk does. */
 function tailUs({ cast }: BaselineNetwork, random: number): Micros {
   const { tailPpm, tailUs: longer } = cast.config;
-  return tailPpm > 0 && below(redraw(random, TAIL), 1_000_000) < tailPpm ? longer : 0;
+  return tailPpm > 0 && randomIntBelow(deriveRandom(random, TAIL), 1_000_000) < tailPpm
+    ? longer
+    : 0;
 }
 
 const isSlow = ({ slow }: BaselineNetwork, id: ActorId): boolean =>
@@ -67,6 +69,6 @@ export function workUs(
   actor: ActorId,
   random: number,
 ): Micros {
-  const drawn = quantileAt(LATENCY_TABLES[table as LatencyTableName] ?? [], random);
+  const drawn = sampleDurationUs(LATENCY_TABLES[table as LatencyTableName] ?? [], random);
   return isSlow(network, actor) ? drawn * SLOWNESS : drawn;
 }

@@ -1,5 +1,5 @@
 import { each, type SortedMap } from '../database/sorted-map.ts';
-import { begin } from '../engine/charts/driver.ts';
+import { startMachine } from '../engine/charts/driver.ts';
 import type { ActorId } from '../engine/effect.ts';
 import type { Kernel } from '../engine/kernel/kernel.ts';
 import { birthOf } from './baseline.ts';
@@ -76,7 +76,7 @@ function seen<C>(world: BaselineWorld, id: ActorId): Seen<C> {
   if (actor !== undefined)
     return { context: actor.context as C, state: leafStateName(actor.snapshot.value) };
   const { machine, input } = birthOf(world.network.cast, id);
-  const { context, snapshot } = begin(machine, input);
+  const { context, snapshot } = startMachine(machine, input);
   return { context: context as C, state: leafStateName(snapshot.value) };
 }
 

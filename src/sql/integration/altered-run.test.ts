@@ -3,7 +3,7 @@ import { at, config, sql, TestCluster } from '../../sim/aurora/integration/trial
 import { narrate } from '../../sim/aurora/narration/narrate.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import { select } from '../../sim/database/world.testkit.ts';
-import { afterAll, millis, START } from '../../sim/engine/time.ts';
+import { endOfInstant, millis, START_POSITION } from '../../sim/engine/time.ts';
 import { timelineOf } from '../../sim/mysql/baseline.testkit.ts';
 import { checked } from '../../verify/checked.testkit.ts';
 import { fuzzed } from '../../verify/fuzz/batch.ts';
@@ -76,8 +76,8 @@ it('mirrored MySQL adds it too, and writes the table’s metadata', () => {
   const timeline = timelineOf({}, [
     [millis(10), { op: 'sql', session: 101, statements: [ALTER, FIRST], text: '' }],
   ]);
-  timeline.seek(afterAll(millis(120)));
-  const events = timeline.eventsBetween(START, timeline.position);
+  timeline.seek(endOfInstant(millis(120)));
+  const events = timeline.eventsBetween(START_POSITION, timeline.position);
   const answers = events.flatMap(({ envelope: { message } }) =>
     message.type === 'REPLY' && message.session === 101 ? [message.result] : [],
   );

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { config, TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
-import { afterAll, millis, START } from '../../sim/engine/time.ts';
+import { endOfInstant, millis, START_POSITION } from '../../sim/engine/time.ts';
 import { timelineOf } from '../../sim/mysql/baseline.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
 import { typedInto } from './cluster.testkit.ts';
@@ -103,9 +103,9 @@ describe('innodb_lock_wait_timeout: “The default value is 50 seconds.”', () 
       [millis(1), await act(101, HOLD)],
       [millis(100), await act(102, `SET innodb_lock_wait_timeout = 1; ${set('b', 1_010)}`)],
     ]);
-    timeline.seek(afterAll(millis(1_200)));
+    timeline.seek(endOfInstant(millis(1_200)));
     const replies = timeline
-      .eventsBetween(START, timeline.position)
+      .eventsBetween(START_POSITION, timeline.position)
       .flatMap(({ envelope: { message } }) => (message.type === 'REPLY' ? [message.problem] : []));
     expect(replies.at(-1)).toEqual(TIMED_OUT);
   });

@@ -12,7 +12,7 @@ import type { TestCluster } from '../../sim/aurora/integration/trial.testkit.ts'
 import { config } from '../../sim/aurora/integration/trial.testkit.ts';
 import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
-import { afterAll, millis } from '../../sim/engine/time.ts';
+import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { describeClusterStatus } from '../../status/cluster/situation.ts';
 import { parseSql } from '../parse-sql.ts';
 import { typedInto } from './cluster.testkit.ts';
@@ -23,7 +23,7 @@ const LAG = `SELECT replica_lag_in_milliseconds FROM information_schema.replica_
 const simulate = (what: string, seconds = 1): string =>
   `ALTER SYSTEM SIMULATE ${what} FOR INTERVAL ${seconds} SECOND`;
 const viewAt = (trial: TestCluster, ms: number) => {
-  trial.to(ms).kernel.settle(afterAll(millis(ms)).timeUs);
+  trial.to(ms).kernel.advanceClock(endOfInstant(millis(ms)).timeUs);
   return viewOf(trial.kernel);
 };
 

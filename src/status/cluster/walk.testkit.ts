@@ -3,7 +3,7 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { viewOf, type World } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { compiled } from '../../sim/engine/charts/driver.ts';
+import { createCompiledDriver } from '../../sim/engine/charts/driver.ts';
 import { Kernel } from '../../sim/engine/kernel/kernel.ts';
 import { type Micros, millis } from '../../sim/engine/time.ts';
 import { smallCluster } from '../../verify/fuzz/cluster.ts';
@@ -12,7 +12,7 @@ import * as f from '../../verify/fuzz/faults.ts';
 import type { ClusterStatus } from './contract.ts';
 import { describeClusterStatus } from './situation.ts';
 
-const driver = compiled();
+const driver = createCompiledDriver();
 
 const TROUBLE: readonly f.Fault[] = [
   ...[f.crashHost, f.crashHost, f.crashHost, f.restoreHost, f.loseHost, f.loseRestarting],
@@ -30,7 +30,7 @@ const MAX_ROUNDS = 60;
 
 const runTo = (world: World, untilUs: Micros): void => {
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) world.step();
-  world.settle(untilUs);
+  world.advanceClock(untilUs);
 };
 
 const commitsIn = (world: World): number => viewOf(world).counters.commits;

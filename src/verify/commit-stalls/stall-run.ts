@@ -1,6 +1,6 @@
 import { auroraModel } from '../../sim/aurora/aurora.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
-import { compiled } from '../../sim/engine/charts/driver.ts';
+import { createCompiledDriver } from '../../sim/engine/charts/driver.ts';
 import { Kernel } from '../../sim/engine/kernel/kernel.ts';
 import { type Micros, millis } from '../../sim/engine/time.ts';
 import type { SingleFault } from './single-faults.ts';
@@ -9,7 +9,7 @@ import { type Stall, StallMeter } from './stall-meter.ts';
 /** By then the workload is under way. */
 const FAULT_AT_US = millis(20);
 
-const driver = compiled();
+const driver = createCompiledDriver();
 
 /**
  * The longest commit stall of a cluster under its own workload, switched on if need be, and one lasting fault.

@@ -2,7 +2,7 @@ import { auroraModel } from '../../sim/aurora/aurora.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { InvariantError } from '../../sim/engine/assert.ts';
-import { compiled } from '../../sim/engine/charts/driver.ts';
+import { createCompiledDriver } from '../../sim/engine/charts/driver.ts';
 import { Kernel } from '../../sim/engine/kernel/kernel.ts';
 import { StallError } from '../../sim/engine/stall.ts';
 import { Checker } from '../checker.ts';
@@ -28,7 +28,7 @@ export interface ScheduleOutcome {
 const LIVENESS_CHECK_EVERY_EVENTS = 128;
 
 /** What charts decide is the same in every run: found out once for all of them. */
-const driver = compiled();
+const driver = createCompiledDriver();
 
 const worldOf = ({ config, seed, interventions }: Schedule): World =>
   new Kernel(auroraModel(config), seed, interventions, driver);

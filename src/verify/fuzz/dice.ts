@@ -1,4 +1,4 @@
-import { below, redraw } from '../../sim/engine/random/chance.ts';
+import { deriveRandom, randomIntBelow } from '../../sim/engine/random/chance.ts';
 
 /** Throws that follow from a seed alone, one after another. */
 export class SeededRng {
@@ -12,7 +12,7 @@ export class SeededRng {
   /** A whole number from 0 up to but excluding `limit`. */
   below(limit: number): number {
     this.#thrown++;
-    return below(redraw(this.#seed, this.#thrown), limit);
+    return randomIntBelow(deriveRandom(this.#seed, this.#thrown), limit);
   }
 
   /** A whole number, both ends included. */

@@ -2,7 +2,7 @@ import type { AnyMachineSnapshot, AnyStateMachine, StateValue } from 'xstate';
 import { birthOf } from '../../sim/aurora/aurora.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
-import { begin } from '../../sim/engine/charts/driver.ts';
+import { startMachine } from '../../sim/engine/charts/driver.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 
 interface Node {
@@ -103,7 +103,7 @@ export class ChartTally {
   #born(machine: AnyStateMachine, id: ActorId, { network }: World): AnyMachineSnapshot {
     let born = this.#births.get(machine);
     if (born === undefined) {
-      born = begin(machine, birthOf(network.cluster, id).input).snapshot;
+      born = startMachine(machine, birthOf(network.cluster, id).input).snapshot;
       this.#births.set(machine, born);
     }
     return born;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { afterAll as allOf } from '../../sim/engine/time.ts';
+import { endOfInstant as allOf } from '../../sim/engine/time.ts';
 import { readEmbedding } from './embedding.ts';
 
 const RUN = 'v1.j.eyJzYyI6InF1aWV0In0';

@@ -2,7 +2,7 @@ import { FIRST_MOMENT } from '../../scenario/first-run.ts';
 import { forwarded } from '../../scenario/links/forwarded.ts';
 import { parsePosition } from '../../scenario/position.ts';
 import { quoted } from '../../scenario/quoted.ts';
-import { type Position, START } from '../../sim/engine/time.ts';
+import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import { formatList } from '../../text/format.ts';
 
 /** What parameters with few values may say; the first is meant where one is left out. */
@@ -91,7 +91,7 @@ export function readEmbedding(fragment: string): Embedding {
   const [, run = '', parameters = ''] = /#((?!\w+=)[^&]*)?(.*)/s.exec(forwarded(fragment)) ?? [];
   const { values, problems } = understood(parameters);
   const [from, until] = [momentOf(values.get('t')), momentOf(values.get('until'))];
-  const { timeUs: beginsUs } = from ?? (run ? START : FIRST_MOMENT);
+  const { timeUs: beginsUs } = from ?? (run ? START_POSITION : FIRST_MOMENT);
   const isTurned = until !== null && until.timeUs <= beginsUs;
   return {
     run: run && `#${run}${values.has('part') ? '&part=1' : ''}`,

@@ -8,7 +8,7 @@ import { shades } from '../../graphics/scene/theme/shades.ts';
 import { firstRun } from '../../scenario/first-run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
-import { afterAll, millis } from '../../sim/engine/time.ts';
+import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { spellNumber } from '../../text/format.ts';
 import { createLandingPicture } from './picture.ts';
 import { type Read, readMoment } from './read-moment.ts';
@@ -125,7 +125,7 @@ function open(seed: number, config: Partial<ClusterConfig> = {}) {
     interventions: [],
   };
   const { player } = beginPlaying(new HandFrames(), run, { ...ALONE, reducedMotion: () => true });
-  player.seek(afterAll(millis(3)));
+  player.seek(endOfInstant(millis(3)));
   return { player, reader: new LifecycleTracker(player) };
 }
 
@@ -173,7 +173,7 @@ function* momentsOf(seed: number, script: Script, config?: Partial<ClusterConfig
     }
     const [ms, looks] = step;
     for (let k = 0; k < looks; k++) {
-      player.seek(afterAll(player.position().timeUs + millis(ms / looks)));
+      player.seek(endOfInstant(player.position().timeUs + millis(ms / looks)));
       const read = readMoment(player.view(), reader.now(), null, { page: null, selectedLsn: null });
       yield { ...read, done: player.run().interventions, lost: reader.lost() };
     }

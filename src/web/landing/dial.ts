@@ -3,7 +3,7 @@ import { element } from '../../graphics/host/dom.ts';
 import type { LandingLayout } from '../../graphics/scene/landing/layout.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
-import { afterAll } from '../../sim/engine/time.ts';
+import { endOfInstant } from '../../sim/engine/time.ts';
 import styles from './simple.module.css';
 
 type Rule = Pick<ClusterConfig, 'quorumModel' | 'mutations'>;
@@ -43,7 +43,7 @@ export class Dial {
     const rule = RULES[k]?.[1];
     if (!rule) return;
     const player = this.#player;
-    player.beginAnew(under(player.run(), rule), afterAll(player.position().timeUs));
+    player.beginAnew(under(player.run(), rule), endOfInstant(player.position().timeUs));
   }
 
   /** Lies upon the number that it turns, and shows the rule of the run. */

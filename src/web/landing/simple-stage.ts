@@ -9,7 +9,7 @@ import { type LandingLayout, layoutLanding } from '../../graphics/scene/landing/
 import type { Theme } from '../../graphics/scene/theme/palettes.ts';
 import { interventionsUpTo } from '../../scenario/run.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
-import { afterAll } from '../../sim/engine/time.ts';
+import { endOfInstant } from '../../sim/engine/time.ts';
 import { Dial } from './dial.ts';
 import { AutoFastForward } from './hurry.ts';
 import { TrackMarks } from './marks.ts';
@@ -276,7 +276,7 @@ export class LandingPage {
     const { scenario } = player.run();
     player.goOnIn(() => {
       player.undo();
-      if (player.run().scenario !== scenario) player.seek(afterAll(timeUs));
+      if (player.run().scenario !== scenario) player.seek(endOfInstant(timeUs));
     });
   }
 

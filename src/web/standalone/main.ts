@@ -11,7 +11,7 @@ import { actDone } from '../../scenario/acts/acts.ts';
 import { type OpenedFile, parseFile } from '../../scenario/files/file.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
-import { START } from '../../sim/engine/time.ts';
+import { START_POSITION } from '../../sim/engine/time.ts';
 import { watchOlderEngine } from '../embed/older-engine.ts';
 import { createOpenInAppLink } from '../embed/surrounding.ts';
 import { brand } from '../landing/header.ts';
@@ -40,7 +40,7 @@ function show(saved: OpenedFile | null): void {
     const { run, at, rateUs } = saved;
     document.title = `${run.scenario.title}: Redoscope`;
     if (rateUs !== null) player.setRate(rateUs);
-    player.open(run, at ?? START);
+    player.open(run, at ?? START_POSITION);
   } else if (!prefersReducedMotion()) player.play();
   const linkHere = (): string => linkOf(player, page);
   const header = element('header', styles['header'], brand());

@@ -1,4 +1,4 @@
-import { draw, hashText } from '../../../sim/engine/random/chance.ts';
+import { hashText, randomAt } from '../../../sim/engine/random/chance.ts';
 import type { RuleId } from '../rules/rule.ts';
 import type { Rates } from './failures.ts';
 import type { Exposure } from './fleet.ts';
@@ -151,7 +151,7 @@ class Play {
   }
 
   #random(): number {
-    return draw(this.#key, this.#draws++) / 2 ** 32;
+    return randomAt(this.#key, this.#draws++) / 2 ** 32;
   }
 
   /** Whether something of this chance happens, played as if it had another. */

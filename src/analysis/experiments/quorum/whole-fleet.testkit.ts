@@ -1,4 +1,4 @@
-import { draw, hashText } from '../../../sim/engine/random/chance.ts';
+import { hashText, randomAt } from '../../../sim/engine/random/chance.ts';
 import type { RuleId } from '../rules/rule.ts';
 import type { Rates } from './failures.ts';
 import { type Group, groupUnder, has, type Loss, sizeOfSet } from './group.ts';
@@ -15,7 +15,7 @@ export function playYears(
 ): readonly number[] {
   const key = hashText(`${rule} ${loss} ${groups}`);
   let draws = 0;
-  const rng = () => (draw(key, draws++) + 0.5) / 2 ** 32;
+  const rng = () => (randomAt(key, draws++) + 0.5) / 2 ** 32;
   return Array.from({ length: years }, () =>
     new Fleet(groupUnder(rule), loss, groups).year(rates, rng),
   );

@@ -8,7 +8,7 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { SimEvent } from '../../../sim/engine/happening.ts';
-import type { System } from '../../../sim/engine/model.ts';
+import type { SystemTypes } from '../../../sim/engine/model.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
 import type { BaselineEvent } from '../../../sim/mysql/baseline-happening.ts';
@@ -27,7 +27,10 @@ const runOf = (
   interventions: acts.map(([ms, act]) => ({ at: { timeUs: millis(ms), n: 0 }, act })),
 });
 
-function* until<S extends System>(timeline: Timeline<S>, untilUs: number): Generator<SimEvent<S>> {
+function* until<S extends SystemTypes>(
+  timeline: Timeline<S>,
+  untilUs: number,
+): Generator<SimEvent<S>> {
   for (let at = timeline.nextUs(); at !== null && at <= untilUs; at = timeline.nextUs()) {
     const event = timeline.stepForward();
     if (event === null) return;
@@ -138,7 +141,7 @@ describe('the same work on both systems', () => {
 
 describe('what was not read', () => {
   /** Commits of the first 300 ms, and those of the same without its first events. */
-  function readBy<S extends System, R extends { read(event: SimEvent<S>): void }>(
+  function readBy<S extends SystemTypes, R extends { read(event: SimEvent<S>): void }>(
     timeline: Timeline<S>,
     make: () => R,
   ): readonly [whole: R, part: R] {

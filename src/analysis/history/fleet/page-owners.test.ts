@@ -149,7 +149,7 @@ describe('whose pages are', () => {
 
   it('agrees long after the accounts of most events are gone', async () => {
     const acts = await secondDatabase();
-    const memory = { spacing: 384, near: 1_000, density: 8, page: 64, pages: 2 };
+    const memory = { spacing: 384, denseWindow: 1_000, density: 8, pageSize: 64, pages: 2 };
     const model = auroraModel(QUIET);
     const line = new Timeline(model, 1, acts, undefined, memory, placesPages);
     line.seek({ timeUs: millis(2_000), n: 0 });

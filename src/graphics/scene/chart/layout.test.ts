@@ -10,7 +10,7 @@ import {
   type ChartState,
   type ChartView,
   chartView,
-  statesOf,
+  flattenChartStates,
 } from '../../../sim/aurora/view/view-chart.ts';
 import {
   arrowPath,
@@ -40,7 +40,7 @@ function everywhere(machine: (typeof MACHINES)[number]): readonly ChartView[] {
       .filter(({ name }) => state.kind === 'parallel' || name === state.initial)
       .flatMap(begun),
   ];
-  return statesOf(chart).map((state) => {
+  return flattenChartStates(chart).map((state) => {
     const parts = state.path.split('.');
     const outer = parts.map((_, i) => parts.slice(0, i + 1).join('.'));
     const top = chart.root.states.find(({ path }) => path === outer[0]);
@@ -104,11 +104,13 @@ describe('the layout of a chart', () => {
       const drawn = arrows.flatMap(({ from, to, events }) =>
         events.map((e) => `${from} ${e} ${to}`),
       );
-      const wanted = statesOf(view!.chart).flatMap(({ path, moves }) =>
-        moves.flatMap(({ event, to }) => (to === null ? [] : [`${path} ${event} ${to}`])),
+      const wanted = flattenChartStates(view!.chart).flatMap(({ path, transitions }) =>
+        transitions.flatMap(({ event, to }) => (to === null ? [] : [`${path} ${event} ${to}`])),
       );
       expect([...drawn].toSorted()).toEqual([...new Set(wanted)].toSorted());
-      expect(boxes.map(({ path }) => path)).toEqual(statesOf(view!.chart).map(({ path }) => path));
+      expect(boxes.map(({ path }) => path)).toEqual(
+        flattenChartStates(view!.chart).map(({ path }) => path),
+      );
     });
 
     it(`lets no arrow of ${machine.id} cross words, and fits the inspector`, () => {

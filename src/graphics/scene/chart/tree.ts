@@ -1,4 +1,8 @@
-import type { ChartMove, ChartState, ChartView } from '../../../sim/aurora/view/view-chart.ts';
+import type {
+  ChartState,
+  ChartTransition,
+  ChartView,
+} from '../../../sim/aurora/view/view-chart.ts';
 import { messageName } from '../../../text/message-names.ts';
 import { stateLabel } from './plain-name.ts';
 
@@ -69,13 +73,13 @@ export function nestOf(
       ports: portsOf(state, showAll, isForward).filter(
         ({ to }) => showAll || lit || (taken?.from === state.path && taken.to === to),
       ),
-      stays: showAll ? linesOf(staying(state.moves), STAY_LINE) : [],
+      stays: showAll ? linesOf(staying(state.transitions), STAY_LINE) : [],
     };
   };
   return nest(root, false);
 }
 
-const staying = (moves: readonly ChartMove[]): readonly string[] =>
+const staying = (moves: readonly ChartTransition[]): readonly string[] =>
   moves.filter(({ to }) => to === null).map(({ event }) => event);
 
 const inOrder = (state: ChartState): readonly ChartState[] => [
@@ -84,12 +88,12 @@ const inOrder = (state: ChartState): readonly ChartState[] => [
 ];
 
 function portsOf(
-  { path, moves }: ChartState,
+  { path, transitions }: ChartState,
   bothSides: boolean,
   isForward: (from: string, to: string) => boolean,
 ): readonly Port[] {
   const events = new Map<string, string[]>();
-  for (const { event, to } of moves) {
+  for (const { event, to } of transitions) {
     if (to === null) continue;
     const existing = events.get(to) ?? [];
     if (!existing.includes(event)) events.set(to, [...existing, event]);

@@ -8,8 +8,8 @@ import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { viewOf } from '../../../sim/aurora/view/cluster-view.ts';
 import type { SimEvent } from '../../../sim/engine/happening.ts';
-import type { System } from '../../../sim/engine/model.ts';
-import { afterAll, millis } from '../../../sim/engine/time.ts';
+import type { SystemTypes } from '../../../sim/engine/model.ts';
+import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
 import { baselineViewOf } from '../../../sim/mysql/view.ts';
 import type { PictureSize } from '../drawing/picture.ts';
@@ -26,12 +26,12 @@ function runOf(acts: readonly (readonly [ms: number, act: Act])[], preset = 'fir
   return { scenario: presetOf(preset)!, seed: 41, interventions };
 }
 
-function readTo<S extends System>(
+function readTo<S extends SystemTypes>(
   timeline: Timeline<S>,
   ms: number,
   history: { read(event: SimEvent<S>): void },
 ): void {
-  timeline.seek(afterAll(millis(ms)));
+  timeline.seek(endOfInstant(millis(ms)));
   for (let count = 1; count <= timeline.count; count++) history.read(timeline.eventAt(count)!);
 }
 
@@ -53,11 +53,11 @@ function computed(ms: number, acts: readonly (readonly [ms: number, act: Act])[]
   readTo(cluster, ms, aurora);
   readTo(pair, ms, mysql);
   const both = { aurora, mysql };
-  const view = viewOf(cluster.world);
+  const view = viewOf(cluster.kernel);
   const nowUs = millis(ms);
   const found = pairAt(both, nowUs, null);
   const moment: ComparedMoment = {
-    stopped: stoppedIn(view, baselineViewOf(pair.world)),
+    stopped: stoppedIn(view, baselineViewOf(pair.kernel)),
     isBehind: false,
     nothing: 'None yet.',
     shown: found?.mysql

@@ -3,7 +3,7 @@ import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import { playsBy } from '../../../sim/aurora/settings/engine-version.ts';
 import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
-import { millis, START, seconds } from '../../../sim/engine/time.ts';
+import { millis, START_POSITION, seconds } from '../../../sim/engine/time.ts';
 import { isNodeReachable, isOff, writerOf } from '../../../status/components/machines.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import type { Moment, Opening, Question, QuestionAction, QuestionCaption } from '../question.ts';
@@ -44,7 +44,7 @@ const opening = (): Opening => ({
     seed: 1,
     interventions: [],
   },
-  at: START,
+  at: START_POSITION,
   rateUs: 1_800,
 });
 

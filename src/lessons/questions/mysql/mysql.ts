@@ -2,7 +2,7 @@ import { withActs } from '../../../scenario/acts/lesson-action.ts';
 import { PUBLISHED } from '../../../scenario/comparison/compare.ts';
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
-import { type Micros, millis, START } from '../../../sim/engine/time.ts';
+import { type Micros, millis, START_POSITION } from '../../../sim/engine/time.ts';
 import type { Moment, Opening, Question, QuestionAction, QuestionCaption } from '../question.ts';
 import { writeAt } from '../write-at.ts';
 import { mysqlPicture } from './picture.ts';
@@ -40,7 +40,7 @@ const opening = (): Opening => ({
 /** Writes a row on both, and waits for the slower one. */
 function write(moment: Moment, label: string, rateUs: number, first?: Act): QuestionAction {
   const [act] = writeAt('W', moment.run).acts;
-  const [{ timeUs, n } = START] = moment.back();
+  const [{ timeUs, n } = START_POSITION] = moment.back();
   const at = { timeUs, n };
   const acts = first ? [first, act] : [act];
   const next = withActs(moment.run, at, acts);

@@ -5,7 +5,7 @@ import { openTimeline } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import type { SimEvent } from '../../../sim/engine/happening.ts';
-import type { System } from '../../../sim/engine/model.ts';
+import type { SystemTypes } from '../../../sim/engine/model.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
 import type { BlockKind } from '../../../sim/mysql/blocks.ts';
@@ -43,7 +43,10 @@ export interface BegunRace {
 }
 
 /** Everything that happens from the act on, until enough is known. */
-function* since<S extends System>(timeline: Timeline<S>, fromUs: Micros): Generator<SimEvent<S>> {
+function* since<S extends SystemTypes>(
+  timeline: Timeline<S>,
+  fromUs: Micros,
+): Generator<SimEvent<S>> {
   for (
     let at = timeline.nextUs();
     at !== null && at < fromUs + LONGEST_US;

@@ -4,7 +4,7 @@ import {
   roughText,
 } from '../../../graphics/scene/experiments/quorum-words.ts';
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
-import { START } from '../../../sim/engine/time.ts';
+import { START_POSITION } from '../../../sim/engine/time.ts';
 import { formatNumber } from '../../../text/format.ts';
 import type { Moment, Opening, Question, QuestionCaption } from '../question.ts';
 import { hasSix, oddsPicture } from './picture.ts';
@@ -19,7 +19,7 @@ const under = (quorumModel: '2/3' | '4/6'): Opening => ({
     seed: 1,
     interventions: [],
   },
-  at: START,
+  at: START_POSITION,
   rateUs: 1_000,
 });
 

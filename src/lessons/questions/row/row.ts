@@ -1,7 +1,7 @@
 import '../../../scenario/load-all-modules.ts';
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
-import { millis, START } from '../../../sim/engine/time.ts';
+import { millis, START_POSITION } from '../../../sim/engine/time.ts';
 import { isNodeReachable, isOff, writerOf } from '../../../status/components/machines.ts';
 import { spellCount } from '../../../text/format.ts';
 import type {
@@ -50,7 +50,7 @@ const opening = (): Opening => {
       seed: 1,
       interventions: [],
     },
-    at: START,
+    at: START_POSITION,
     rateUs: 500,
   };
 };

@@ -1,6 +1,6 @@
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
-import { afterAll, millis, seconds } from '../../../sim/engine/time.ts';
+import { endOfInstant, millis, seconds } from '../../../sim/engine/time.ts';
 import { FAILOVER_DELAY_TEXT, isFailoverPending } from '../../../status/cluster/heir.ts';
 import { isOff, recoveringIn, writerOf } from '../../../status/components/machines.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
@@ -39,7 +39,7 @@ const tear = (on: boolean): readonly Act[] => {
 };
 
 const at = (timeUs: number, acts: readonly Act[]): readonly Intervention[] =>
-  acts.map((act) => ({ at: afterAll(timeUs), act }));
+  acts.map((act) => ({ at: endOfInstant(timeUs), act }));
 
 /** One row is written while the network is torn: three answers are enough, or four are needed and it is whole again later. */
 const written = (needed: 3 | 4): Opening => ({
@@ -59,7 +59,7 @@ const written = (needed: 3 | 4): Opening => ({
       ...(needed === 3 ? [] : at(RECONNECT_AT_US, tear(false))),
     ],
   },
-  at: afterAll(WRITTEN_US),
+  at: endOfInstant(WRITTEN_US),
   rateUs: RATE_US,
   until: writePasses('answered', null, seconds(1)),
 });

@@ -1,6 +1,6 @@
 import { setup } from 'xstate';
-import { protocolActions, step } from '../../engine/charts/step.ts';
-import { type Delivery, type Effect, type Outcome, send } from '../../engine/effect.ts';
+import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
+import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import { Lazy } from '../../engine/lazy.ts';
 import type { RestoreVolume } from '../messages/messages.ts';
 import type { Stage, Staged } from '../messages/messages-upkeep.ts';
@@ -14,7 +14,7 @@ import {
 } from './object-store.ts';
 
 /** Log arrives from a segment: it is stored, and all members learn how far the group's log reaches. */
-function stage(store: ObjectStore, { message }: Delivery<Stage>): Outcome<ObjectStore> {
+function stage(store: ObjectStore, { message }: Delivery<Stage>): RuleResult<ObjectStore> {
   const { group, members } = message;
   const from = upToOf(store, group);
   const next = taken(store, message);
@@ -41,8 +41,8 @@ export const objectStoreMachine = setup({
   states: {
     available: {
       on: {
-        STAGE: { actions: step(stage) },
-        RESTORE_VOLUME: { actions: step(lazyRestore.forward('restore')) },
+        STAGE: { actions: ruleAction(stage) },
+        RESTORE_VOLUME: { actions: ruleAction(lazyRestore.forward('restore')) },
       },
     },
   },

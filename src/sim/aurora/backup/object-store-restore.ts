@@ -1,7 +1,7 @@
 import { groupOf } from '../../database/pages/layout.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { each } from '../../database/sorted-map.ts';
-import { type Delivery, type Outcome, send } from '../../engine/effect.ts';
+import { type Delivery, type RuleResult, send } from '../../engine/effect.ts';
 import type { RestoreVolume } from '../messages/messages.ts';
 import type { Mark, Restore, RestoredGroup } from '../messages/messages-upkeep.ts';
 import type { GroupId } from '../volume/record.ts';
@@ -52,7 +52,7 @@ function partsFor(store: ObjectStore, { mark, pages, withLog }: Choice): readonl
 export function restore(
   store: ObjectStore,
   { message }: Delivery<RestoreVolume>,
-): Outcome<ObjectStore> {
+): RuleResult<ObjectStore> {
   const choice = choose(store, message.toUs);
   const { mark, isLatest } = choice;
   const groups = partsFor(store, choice);

@@ -6,10 +6,10 @@ import { emptyHistory } from '../../database/reads/commit-history.ts';
 import { advanceSelect, startSelect } from '../../database/reads/read.ts';
 import { historyOf, undoPagesIn } from '../../database/recovery.ts';
 import type { QueryResult } from '../../database/statements/statement.ts';
-import { protocolActions, step } from '../../engine/charts/step.ts';
-import { arm, type Delivery, type Effect, type Outcome } from '../../engine/effect.ts';
+import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
+import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
-import { type Signals, signal } from '../../engine/signal.ts';
+import { type SignalDelivery, signal } from '../../engine/signal.ts';
 import type { Query } from '../messages/messages.ts';
 import type { Restore, RestoredGroup } from '../messages/messages-upkeep.ts';
 import { replyWithResult, unanswered } from '../messages/reply.ts';
@@ -31,7 +31,10 @@ const NOT_YET = 'Cannot connect: no volume has been restored yet.';
 const NOT_READY = 'The volume is still being restored. Try again later.';
 
 /** Parts arrive: every group is copied from the object store at the speed of the network (§7.2). */
-function assemble(volume: RestoredVolume, { message }: Delivery<Restore>): Outcome<RestoredVolume> {
+function assemble(
+  volume: RestoredVolume,
+  { message }: Delivery<Restore>,
+): RuleResult<RestoredVolume> {
   const { mark, wantedUs, isLatest, groups } = message;
   const next = cloneRestoredVolume(volume);
   next.mark = mark;
@@ -53,7 +56,7 @@ function assemble(volume: RestoredVolume, { message }: Delivery<Restore>): Outco
 }
 
 /** One group's pages are built from snapshot and log; with the last of them the volume is ready. */
-function build(volume: RestoredVolume): Outcome<RestoredVolume> {
+function build(volume: RestoredVolume): RuleResult<RestoredVolume> {
   const [group, ...left] = volume.left;
   const next = cloneRestoredVolume(volume);
   const effects: Effect[] = [];
@@ -111,7 +114,7 @@ function opened(volume: Mutable<RestoredVolume>, effects: Effect[]): void {
 function query(
   volume: RestoredVolume,
   { message, atUs }: Delivery<Query>,
-): Outcome<RestoredVolume> {
+): RuleResult<RestoredVolume> {
   const { session, statement, text } = message;
   const existing = volume.sessions.find(({ id }) => id === session);
   const database = existing?.database ?? volume.firstDatabase;
@@ -153,7 +156,7 @@ const failed = (
   session: number,
   problem: string,
   statementNote: Effect,
-): Outcome<RestoredVolume> => [
+): RuleResult<RestoredVolume> => [
   volume,
   [
     statementNote,
@@ -164,14 +167,17 @@ const failed = (
 
 const refuse =
   (problem: string) =>
-  (volume: RestoredVolume, { message }: Delivery<Query>): Outcome<RestoredVolume> => [
+  (volume: RestoredVolume, { message }: Delivery<Query>): RuleResult<RestoredVolume> => [
     volume,
     [unanswered(message.session, problem)],
   ];
 
-const nothing = (volume: RestoredVolume): Outcome<RestoredVolume> => [volume, []];
+const nothing = (volume: RestoredVolume): RuleResult<RestoredVolume> => [volume, []];
 
-export type RestoredVolumeEvent = Delivery<Restore> | Delivery<Query> | Signals<'BUILD' | 'READY'>;
+export type RestoredVolumeEvent =
+  | Delivery<Restore>
+  | Delivery<Query>
+  | SignalDelivery<'BUILD' | 'READY'>;
 
 /** A volume made from the backup: not there, being put together, ready for reads. */
 export const restoredVolumeMachine = setup({
@@ -188,22 +194,22 @@ export const restoredVolumeMachine = setup({
   states: {
     absent: {
       on: {
-        RESTORE: { target: 'assembling', actions: step(assemble) },
-        QUERY: { actions: step(refuse(NOT_YET)) },
+        RESTORE: { target: 'assembling', actions: ruleAction(assemble) },
+        QUERY: { actions: ruleAction(refuse(NOT_YET)) },
       },
     },
     assembling: {
       on: {
-        RESTORE: { actions: step(assemble) },
-        BUILD: { actions: step(build) },
-        READY: { target: 'ready', actions: step(nothing) },
-        QUERY: { actions: step(refuse(NOT_READY)) },
+        RESTORE: { actions: ruleAction(assemble) },
+        BUILD: { actions: ruleAction(build) },
+        READY: { target: 'ready', actions: ruleAction(nothing) },
+        QUERY: { actions: ruleAction(refuse(NOT_READY)) },
       },
     },
     ready: {
       on: {
-        RESTORE: { target: 'assembling', actions: step(assemble) },
-        QUERY: { actions: step(query) },
+        RESTORE: { target: 'assembling', actions: ruleAction(assemble) },
+        QUERY: { actions: ruleAction(query) },
       },
     },
   },

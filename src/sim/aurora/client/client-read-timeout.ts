@@ -1,4 +1,4 @@
-import { arm, type Delivery, disarm, type Outcome, send } from '../../engine/effect.ts';
+import { arm, type Delivery, disarm, type RuleResult, send } from '../../engine/effect.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Reply } from '../messages/messages.ts';
 import { NOTHING } from '../messages/reply.ts';
@@ -30,7 +30,7 @@ const isBlockedByRead = ({ current, queue, application, engine, writer }: Client
   playsBy(engine, 'replica reads time out');
 
 /** Keeps the timer running for exactly as long as the connection is blocked, by one read or by several in a row. */
-export function withReadTimer(outcome: Outcome<Client>): Outcome<Client> {
+export function withReadTimer(outcome: RuleResult<Client>): RuleResult<Client> {
   const [client, effects] = outcome;
   const isBlocked = isBlockedByRead(client);
   if (isBlocked === client.hasReadTimer) return outcome;
@@ -41,7 +41,7 @@ export function withReadTimer(outcome: Outcome<Client>): Outcome<Client> {
 }
 
 /** Fails the read, sends the queued ones to the writer, and avoids the replica from now on. */
-export function timeOutRead(client: Client): Outcome<Client> {
+export function timeOutRead(client: Client): RuleResult<Client> {
   const { id, session, endpoint, unresponsive, queue } = client;
   const next = cloneClient(client);
   next.unresponsive = [...unresponsive, endpoint];
@@ -57,7 +57,7 @@ export const routed = ({ application, unresponsive }: Client, waiting: Waiting):
     : waiting;
 
 /** Drops a reply that is no longer awaited. Its sender is responsive again. */
-export function dropLateReply(client: Client, { from }: Delivery<Reply>): Outcome<Client> {
+export function dropLateReply(client: Client, { from }: Delivery<Reply>): RuleResult<Client> {
   if (!client.unresponsive.includes(from)) return [client, []];
   const next = cloneClient(client);
   next.unresponsive = client.unresponsive.filter((replica) => replica !== from);

@@ -1,4 +1,4 @@
-import { arm, type Delivery, type Effect, type Outcome, send } from '../../engine/effect.ts';
+import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { Reply } from '../messages/messages.ts';
@@ -27,7 +27,7 @@ export const isToRetry = (
 ): boolean => refused !== null && current?.endpoint === CLUSTER && !inTransaction;
 
 /** The address of the endpoint that the client knows is no good: it looks for the writer. */
-export function retryElsewhere(client: Client): Outcome<Client> {
+export function retryElsewhere(client: Client): RuleResult<Client> {
   const { session, endpoint, tries, application, engine } = client;
   // A person who types after a failover is long over should not sit through a backoff.
   const isImmediate = tries === 0 && !application && playsBy(engine, 'console reconnects at once');
@@ -42,7 +42,7 @@ export function retryElsewhere(client: Client): Outcome<Client> {
 }
 
 /** Asks where the cluster endpoint leads; the answer may never come. */
-export const retryEndpointLookup = (client: Client): Outcome<Client> => [
+export const retryEndpointLookup = (client: Client): RuleResult<Client> => [
   client,
   [resolving(), arm('look up', ENDPOINT_LOOKUP_INTERVAL, signal('LOOK_UP'))],
 ];
@@ -56,7 +56,7 @@ function resolving(): Effect {
 export function onReplyTimeout(
   client: Client,
   { atUs }: Delivery<Signal<'PATIENCE_OVER'>>,
-): Outcome<Client> {
+): RuleResult<Client> {
   const { current, sinceUs, replyTimeoutUs } = client;
   const next = cloneClient(client);
   next.patient = current !== null;
@@ -68,7 +68,7 @@ export function onReplyTimeout(
 }
 
 /** Records where the cluster endpoint leads. */
-export function learnWriter(client: Client, { message }: Delivery<Endpoint>): Outcome<Client> {
+export function learnWriter(client: Client, { message }: Delivery<Endpoint>): RuleResult<Client> {
   if (message.writer === client.writer) return [client, []];
   const next = cloneClient(client);
   next.writer = message.writer;
@@ -77,7 +77,7 @@ export function learnWriter(client: Client, { message }: Delivery<Endpoint>): Ou
 }
 
 /** If the statement went to an instance that is no longer the writer, the client stops waiting. Its outcome is unknown. */
-export function found(client: Client, delivery: Delivery<Endpoint>): Outcome<Client> {
+export function found(client: Client, delivery: Delivery<Endpoint>): RuleResult<Client> {
   const { id, engine, current, endpoint, tries } = client;
   const [next, effects] = learnWriter(client, delivery);
   const isAbandoned =
@@ -109,7 +109,7 @@ export const isWithoutHope = ({ sinceUs }: Client, atUs: Micros): boolean =>
   sinceUs !== null && atUs - sinceUs >= HOPELESS_US;
 
 /** Nobody writes: the statement fails. */
-export const loseHope = (client: Client): Outcome<Client> => [
+export const loseHope = (client: Client): RuleResult<Client> => [
   client,
   [send(client.id, connectionLostReply(client, NO_WRITER))],
 ];

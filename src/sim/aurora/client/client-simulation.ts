@@ -1,4 +1,10 @@
-import { affect, arm, type Delivery, type Effect, type Outcome } from '../../engine/effect.ts';
+import {
+  affectNetwork,
+  arm,
+  type Delivery,
+  type Effect,
+  type RuleResult,
+} from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { SimulatedFault, Simulation } from '../messages/messages-faults.ts';
 import type { Client } from './client-connection.ts';
@@ -7,11 +13,11 @@ import type { Client } from './client-connection.ts';
 export function beginSimulation(fault: SimulatedFault, atUs: Micros): readonly Effect[] {
   const begun: Simulation = { type: 'SIMULATION', fault, untilUs: atUs + fault.forUs, on: true };
   const over: Simulation = { ...begun, on: false };
-  return [affect(begun), arm(`simulation ${atUs}`, fault.forUs, over)];
+  return [affectNetwork(begun), arm(`simulation ${atUs}`, fault.forUs, over)];
 }
 
 /** Its time is over. */
 export const endSimulation = (
   client: Client,
   { message }: Delivery<Simulation>,
-): Outcome<Client> => [client, [affect(message)]];
+): RuleResult<Client> => [client, [affectNetwork(message)]];

@@ -1,17 +1,17 @@
 import { setup } from 'xstate';
 import { batchOf, QUEUE_LIMIT, rollbackOf } from '../../database/statements/connections.ts';
-import { protocolActions, step } from '../../engine/charts/step.ts';
+import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
 import {
   type ActorId,
   arm,
   type Delivery,
   type Effect,
   NO_EFFECTS,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
-import { type Signals, signal } from '../../engine/signal.ts';
+import { type SignalDelivery, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { Query, Reply, Submit } from '../messages/messages.ts';
 import type { Simulation } from '../messages/messages-faults.ts';
@@ -42,7 +42,7 @@ import {
 import { beginSimulation, endSimulation } from './client-simulation.ts';
 
 /** Takes statements in; the first goes out at once when the connection is idle. */
-function submit(client: Client, { message, atUs }: Delivery<Submit>): Outcome<Client> {
+function submit(client: Client, { message, atUs }: Delivery<Submit>): RuleResult<Client> {
   const queued = enqueue(client, message);
   return withReadTimer(client.current === null ? next(queued, atUs) : [queued, []]);
 }
@@ -58,7 +58,7 @@ function enqueue(client: Client, message: Submit): Client {
   return next;
 }
 
-function next(client: Client, atUs: Micros): Outcome<Client> {
+function next(client: Client, atUs: Micros): RuleResult<Client> {
   const first = client.queue[0];
   const current = first === undefined ? null : routed(client, first);
   const next = cloneClient(client);
@@ -75,7 +75,7 @@ function next(client: Client, atUs: Micros): Outcome<Client> {
 function sendStatement(
   client: Mutable<Client>,
   { endpoint, statement, text }: Waiting,
-): Outcome<Client> {
+): RuleResult<Client> {
   const address = endpoint === CLUSTER ? client.writer : endpoint;
   const { session, connected, inTransaction } = client;
   const isStrict = playsBy(client.engine, 'transactions belong to connections');
@@ -110,7 +110,7 @@ const stillOwed = ({ session }: Client, instance: ActorId): Effect =>
   );
 
 /** The answer is here: the next statement goes out, if there is one. */
-function onReply(client: Client, delivery: Delivery<Reply>): Outcome<Client> {
+function onReply(client: Client, delivery: Delivery<Reply>): RuleResult<Client> {
   const { message, atUs } = delivery;
   const updated = cloneClient(client);
   updated.queue = queueAfter(client, message);
@@ -134,7 +134,7 @@ function queueAfter({ queue, current, application }: Client, reply: Reply): read
 }
 
 /** The connection was gone before the statement came: a new one is opened for it. */
-function resendOnNewConnection(client: Client): Outcome<Client> {
+function resendOnNewConnection(client: Client): RuleResult<Client> {
   if (client.current === null) return [client, NO_EFFECTS];
   const again = cloneClient(client);
   again.connected = null;
@@ -142,7 +142,7 @@ function resendOnNewConnection(client: Client): Outcome<Client> {
 }
 
 /** The writer was looked up: the statement goes there. */
-function resendToResolvedWriter(client: Client, delivery: Delivery<Endpoint>): Outcome<Client> {
+function resendToResolvedWriter(client: Client, delivery: Delivery<Endpoint>): RuleResult<Client> {
   const [updated, lookupEffects] = learnWriter(client, delivery);
   const [next, sendEffects] = resendOnNewConnection(updated);
   return [next, [...lookupEffects, ...sendEffects]];
@@ -153,7 +153,7 @@ export type ClientEvent =
   | Delivery<Reply>
   | Delivery<Endpoint>
   | Delivery<Simulation>
-  | Signals<'PATIENCE_OVER' | 'LOOK_UP' | 'READ_TIMEOUT'>;
+  | SignalDelivery<'PATIENCE_OVER' | 'LOOK_UP' | 'READ_TIMEOUT'>;
 
 const isLate = ({ unresponsive }: Client, { from }: ClientEvent): boolean =>
   unresponsive.includes(from);
@@ -184,39 +184,39 @@ export const clientMachine = setup({
   states: {
     idle: {
       on: {
-        SUBMIT: { target: 'waiting', actions: step(submit) },
-        REPLY: { guard: 'isLate', actions: step(dropLateReply) },
-        PATIENCE_OVER: { actions: step(onReplyTimeout) },
-        SIMULATION: { actions: step(endSimulation) },
+        SUBMIT: { target: 'waiting', actions: ruleAction(submit) },
+        REPLY: { guard: 'isLate', actions: ruleAction(dropLateReply) },
+        PATIENCE_OVER: { actions: ruleAction(onReplyTimeout) },
+        SIMULATION: { actions: ruleAction(endSimulation) },
       },
     },
     waiting: {
       on: {
-        SUBMIT: { actions: step(submit) },
+        SUBMIT: { actions: ruleAction(submit) },
         REPLY: [
-          { guard: 'isForeign', actions: step(dropLateReply) },
-          { guard: 'isConnectionGone', actions: step(resendOnNewConnection) },
-          { guard: 'isToRetry', target: 'reconnecting', actions: step(retryElsewhere) },
-          { guard: 'hasMore', actions: step(onReply) },
-          { target: 'idle', actions: step(onReply) },
+          { guard: 'isForeign', actions: ruleAction(dropLateReply) },
+          { guard: 'isConnectionGone', actions: ruleAction(resendOnNewConnection) },
+          { guard: 'isToRetry', target: 'reconnecting', actions: ruleAction(retryElsewhere) },
+          { guard: 'hasMore', actions: ruleAction(onReply) },
+          { target: 'idle', actions: ruleAction(onReply) },
         ],
-        PATIENCE_OVER: { actions: step(onReplyTimeout) },
-        SIMULATION: { actions: step(endSimulation) },
-        ENDPOINT: { actions: step(found) },
-        READ_TIMEOUT: { actions: step(timeOutRead) },
+        PATIENCE_OVER: { actions: ruleAction(onReplyTimeout) },
+        SIMULATION: { actions: ruleAction(endSimulation) },
+        ENDPOINT: { actions: ruleAction(found) },
+        READ_TIMEOUT: { actions: ruleAction(timeOutRead) },
       },
     },
     reconnecting: {
       on: {
-        SUBMIT: { actions: step(submit) },
-        REPLY: { guard: 'isLate', actions: step(dropLateReply) },
+        SUBMIT: { actions: ruleAction(submit) },
+        REPLY: { guard: 'isLate', actions: ruleAction(dropLateReply) },
         LOOK_UP: [
-          { guard: 'isHopeless', target: 'waiting', actions: step(loseHope) },
-          { actions: step(retryEndpointLookup) },
+          { guard: 'isHopeless', target: 'waiting', actions: ruleAction(loseHope) },
+          { actions: ruleAction(retryEndpointLookup) },
         ],
-        ENDPOINT: { target: 'waiting', actions: step(resendToResolvedWriter) },
-        PATIENCE_OVER: { actions: step(onReplyTimeout) },
-        SIMULATION: { actions: step(endSimulation) },
+        ENDPOINT: { target: 'waiting', actions: ruleAction(resendToResolvedWriter) },
+        PATIENCE_OVER: { actions: ruleAction(onReplyTimeout) },
+        SIMULATION: { actions: ruleAction(endSimulation) },
       },
     },
   },

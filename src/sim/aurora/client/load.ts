@@ -9,18 +9,18 @@ import {
   RECORDS_PAGE,
   type WorkloadConfig,
 } from '../../database/workload.ts';
-import { protocolActions, step } from '../../engine/charts/step.ts';
+import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
 import {
   type ActorId,
   arm,
   type Delivery,
   disarm,
   type Effect,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
-import { below, redraw } from '../../engine/random/chance.ts';
-import { type Signals, signal } from '../../engine/signal.ts';
+import { deriveRandom, randomIntBelow } from '../../engine/random/chance.ts';
+import { type SignalDelivery, signal } from '../../engine/signal.ts';
 import type { Burst, Raw, ReadOnce, Reply, SetWorkload, Submit } from '../messages/messages.ts';
 import type { Endpoint } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
@@ -43,7 +43,7 @@ export interface Load {
 const WHICH_READER = 11;
 
 /** Starts, stops or changes the load. */
-function setWorkload(load: Load, { message }: Delivery<SetWorkload>): Outcome<Load> {
+function setWorkload(load: Load, { message }: Delivery<SetWorkload>): RuleResult<Load> {
   const { workload } = message;
   const { on, perSecond } = workload;
   const effects: Effect[] = [disarm('tick')];
@@ -53,7 +53,7 @@ function setWorkload(load: Load, { message }: Delivery<SetWorkload>): Outcome<Lo
 }
 
 /** One transaction starts, and the next is due after a time around the mean. */
-function tick(load: Load, { random }: Signals<'TICK'>): Outcome<Load> {
+function tick(load: Load, { random }: SignalDelivery<'TICK'>): RuleResult<Load> {
   const due = arm('tick', nextDue(load.workload), signal('TICK'));
   return [counted(load, 1), [due, transaction(load, random)]];
 }
@@ -92,10 +92,10 @@ function submitTo(
 }
 
 const readerFor = (load: Load, random: number): ActorId =>
-  load.readers[below(redraw(random, WHICH_READER), load.readers.length)] ?? CLUSTER;
+  load.readers[randomIntBelow(deriveRandom(random, WHICH_READER), load.readers.length)] ?? CLUSTER;
 
 /** So many write transactions at once, over all connections. */
-function burst(load: Load, { message, random }: Delivery<Burst>): Outcome<Load> {
+function burst(load: Load, { message, random }: Delivery<Burst>): RuleResult<Load> {
   const effects = burstOf(load.workload, message.count, random).map((statements, i) =>
     submitTo(load, load.count + i, CLUSTER, statements),
   );
@@ -103,26 +103,26 @@ function burst(load: Load, { message, random }: Delivery<Burst>): Outcome<Load> 
 }
 
 /** One read of a row, at the instance asked for. */
-function readOnce(load: Load, { message, random }: Delivery<ReadOnce>): Outcome<Load> {
+function readOnce(load: Load, { message, random }: Delivery<ReadOnce>): RuleResult<Load> {
   const options = { ...load.workload, readPermille: 1000 };
   const statements = nextTransaction(options, random);
   return [counted(load, 1), [submitTo(load, load.count, message.endpoint, statements)]];
 }
 
 /** The cluster endpoint leads elsewhere now. */
-const endpoint = (load: Load, { message }: Delivery<Endpoint>): Outcome<Load> => [
+const endpoint = (load: Load, { message }: Delivery<Endpoint>): RuleResult<Load> => [
   { ...load, writer: message.writer },
   [],
 ];
 
 /** Bare records, written by hand: to whoever is the writer. */
-const forward = (load: Load, { message }: Delivery<Raw>): Outcome<Load> => [
+const forward = (load: Load, { message }: Delivery<Raw>): RuleResult<Load> => [
   load,
   [send(load.writer, message)],
 ];
 
 /** Bare records are durable: nobody waits for that. */
-const ignoreReply = (load: Load, _: Delivery<Reply>): Outcome<Load> => [load, []];
+const ignoreReply = (load: Load, _: Delivery<Reply>): RuleResult<Load> => [load, []];
 
 export type LoadEvent =
   | Delivery<Endpoint>
@@ -131,7 +131,7 @@ export type LoadEvent =
   | Delivery<SetWorkload>
   | Delivery<Burst>
   | Delivery<ReadOnce>
-  | Signals<'TICK'>;
+  | SignalDelivery<'TICK'>;
 
 /** The application's load: one state, because a tick that is not armed never comes. */
 export const loadMachine = setup({
@@ -144,13 +144,13 @@ export const loadMachine = setup({
   states: {
     ready: {
       on: {
-        SET_WORKLOAD: { actions: step(setWorkload) },
-        TICK: { actions: step(tick) },
-        BURST: { actions: step(burst) },
-        READ_ONCE: { actions: step(readOnce) },
-        ENDPOINT: { actions: step(endpoint) },
-        RAW: { actions: step(forward) },
-        REPLY: { actions: step(ignoreReply) },
+        SET_WORKLOAD: { actions: ruleAction(setWorkload) },
+        TICK: { actions: ruleAction(tick) },
+        BURST: { actions: ruleAction(burst) },
+        READ_ONCE: { actions: ruleAction(readOnce) },
+        ENDPOINT: { actions: ruleAction(endpoint) },
+        RAW: { actions: ruleAction(forward) },
+        REPLY: { actions: ruleAction(ignoreReply) },
       },
     },
   },

@@ -1,8 +1,8 @@
 import type { ActorId } from '../../engine/effect.ts';
-import type { Envelope, Transmission } from '../../engine/model.ts';
-import { below, redraw } from '../../engine/random/chance.ts';
+import type { OutgoingMessage, Transmission } from '../../engine/model.ts';
+import { deriveRandom, randomIntBelow } from '../../engine/random/chance.ts';
 import { LATENCY_TABLES, type LatencyTableName } from '../../engine/random/latency-tables.ts';
-import { quantileAt } from '../../engine/random/quantiles.ts';
+import { sampleDurationUs } from '../../engine/random/quantiles.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { HostId, Place } from '../volume/topology.ts';
 import type { Cluster } from './cluster.ts';
@@ -48,21 +48,21 @@ export const LOST_REACH_PERMILLE = 550;
 /** Decides one message's fate. Messages within a host take no time. */
 export function transmit(
   network: Network,
-  envelope: Envelope,
+  envelope: OutgoingMessage,
   placeOf: (id: ActorId) => Place,
 ): Transmission<Network> {
   const from = placeOf(envelope.from);
   const to = placeOf(envelope.to);
-  if (from.host === to.host) return { network, delayUs: 0, lost: null, againUs: null };
+  if (from.host === to.host) return { network, delayUs: 0, lost: null, duplicateUs: null };
   const delayUs = travelUs(network, from, to, envelope.delayRandom);
   if (from.role === 'client' || to.role === 'client')
-    return { network, delayUs, lost: null, againUs: null };
+    return { network, delayUs, lost: null, duplicateUs: null };
   const fate =
     whyLost(network, envelope, from, to) ??
     (network.simulated.length === 0 ? 0 : hindrance(network.simulated, envelope));
   if (typeof fate === 'number') {
     const again = againUs(network, envelope, from, to);
-    return { network, delayUs: delayUs + fate, lost: null, againUs: again && again + fate };
+    return { network, delayUs: delayUs + fate, lost: null, duplicateUs: again && again + fate };
   }
   const lost = fate;
   const reachUs = Math.max(1, Math.floor((delayUs * LOST_REACH_PERMILLE) / 1000));
@@ -71,22 +71,27 @@ export function transmit(
     lost === DROPPED && spent.length < network.dropNext.length
       ? { ...network, dropNext: spent }
       : network;
-  return { network: next, delayUs: reachUs, lost, againUs: null };
+  return { network: next, delayUs: reachUs, lost, duplicateUs: null };
 }
 
 /** A duplicate takes its own way: it may overtake the first. */
-function againUs(network: Network, envelope: Envelope, from: Place, to: Place): Micros | null {
+function againUs(
+  network: Network,
+  envelope: OutgoingMessage,
+  from: Place,
+  to: Place,
+): Micros | null {
   const { duplicatePpm } = network;
   if (duplicatePpm === 0 || (from.role !== 'segment' && to.role !== 'segment')) return null;
-  const random = redraw(envelope.lossRandom, AGAIN);
-  return below(random, 1_000_000) < duplicatePpm
-    ? travelUs(network, from, to, redraw(random, AGAIN))
+  const random = deriveRandom(envelope.lossRandom, AGAIN);
+  return randomIntBelow(random, 1_000_000) < duplicatePpm
+    ? travelUs(network, from, to, deriveRandom(random, AGAIN))
     : null;
 }
 
 function travelUs(network: Network, from: Place, to: Place, random: number): Micros {
   if (from.role === 'client' && to.role === 'client') return 0;
-  const drawn = scaled(network, quantileAt(LATENCY_TABLES[tableFor(from, to)], random));
+  const drawn = scaled(network, sampleDurationUs(LATENCY_TABLES[tableFor(from, to)], random));
   return isSlow(network, from.host) || isSlow(network, to.host) ? drawn * SLOWNESS : drawn;
 }
 
@@ -97,14 +102,19 @@ function tableFor(from: Place, to: Place): LatencyTableName {
 
 const DROPPED = 'dropped by the user';
 
-function whyLost(network: Network, envelope: Envelope, from: Place, to: Place): string | null {
+function whyLost(
+  network: Network,
+  envelope: OutgoingMessage,
+  from: Place,
+  to: Place,
+): string | null {
   const { dropNext, lossPpm } = network;
   const cut = whyCut(network, from, to);
   if (cut !== null) return cut;
   if (dropNext.length > 0 && (dropNext.includes(envelope.to) || dropNext.includes(to.host)))
     return DROPPED;
   const storage = from.role === 'segment' || to.role === 'segment';
-  if (storage && lossPpm > 0 && below(envelope.lossRandom, 1_000_000) < lossPpm)
+  if (storage && lossPpm > 0 && randomIntBelow(envelope.lossRandom, 1_000_000) < lossPpm)
     return 'lost on the network';
   return null;
 }
@@ -142,12 +152,14 @@ export function reconnected(network: Network, hosts: readonly HostId[]): Network
 export function workUs(network: Network, table: string, place: Place, random: number): Micros {
   const drawn = scaled(
     network,
-    quantileAt(LATENCY_TABLES[table as LatencyTableName] ?? [], random),
+    sampleDurationUs(LATENCY_TABLES[table as LatencyTableName] ?? [], random),
   );
   const tookUs = isSlow(network, place.host) ? drawn * SLOWNESS : drawn;
   const disk = table === 'persist' || table === 'pageRead';
   const tail =
-    disk && network.tailPpm > 0 && below(redraw(random, TAIL), 1_000_000) < network.tailPpm;
+    disk &&
+    network.tailPpm > 0 &&
+    randomIntBelow(deriveRandom(random, TAIL), 1_000_000) < network.tailPpm;
   return tail ? tookUs + network.tailUs : tookUs;
 }
 

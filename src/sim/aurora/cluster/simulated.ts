@@ -1,6 +1,6 @@
 import type { ActorId } from '../../engine/effect.ts';
-import type { Envelope } from '../../engine/model.ts';
-import { below, redraw } from '../../engine/random/chance.ts';
+import type { OutgoingMessage } from '../../engine/model.ts';
+import { deriveRandom, randomIntBelow } from '../../engine/random/chance.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { SimulatedFault, Simulation } from '../messages/messages-faults.ts';
 import type { FaultNote } from '../notes/notes-faults.ts';
@@ -17,16 +17,16 @@ const DRAW = 23;
 const OF_A_WRITER = ['STREAM', 'ATTACHED', 'RESUMED', 'FALLEN_BEHIND', 'FORWARDED'];
 
 /** Why a message is lost to a simulated fault, or how much longer it takes. */
-export function hindrance(all: readonly Lasting[], envelope: Envelope): string | Micros {
+export function hindrance(all: readonly Lasting[], envelope: OutgoingMessage): string | Micros {
   const { to, message, lossRandom } = envelope;
   let longerUs = 0;
   for (const [i, { fault, meets }] of all.entries()) {
     if (!meets.has(to) || (fault.is === 'replica-failure' && !OF_A_WRITER.includes(message.type)))
       continue;
-    const random = redraw(lossRandom, DRAW + i);
-    if (below(random, 1_000_000) < fault.lossPpm) return `a fault was injected at ${to}`;
+    const random = deriveRandom(lossRandom, DRAW + i);
+    if (randomIntBelow(random, 1_000_000) < fault.lossPpm) return `a fault was injected at ${to}`;
     const [fromUs, toUs] = fault.delayUs;
-    longerUs += fromUs + below(redraw(random, DRAW), toUs - fromUs + 1);
+    longerUs += fromUs + randomIntBelow(deriveRandom(random, DRAW), toUs - fromUs + 1);
   }
   return longerUs;
 }

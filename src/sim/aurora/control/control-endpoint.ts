@@ -1,4 +1,4 @@
-import { type ActorId, type Delivery, type Outcome, send } from '../../engine/effect.ts';
+import { type ActorId, type Delivery, type RuleResult, send } from '../../engine/effect.ts';
 import type { Endpoint, Register, Resolve, Role } from '../messages/recovery-messages.ts';
 import { type Control, isZoneAvailableFor } from './control-state.ts';
 
@@ -13,7 +13,7 @@ export const endpointOf = ({ writer, endpointEpoch }: Control): Endpoint => ({
 });
 
 /** Where the cluster endpoint leads, for whoever asks. */
-export const resolve = (control: Control, { from }: Delivery<Resolve>): Outcome<Control> => [
+export const resolve = (control: Control, { from }: Delivery<Resolve>): RuleResult<Control> => [
   control,
   [send(from, endpointOf(control))],
 ];
@@ -22,7 +22,7 @@ export const resolve = (control: Control, { from }: Delivery<Resolve>): Outcome<
 export function register(
   control: Control,
   { message, from }: Delivery<Register>,
-): Outcome<Control> {
+): RuleResult<Control> {
   // Its launch order was in flight when the zone failed. It retries until the zone returns.
   if (!isZoneAvailableFor(control, from)) return [control, []];
   const launches = control.launches.filter(({ instance }) => instance !== from);

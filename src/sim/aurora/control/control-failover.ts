@@ -4,7 +4,7 @@ import {
   type Delivery,
   disarm,
   type Effect,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
@@ -43,7 +43,7 @@ const failoverNote = (step: FailoverStep, { from, target }: Failover): Effect =>
 export function heartbeat(
   control: Control,
   { message, atUs }: Delivery<Heartbeat>,
-): Outcome<Control> {
+): RuleResult<Control> {
   const { instance, role, epoch } = message;
   const at = control.instances.indexOf(instance);
   if (at < 0) return [control, []];
@@ -58,7 +58,7 @@ export function heartbeat(
 }
 
 /** A look at who has been silent for too long. */
-export function watch(control: Control, { atUs }: Delivery<Signal<'WATCH'>>): Outcome<Control> {
+export function watch(control: Control, { atUs }: Delivery<Signal<'WATCH'>>): RuleResult<Control> {
   const { detection, failover } = control;
   const effects: Effect[] = [arm('watch', detection.heartbeatUs, signal('WATCH'))];
   const silent = (id: ActorId): boolean =>
@@ -102,7 +102,10 @@ const inPhase = (failover: Failover, phase: Failover['phase'], atUs: Micros): Fa
 });
 
 /** Somebody wants another writer, whatever the state of this one. */
-export function promote(control: Control, { message, atUs }: Delivery<Promote>): Outcome<Control> {
+export function promote(
+  control: Control,
+  { message, atUs }: Delivery<Promote>,
+): RuleResult<Control> {
   const { target } = message;
   const { failover, writer } = control;
   const isBusy = failover !== null && failover.target !== null && failover.phase === 'recovering';
@@ -119,7 +122,7 @@ function electAnother(
   failover: Failover,
   atUs: Micros,
   effects: Effect[],
-): Outcome<Control> {
+): RuleResult<Control> {
   const { target, tried } = failover;
   const others = target === null ? tried : [...tried, target];
   const again = { ...failover, target: null, tried: others, startsUntilUs: 0 };
@@ -132,7 +135,7 @@ export function elect(
   failover: Failover,
   atUs: Micros,
   effects: Effect[],
-): Outcome<Control> {
+): RuleResult<Control> {
   const { detection, instances, launches } = control;
   const lives = (id: ActorId): boolean =>
     !detection.on || atUs - lastHeartbeatUsOf(control, id) < detection.instanceUs;
@@ -166,7 +169,7 @@ function block(
   failover: Failover,
   atUs: Micros,
   effects: Effect[],
-): Outcome<Control> {
+): RuleResult<Control> {
   if (failover.isBlocked) return [control, effects];
   const blocked = { ...inPhase(failover, 'electing', atUs), tried: [], isBlocked: true };
   return [{ ...control, failover: blocked }, [...effects, failoverNote('blocked', blocked)]];
@@ -177,7 +180,7 @@ function launch(
   failover: Failover,
   atUs: Micros,
   effects: Effect[],
-): Outcome<Control> {
+): RuleResult<Control> {
   const target = nextWriterId(control.instances);
   if (!isZoneAvailableFor(control, target)) return block(control, failover, atUs, effects);
   const launchUs = launchUsOf(control);
@@ -197,7 +200,7 @@ function appoint(
   step: 'promoting' | 'launching',
   atUs: Micros,
   effects: Effect[],
-): Outcome<Control> {
+): RuleResult<Control> {
   const chosen = {
     ...inPhase(failover, 'recovering', atUs),
     attempts: 0,
@@ -208,7 +211,11 @@ function appoint(
   return sendTakeover({ ...control, failover: chosen }, chosen, effects);
 }
 
-function sendTakeover(control: Control, failover: Failover, effects: Effect[]): Outcome<Control> {
+function sendTakeover(
+  control: Control,
+  failover: Failover,
+  effects: Effect[],
+): RuleResult<Control> {
   const { target } = failover;
   if (target === null) return [control, effects];
   const order: TakeOver = {
@@ -224,7 +231,7 @@ function sendTakeover(control: Control, failover: Failover, effects: Effect[]): 
 export function retryTakeover(
   control: Control,
   { atUs }: Delivery<Signal<'ASK_AGAIN'>>,
-): Outcome<Control> {
+): RuleResult<Control> {
   const { failover } = control;
   if (failover === null || failover.target === null || failover.claimed) return [control, []];
   const isPatient = failover.attempts < MAX_TAKEOVER_ATTEMPTS || atUs < failover.startsUntilUs;
@@ -248,7 +255,7 @@ export function settledOn(
   instance: ActorId,
   atUs: Micros,
   effects: Effect[],
-): Outcome<Control> {
+): RuleResult<Control> {
   const { failover, detection } = control;
   if (failover === null) return [control, effects];
   // Somebody passed over may have had the volume open before the one that was chosen then.
@@ -261,14 +268,14 @@ export function settledOn(
 }
 
 /** Every address that a client may know has expired. */
-export function reconnected(control: Control): Outcome<Control> {
+export function reconnected(control: Control): RuleResult<Control> {
   const { failover } = control;
   if (failover?.phase !== 'reconnecting') return [control, []];
   return [{ ...control, failover: null }, [failoverNote('done', failover)]];
 }
 
 /** The control plane is back: nobody is blamed for what it did not hear meanwhile. */
-export function watchAgain(control: Control, atUs: Micros): Outcome<Control> {
+export function watchAgain(control: Control, atUs: Micros): RuleResult<Control> {
   const { detection, failover } = control;
   const effects: Effect[] = [];
   if (detection.on) effects.push(arm('watch', detection.heartbeatUs, signal('WATCH')));

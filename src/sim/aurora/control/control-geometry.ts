@@ -1,5 +1,5 @@
 /** Entry points of the rules that change the volume's geometry. The first picture never needs them, so they load later. */
-import { arm, type Delivery, type Effect, type Outcome } from '../../engine/effect.ts';
+import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
 import { Lazy } from '../../engine/lazy.ts';
 import { signal } from '../../engine/signal.ts';
 import type { GeometryRequest } from '../messages/messages-growth.ts';
@@ -12,13 +12,13 @@ export const lazyQuorumChange = new Lazy<typeof import('./control-reform.ts')>()
 export function onGeometryRequest(
   control: Control,
   delivery: Delivery<GeometryRequest>,
-): Outcome<Control> {
+): RuleResult<Control> {
   const { full, groups } = delivery.message;
   const hasWork = full || groups < control.repair.groups;
   return hasWork ? lazyControlGrowth.module.serveGeometryRequest(control, delivery) : [control, []];
 }
 
-export const growthReclaimed = (control: Control): Outcome<Control> =>
+export const growthReclaimed = (control: Control): RuleResult<Control> =>
   control.growth === null ? [control, []] : lazyControlGrowth.module.growthReclaimed(control);
 
 export const reformIfComplete = (control: Control, effects: Effect[]): Control =>

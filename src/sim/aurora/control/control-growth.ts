@@ -5,7 +5,7 @@ import {
   type Delivery,
   disarm,
   type Effect,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
@@ -43,7 +43,7 @@ const QUICK_RETRY_HOSTS = 12;
 export function serveGeometryRequest(
   control: Control,
   { message, from }: Delivery<GeometryRequest>,
-): Outcome<Control> {
+): RuleResult<Control> {
   const { groups } = control.repair;
   if (message.groups < groups) return [control, [geometry(control, from, message.groups)]];
   if (!message.full || control.growth !== null) return [control, []];
@@ -51,7 +51,7 @@ export function serveGeometryRequest(
 }
 
 /** Somebody asks for one more group by hand. */
-export const grow = (control: Control): Outcome<Control> =>
+export const grow = (control: Control): RuleResult<Control> =>
   control.growth === null ? begin(control, null) : [control, []];
 
 /** What was appended to the groups that an instance knows. */
@@ -65,7 +65,7 @@ function geometry(control: Control, to: ActorId, known: number): Effect {
 }
 
 /** Six hosts are chosen, two in each zone, those with the fewest segments first (SIGMOD'17 §2.2). */
-function begin(control: Control, by: ActorId | null): Outcome<Control> {
+function begin(control: Control, by: ActorId | null): RuleResult<Control> {
   const { groups } = control.repair;
   const { maxGroups } = control.settings;
   if (groups >= maxGroups)
@@ -146,7 +146,7 @@ function cannotWaitLonger(
 }
 
 /** Asks again for members that were missing when their group was founded. They start empty and catch up by gossip. */
-function retryLateMembers(control: Control): Outcome<Control> {
+function retryLateMembers(control: Control): RuleResult<Control> {
   const membershipOf = (id: SegmentId) => membershipIn(control.repair, partsOf(id).group);
   const lateMembers = control.lateMembers.filter((id) => placeOf(membershipOf(id), id));
   const effects = lateMembers.flatMap((id) =>
@@ -161,7 +161,7 @@ function retryLateMembers(control: Control): Outcome<Control> {
  * claimed the volume do not count: the writer of then could make records durable in the new group that
  * the recovery never asks for (protocol choice).
  */
-export function hosted(control: Control, { message }: Delivery<Hosted>): Outcome<Control> {
+export function hosted(control: Control, { message }: Delivery<Hosted>): RuleResult<Control> {
   const { growth } = control;
   const { segment, volume } = message;
   if (control.lateMembers.includes(segment))
@@ -181,7 +181,10 @@ export function hosted(control: Control, { message }: Delivery<Hosted>): Outcome
  * Not all have answered: others of their zones are asked in their place. When none is left to ask, a write
  * quorum founds the group, so that writes survive the loss of a zone. Before engine 7 it waits for all members.
  */
-export function growAgain(control: Control, _: Delivery<Signal<'GROW_AGAIN'>>): Outcome<Control> {
+export function growAgain(
+  control: Control,
+  _: Delivery<Signal<'GROW_AGAIN'>>,
+): RuleResult<Control> {
   const { growth } = control;
   if (growth === null) return retryLateMembers(control);
   const isHosted = (id: SegmentId): boolean => growth.hosted.includes(id);
@@ -195,7 +198,7 @@ export function growAgain(control: Control, _: Delivery<Signal<'GROW_AGAIN'>>): 
 }
 
 /** The group exists from now on: the map is in the metadata, under the next geometry epoch. */
-function founded(control: Control, growth: Growth): Outcome<Control> {
+function founded(control: Control, growth: Growth): RuleResult<Control> {
   const { group, membership, by, hosted } = growth;
   const epoch = control.geometryEpoch + 1;
   const effects: Effect[] = [];
@@ -219,7 +222,7 @@ function founded(control: Control, growth: Growth): Outcome<Control> {
 }
 
 /** The volume was claimed: whoever is there already has to promise to refuse the writer of before. */
-export function growthReclaimed(control: Control): Outcome<Control> {
+export function growthReclaimed(control: Control): RuleResult<Control> {
   const { growth } = control;
   if (growth === null) return [control, []];
   const again: Growth = { ...growth, hosted: [] };

@@ -8,7 +8,7 @@ import {
   type Delivery,
   type Effect,
   NO_EFFECTS,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import { signal } from '../../engine/signal.ts';
@@ -41,7 +41,7 @@ const hostOf = ({ repair }: Control, segment: SegmentId): HostId =>
   hostOfSegment(repair.settings.hostsPerZone, segment);
 
 /** Adds the start of health checks to a rule's outcome, if they are needed and not running. */
-export function withHealthChecks([control, effects]: Outcome<Control>): Outcome<Control> {
+export function withHealthChecks([control, effects]: RuleResult<Control>): RuleResult<Control> {
   const isDue =
     control.healthCheck === null &&
     control.detection.on &&
@@ -52,7 +52,7 @@ export function withHealthChecks([control, effects]: Outcome<Control>): Outcome<
   return [next, [...effects, ...checkEffects]];
 }
 
-function beginCheck(control: Control): Outcome<Control> {
+function beginCheck(control: Control): RuleResult<Control> {
   const hosts = new Set(unsuspectedMembers(control).map((id) => hostOf(control, id)));
   return sendHealthChecks(control, [...hosts], 1);
 }
@@ -61,7 +61,7 @@ function sendHealthChecks(
   control: Control,
   silent: readonly HostId[],
   attempt: number,
-): Outcome<Control> {
+): RuleResult<Control> {
   const intervalUs: Micros = Math.ceil(control.detection.segmentUs / ATTEMPTS);
   const effects: Effect[] = silent.map((host) => send(host, signal('HEALTH_CHECK')));
   effects.push(arm('health check', intervalUs, signal('HEALTH_CHECK_DUE')));
@@ -69,7 +69,7 @@ function sendHealthChecks(
 }
 
 /** A storage node has replied. */
-export function healthy(control: Control, { from }: Delivery): Outcome<Control> {
+export function healthy(control: Control, { from }: Delivery): RuleResult<Control> {
   const check = control.healthCheck;
   if (check === null) return [control, NO_EFFECTS];
   const silent = check.silent.filter((host) => host !== from);
@@ -77,7 +77,7 @@ export function healthy(control: Control, { from }: Delivery): Outcome<Control> 
 }
 
 /** Asks the silent nodes again. After the last attempt, their segments are replaced and the next check begins. */
-export function healthCheckDue(control: Control): Outcome<Control> {
+export function healthCheckDue(control: Control): RuleResult<Control> {
   const check = control.healthCheck;
   if (check === null || !lacksWriter(control))
     return [{ ...control, healthCheck: null }, NO_EFFECTS];

@@ -1,4 +1,10 @@
-import { type Delivery, type Effect, NO_EFFECTS, type Outcome, send } from '../../engine/effect.ts';
+import {
+  type Delivery,
+  type Effect,
+  NO_EFFECTS,
+  type RuleResult,
+  send,
+} from '../../engine/effect.ts';
 import type { AddInstance, Launch, ZoneStatus } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
 import { nextReplicaId, WRITER } from '../volume/topology.ts';
@@ -9,7 +15,7 @@ import { type Control, isZoneAvailableFor } from './control-state.ts';
 export function addInstance(
   control: Control,
   { message, atUs }: Delivery<AddInstance>,
-): Outcome<Control> {
+): RuleResult<Control> {
   const { az } = message;
   const instance = nextReplicaId(control.instances, az);
   if (instance === null || control.unavailableZones.includes(az)) {
@@ -31,7 +37,7 @@ export function addInstance(
 export function zoneStatus(
   control: Control,
   { message, atUs }: Delivery<ZoneStatus>,
-): Outcome<Control> {
+): RuleResult<Control> {
   const next: Control = { ...control, unavailableZones: message.unavailable };
   const { failover, detection, instances, lastHeartbeatUs } = next;
   if (!failover?.isBlocked || !detection.on || !isZoneAvailableFor(next, WRITER))

@@ -2,7 +2,7 @@ import {
   type ActorId,
   type Delivery,
   type Effect,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import type {
@@ -40,7 +40,7 @@ import {
  * A look at a group that changes: hosts are asked to carry new members, members to record the present
  * epoch and to say how far they are complete. Everything is asked again until it is answered.
  */
-export function round(control: Control, { message }: Delivery<Round>): Outcome<Control> {
+export function round(control: Control, { message }: Delivery<Round>): RuleResult<Control> {
   const { group } = message;
   const work = workIn(control.repair, group);
   if (work === undefined) return [control, []];
@@ -62,7 +62,7 @@ const sendMembership = (
 };
 
 /** A new member has begun to copy: it can be written into the membership. */
-export function joined(control: Control, { message }: Delivery<Joined>): Outcome<Control> {
+export function joined(control: Control, { message }: Delivery<Joined>): RuleResult<Control> {
   const { group, segment } = message;
   const { repair } = control;
   const work = workIn(repair, group);
@@ -84,7 +84,7 @@ const erase = (segment: SegmentId): Effect => {
 };
 
 /** A member has recorded the present epoch, or says again how far it is complete. */
-export function recorded(control: Control, { message }: Delivery<Recorded>): Outcome<Control> {
+export function recorded(control: Control, { message }: Delivery<Recorded>): RuleResult<Control> {
   const { group, segment, epoch, scl, highest, based } = message;
   const { repair } = control;
   const work = workIn(repair, group);
@@ -101,7 +101,7 @@ export function recorded(control: Control, { message }: Delivery<Recorded>): Out
 export function onSuspectResponding(
   control: Control,
   { message }: Delivery<SuspectRespondingMessage>,
-): Outcome<Control> {
+): RuleResult<Control> {
   const { group, segment } = message;
   const work = workIn(control.repair, group);
   const pending = work?.replacements.find((each) => each.segment === segment);
@@ -112,7 +112,7 @@ export function onSuspectResponding(
 }
 
 /** A replaced member asks whether it may erase what it holds: not before others certainly have it. */
-export function retiring(control: Control, { message }: Delivery<Retiring>): Outcome<Control> {
+export function retiring(control: Control, { message }: Delivery<Retiring>): RuleResult<Control> {
   const { segment, group } = message;
   return [control, isHeld(control.repair, group, segment) ? [] : [erase(segment)]];
 }
@@ -128,7 +128,7 @@ function proceed(
   group: GroupId,
   effects: Effect[],
   isRound: boolean,
-): Outcome<Control> {
+): RuleResult<Control> {
   let next = reformIfComplete(counted(control, group, effects), effects);
   const work = workIn(next.repair, group);
   if (work === undefined) return [next, effects];

@@ -4,7 +4,7 @@ import {
   disarm,
   type Effect,
   NO_EFFECTS,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
@@ -24,7 +24,7 @@ const PATCH_TIMEOUT_US = 5_000_000;
  * A host, a zone or the whole fleet is patched: one host after the other, one zone after the other, so
  * that never more than one member of a group is away (SIGMOD'17 §2.3). Nothing is replaced: it comes back.
  */
-export function patch(control: Control, { message, atUs }: Delivery<Patch>): Outcome<Control> {
+export function patch(control: Control, { message, atUs }: Delivery<Patch>): RuleResult<Control> {
   const { repair } = control;
   const { target } = message;
   const all = hostIds(repair.settings.hostsPerZone);
@@ -49,7 +49,7 @@ function nextHost(
   control: Control,
   atUs: Micros,
   effects: readonly Effect[] = [],
-): Outcome<Control> {
+): RuleResult<Control> {
   const { repair } = control;
   const { patching, works } = repair;
   const host = patching?.queue[0];
@@ -77,10 +77,13 @@ function nextHost(
 export const patchNext = (
   control: Control,
   { atUs }: Delivery<Signal<'PATCH_NEXT'>>,
-): Outcome<Control> => nextHost(freed(control), atUs);
+): RuleResult<Control> => nextHost(freed(control), atUs);
 
 /** A host is back and its segments are complete: the next one's turn. */
-export function patched(control: Control, { message, atUs }: Delivery<Patched>): Outcome<Control> {
+export function patched(
+  control: Control,
+  { message, atUs }: Delivery<Patched>,
+): RuleResult<Control> {
   const { patching } = control.repair;
   if (patching === null || patching.current !== message.host) return [control, NO_EFFECTS];
   const { host } = message;

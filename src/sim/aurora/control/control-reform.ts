@@ -1,4 +1,4 @@
-import { type Delivery, type Effect, NO_EFFECTS, type Outcome } from '../../engine/effect.ts';
+import { type Delivery, type Effect, NO_EFFECTS, type RuleResult } from '../../engine/effect.ts';
 import type { ExtendedLoss } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
 import type { Reform } from '../volume/membership.ts';
@@ -26,7 +26,7 @@ import {
 export function extendedLoss(
   control: Control,
   { message }: Delivery<ExtendedLoss>,
-): Outcome<Control> {
+): RuleResult<Control> {
   const { az, on } = message;
   const { repair } = control;
   const { quorumModel, mutations } = repair.settings;

@@ -4,7 +4,7 @@ import {
   type Delivery,
   type Effect,
   NO_EFFECTS,
-  type Outcome,
+  type RuleResult,
 } from '../../engine/effect.ts';
 import { isSegment } from '../cluster/cluster.ts';
 import type { Replace } from '../messages/messages.ts';
@@ -31,11 +31,16 @@ import {
 } from './control-work.ts';
 
 /** The writer suspects a member: the search for another begins (SIGMOD'18 §4.1). */
-export const suspect = (control: Control, { message, from }: Delivery<Suspect>): Outcome<Control> =>
-  want(control, [message.segment], 'suspected', from);
+export const suspect = (
+  control: Control,
+  { message, from }: Delivery<Suspect>,
+): RuleResult<Control> => want(control, [message.segment], 'suspected', from);
 
 /** Somebody orders a segment, or all segments of a host, to be replaced (SIGMOD'17 §2.3). */
-export function replace(control: Control, { message, from }: Delivery<Replace>): Outcome<Control> {
+export function replace(
+  control: Control,
+  { message, from }: Delivery<Replace>,
+): RuleResult<Control> {
   const { target, reason } = message;
   const segments = isSegment(target) ? [target] : segmentsAt(control.repair, target);
   return want(control, segments, reason, from);
@@ -45,7 +50,7 @@ export function replace(control: Control, { message, from }: Delivery<Replace>):
  * A machine is gone for good (SIGMOD'18 §4.1: a monitoring agent says so): after the time that any
  * suspicion takes, its members are replaced.
  */
-export function hostLost(before: Control, { message }: Delivery<HostLost>): Outcome<Control> {
+export function hostLost(before: Control, { message }: Delivery<HostLost>): RuleResult<Control> {
   const { repair, detection } = before;
   const { host } = message;
   const control = forgetLostHost(before, host);
@@ -60,7 +65,10 @@ function missedLater({ detection }: Control, host: HostId): Effect {
 }
 
 /** That time has passed: whatever the lost host carries now is to be replaced. */
-export function hostMissed(control: Control, { message }: Delivery<HostMissed>): Outcome<Control> {
+export function hostMissed(
+  control: Control,
+  { message }: Delivery<HostMissed>,
+): RuleResult<Control> {
   const { repair } = control;
   const { host } = message;
   const lostHosts = repair.lostHosts.filter((each) => each !== host);
@@ -79,7 +87,7 @@ export function want(
   segments: readonly SegmentId[],
   reason: ReplaceReason,
   by: ActorId,
-): Outcome<Control> {
+): RuleResult<Control> {
   const effects: Effect[] = [];
   let { repair } = control;
   for (const segment of segments) {

@@ -2,7 +2,7 @@ import {
   type ActorId,
   type Delivery,
   type Effect,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import type {
@@ -28,7 +28,7 @@ import { membershipsIn } from './control-work.ts';
 export function openVolume(
   control: Control,
   { message, atUs }: Delivery<OpenVolume>,
-): Outcome<Control> {
+): RuleResult<Control> {
   const { instance, boot, expected } = message;
   const { claim } = control;
   const isRepeated =
@@ -69,7 +69,7 @@ function opened(control: Control, instance: ActorId, boot: number): Effect {
   return send(instance, reply);
 }
 
-function refused(control: Control, { instance, boot, expected }: OpenVolume): Outcome<Control> {
+function refused(control: Control, { instance, boot, expected }: OpenVolume): RuleResult<Control> {
   const refusal: VolumeRefused = { type: 'VOLUME_REFUSED', boot };
   return [
     control,
@@ -88,7 +88,7 @@ function refused(control: Control, { instance, boot, expected }: OpenVolume): Ou
 export function recordRange(
   control: Control,
   { message }: Delivery<RecordRange>,
-): Outcome<Control> {
+): RuleResult<Control> {
   const { instance, boot, range, tails } = message;
   if (range.epoch !== control.volumeEpoch)
     return refused(control, { type: 'OPEN_VOLUME', instance, boot, expected: range.epoch - 1 });
@@ -105,7 +105,7 @@ export function recordRange(
 export function volumeReady(
   control: Control,
   { message, atUs }: Delivery<VolumeReady>,
-): Outcome<Control> {
+): RuleResult<Control> {
   const { instance, epoch } = message;
   if (epoch !== control.volumeEpoch) return [control, []];
   const reply = endpointOf({ ...control, writer: instance });

@@ -1,14 +1,14 @@
 import { setup } from 'xstate';
-import { protocolActions, step } from '../../engine/charts/step.ts';
+import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
 import {
   type ActorId,
   type Delivery,
   disarm,
   NO_EFFECTS,
-  type Outcome,
+  type RuleResult,
 } from '../../engine/effect.ts';
 import { Lazy } from '../../engine/lazy.ts';
-import type { Signals } from '../../engine/signal.ts';
+import type { SignalDelivery } from '../../engine/signal.ts';
 import type { ExtendedLoss, Patch, Promote, Replace } from '../messages/messages.ts';
 import type { GeometryRequest, Hosted } from '../messages/messages-growth.ts';
 import type {
@@ -99,19 +99,19 @@ const newControl = ({ instances, detection, repair, groups, settings }: ControlI
   repair: newRepair(repair, groups),
 });
 
-const goDown = (control: Control): Outcome<Control> => [
+const goDown = (control: Control): RuleResult<Control> => [
   { ...control, healthCheck: null },
   [disarm('*'), note({ type: 'control', state: 'down' })],
 ];
 
 /** The monitor of machines goes on without it, and keeps what it saw. */
-const rememberLost = (control: Control, delivery: Delivery<HostLost>): Outcome<Control> => [
+const rememberLost = (control: Control, delivery: Delivery<HostLost>): RuleResult<Control> => [
   hostLost(control, delivery)[0],
   NO_EFFECTS,
 ];
 
 /** It goes on with what it had begun: its knowledge is in a service that keeps it (SIGMOD'17 §5). */
-function comeUp(control: Control, { atUs }: Delivery): Outcome<Control> {
+function comeUp(control: Control, { atUs }: Delivery): RuleResult<Control> {
   const [next, effects] = watchAgain(control, atUs);
   const upNote = note({ type: 'control', state: 'up' });
   return [
@@ -120,16 +120,16 @@ function comeUp(control: Control, { atUs }: Delivery): Outcome<Control> {
   ];
 }
 
-const watchAll = (control: Control, tick: Signals<'WATCH'>): Outcome<Control> =>
+const watchAll = (control: Control, tick: SignalDelivery<'WATCH'>): RuleResult<Control> =>
   withHealthChecks(watch(control, tick));
 
-const checkZones = (control: Control, status: Delivery<ZoneStatus>): Outcome<Control> =>
+const checkZones = (control: Control, status: Delivery<ZoneStatus>): RuleResult<Control> =>
   withHealthChecks(zoneStatus(control, status));
 
 export type ControlEvent =
   | Delivery<AddInstance>
   | Delivery<ZoneStatus>
-  | Signals<'HEALTH_CHECK_DUE' | 'HEALTHY'>
+  | SignalDelivery<'HEALTH_CHECK_DUE' | 'HEALTHY'>
   | Delivery<Register>
   | Delivery<OpenVolume>
   | Delivery<RecordRange>
@@ -139,7 +139,7 @@ export type ControlEvent =
   | Delivery<Promote>
   | Delivery<GeometryRequest>
   | Delivery<Hosted>
-  | Signals<'GROW' | 'GROW_AGAIN'>
+  | SignalDelivery<'GROW' | 'GROW_AGAIN'>
   | Delivery<Suspect>
   | Delivery<SuspectRespondingMessage>
   | Delivery<Replace>
@@ -152,7 +152,9 @@ export type ControlEvent =
   | Delivery<Patched>
   | Delivery<HostLost>
   | Delivery<HostMissed>
-  | Signals<'WATCH' | 'ASK_AGAIN' | 'RECONNECTED' | 'CONTROL_DOWN' | 'CONTROL_UP' | 'PATCH_NEXT'>;
+  | SignalDelivery<
+      'WATCH' | 'ASK_AGAIN' | 'RECONNECTED' | 'CONTROL_DOWN' | 'CONTROL_UP' | 'PATCH_NEXT'
+    >;
 
 /** Available, or not: a running volume goes on without it, nothing about it can be changed. */
 export const controlMachine = setup({
@@ -165,45 +167,45 @@ export const controlMachine = setup({
   states: {
     available: {
       on: {
-        REGISTER: { actions: step(register) },
-        OPEN_VOLUME: { actions: step(openVolume) },
-        RECORD_RANGE: { actions: step(recordRange) },
-        VOLUME_READY: { actions: step(volumeReady) },
-        RESOLVE: { actions: step(resolve) },
-        HEARTBEAT: { actions: step(heartbeat) },
-        WATCH: { actions: step(watchAll) },
-        HEALTH_CHECK_DUE: { actions: step(healthCheckDue) },
-        HEALTHY: { actions: step(healthy) },
-        ZONE_STATUS: { actions: step(checkZones) },
-        ADD_INSTANCE: { actions: step(addInstance) },
-        PROMOTE: { actions: step(promote) },
-        ASK_AGAIN: { actions: step(retryTakeover) },
-        ASK_GEOMETRY: { actions: step(onGeometryRequest) },
-        HOSTED: { actions: step(lazyControlGrowth.forward('hosted')) },
-        GROW: { actions: step(lazyControlGrowth.forward('grow')) },
-        GROW_AGAIN: { actions: step(lazyControlGrowth.forward('growAgain')) },
-        RECONNECTED: { actions: step(reconnected) },
-        SUSPECT: { actions: step(suspect) },
-        ANSWERS: { actions: step(onSuspectResponding) },
-        REPLACE: { actions: step(replace) },
-        JOINED: { actions: step(joined) },
-        RECORDED: { actions: step(recorded) },
-        RETIRING: { actions: step(retiring) },
-        ROUND: { actions: step(round) },
-        EXTENDED_LOSS: { actions: step(lazyQuorumChange.forward('extendedLoss')) },
-        PATCH: { actions: step(lazyHostPatching.forward('patch')) },
-        PATCHED: { actions: step(lazyHostPatching.forward('patched')) },
-        HOST_LOST: { actions: step(hostLost) },
-        HOST_MISSED: { actions: step(hostMissed) },
-        PATCH_NEXT: { actions: step(lazyHostPatching.forward('patchNext')) },
-        CONTROL_DOWN: { target: 'unavailable', actions: step(goDown) },
+        REGISTER: { actions: ruleAction(register) },
+        OPEN_VOLUME: { actions: ruleAction(openVolume) },
+        RECORD_RANGE: { actions: ruleAction(recordRange) },
+        VOLUME_READY: { actions: ruleAction(volumeReady) },
+        RESOLVE: { actions: ruleAction(resolve) },
+        HEARTBEAT: { actions: ruleAction(heartbeat) },
+        WATCH: { actions: ruleAction(watchAll) },
+        HEALTH_CHECK_DUE: { actions: ruleAction(healthCheckDue) },
+        HEALTHY: { actions: ruleAction(healthy) },
+        ZONE_STATUS: { actions: ruleAction(checkZones) },
+        ADD_INSTANCE: { actions: ruleAction(addInstance) },
+        PROMOTE: { actions: ruleAction(promote) },
+        ASK_AGAIN: { actions: ruleAction(retryTakeover) },
+        ASK_GEOMETRY: { actions: ruleAction(onGeometryRequest) },
+        HOSTED: { actions: ruleAction(lazyControlGrowth.forward('hosted')) },
+        GROW: { actions: ruleAction(lazyControlGrowth.forward('grow')) },
+        GROW_AGAIN: { actions: ruleAction(lazyControlGrowth.forward('growAgain')) },
+        RECONNECTED: { actions: ruleAction(reconnected) },
+        SUSPECT: { actions: ruleAction(suspect) },
+        ANSWERS: { actions: ruleAction(onSuspectResponding) },
+        REPLACE: { actions: ruleAction(replace) },
+        JOINED: { actions: ruleAction(joined) },
+        RECORDED: { actions: ruleAction(recorded) },
+        RETIRING: { actions: ruleAction(retiring) },
+        ROUND: { actions: ruleAction(round) },
+        EXTENDED_LOSS: { actions: ruleAction(lazyQuorumChange.forward('extendedLoss')) },
+        PATCH: { actions: ruleAction(lazyHostPatching.forward('patch')) },
+        PATCHED: { actions: ruleAction(lazyHostPatching.forward('patched')) },
+        HOST_LOST: { actions: ruleAction(hostLost) },
+        HOST_MISSED: { actions: ruleAction(hostMissed) },
+        PATCH_NEXT: { actions: ruleAction(lazyHostPatching.forward('patchNext')) },
+        CONTROL_DOWN: { target: 'unavailable', actions: ruleAction(goDown) },
       },
     },
     unavailable: {
       on: {
-        HOST_LOST: { actions: step(rememberLost) },
-        ZONE_STATUS: { actions: step(zoneStatus) },
-        CONTROL_UP: { target: 'available', actions: step(comeUp) },
+        HOST_LOST: { actions: ruleAction(rememberLost) },
+        ZONE_STATUS: { actions: ruleAction(zoneStatus) },
+        CONTROL_UP: { target: 'available', actions: ruleAction(comeUp) },
       },
     },
   },

@@ -2,7 +2,7 @@ import type { SessionId } from '../../database/ids.ts';
 import { settled } from '../../database/reads/values.ts';
 import type { ReadConsistency } from '../../database/statements/statement.ts';
 import { messageResult } from '../../database/transactions/outcome.ts';
-import { type Delivery, type Effect, type Outcome, send } from '../../engine/effect.ts';
+import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { Query } from '../messages/messages.ts';
@@ -46,7 +46,7 @@ export function takeStatement(
   before: Replica,
   query: Delivery<Query>,
   effects: Effect[],
-): Outcome<Replica> {
+): RuleResult<Replica> {
   const { session: id, statement } = query.message;
   const replica = cloneReplica(before);
   const forwarder = forwarderOf(replica, id);
@@ -95,7 +95,7 @@ export function dispatch(
   forwarder: Forwarder,
   query: Delivery<Query>,
   effects: Effect[],
-): Outcome<Replica> {
+): RuleResult<Replica> {
   const { id } = forwarder;
   // It is open from here on, also while its first statement waits.
   changeSession(replica, id, {});
@@ -151,7 +151,7 @@ function awaitView(
   forwarder: Forwarder,
   query: Delivery<Query>,
   effects: Effect[],
-): Outcome<Replica> {
+): RuleResult<Replica> {
   const { id: session, level } = forwarder;
   const { vdl } = replica;
   const hasView = (sessionAt(replica, session).txn?.view ?? null) !== null;
@@ -172,7 +172,7 @@ export function admit(
   query: Delivery<Query>,
   atUs: Micros,
   effects: Effect[],
-): Outcome<Replica> {
+): RuleResult<Replica> {
   const { id: session, level } = forwarder;
   const how = {
     level,
@@ -189,7 +189,7 @@ function runHere(
   forwarder: Forwarder,
   query: Delivery<Query>,
   effects: Effect[],
-): Outcome<Replica> {
+): RuleResult<Replica> {
   const { id, lastId } = forwarder;
   const { message, atUs } = query;
   const { statement: original } = message;

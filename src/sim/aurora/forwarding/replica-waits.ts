@@ -1,5 +1,5 @@
 import { clientOf } from '../../database/statements/connections.ts';
-import { type Delivery, type Effect, type Outcome, send } from '../../engine/effect.ts';
+import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { ForwardDue, Forwarded, Ran } from '../messages/messages-forwarding.ts';
@@ -52,7 +52,7 @@ export const readsDue = (replica: Replica): readonly Effect[] =>
 export function onForwardResponse(
   before: Replica,
   { message, atUs }: Delivery<Forwarded>,
-): Outcome<Replica> {
+): RuleResult<Replica> {
   const { session, askedUs, answer } = message;
   const forwarder = forwarderOf(before, session);
   const held = forwarder?.held;
@@ -85,7 +85,7 @@ function passOn(
   { query }: Held,
   { reply, open, lastId }: Ran,
   atUs: Micros,
-): Outcome<Replica> {
+): RuleResult<Replica> {
   const { id } = before;
   const committed = reply.commit?.lsn ?? before.committed;
   const isUndone =
@@ -113,7 +113,7 @@ function passOn(
 }
 
 /** A look at what a session waits for, on a replica that serves. */
-export function goOn(before: Replica, due: Delivery<ForwardDue>): Outcome<Replica> {
+export function goOn(before: Replica, due: Delivery<ForwardDue>): RuleResult<Replica> {
   const forwarder = forwarderOf(before, due.message.session);
   if (!forwarder?.held || !isReady(before, forwarder.held)) return waitOn(before, due);
   const replica = cloneReplica(before);
@@ -123,7 +123,10 @@ export function goOn(before: Replica, due: Delivery<ForwardDue>): Outcome<Replic
 }
 
 /** What cannot go on yet is asked for again, or given up. */
-export function waitOn(before: Replica, { message, atUs }: Delivery<ForwardDue>): Outcome<Replica> {
+export function waitOn(
+  before: Replica,
+  { message, atUs }: Delivery<ForwardDue>,
+): RuleResult<Replica> {
   const { session } = message;
   const forwarder = forwarderOf(before, session);
   if (!forwarder?.held) return [before, []];

@@ -15,7 +15,7 @@ import {
   type ActorId,
   type Delivery,
   type Effect,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
@@ -58,14 +58,14 @@ function sendResult(
 }
 
 /** A client asks the writer itself: it may not get into what it has begun through a replica. */
-export function takeDirect(writer: Writer, query: Delivery<Query>): Outcome<Writer> {
+export function takeDirect(writer: Writer, query: Delivery<Query>): RuleResult<Writer> {
   const existing = findForwardedSession(writer, query.message.session);
   if (!existing || !isInUse(existing)) return startHere(writer, query);
   return [writer, [unanswered(existing.id, openAt(existing.replica))]];
 }
 
 /** A replica asks for one of its sessions, perhaps not for the first time. */
-export function takeRequest(writer: Writer, delivery: Delivery<Forward>): Outcome<Writer> {
+export function takeRequest(writer: Writer, delivery: Delivery<Forward>): RuleResult<Writer> {
   const { session: id, epoch, askedUs: requestedUs, begunUs, wants } = delivery.message;
   const request = { id, replica: delivery.from, requestedUs, begunUs, response: WORKING };
   if (wants === 'end') return end(writer, request);
@@ -82,10 +82,10 @@ export function takeRequest(writer: Writer, delivery: Delivery<Forward>): Outcom
 }
 
 /** What happens instead when a new request cannot be run now; null when it can. */
-function hindered(writer: Writer, request: ForwardedSession): Outcome<Writer> | null {
+function hindered(writer: Writer, request: ForwardedSession): RuleResult<Writer> | null {
   const { id, replica, requestedUs, begunUs } = request;
   const existing = findForwardedSession(writer, id);
-  const refused = (problem: string): Outcome<Writer> => [
+  const refused = (problem: string): RuleResult<Writer> => [
     writer,
     [sendResult(request, { kind: 'refused', problem })],
   ];
@@ -106,7 +106,7 @@ function run(
   request: ForwardedSession,
   statement: Statement,
   delivery: Delivery<Forward>,
-): Outcome<Writer> {
+): RuleResult<Writer> {
   const { id, begunUs } = request;
   const writer = cloneWriter(before);
   writer.forwarded = replacing(before.forwarded, request);
@@ -120,7 +120,7 @@ function run(
 }
 
 /** The replica has given up. Its word may overtake the request that it is about, which is then not run. */
-function end(writer: Writer, request: ForwardedSession): Outcome<Writer> {
+function end(writer: Writer, request: ForwardedSession): RuleResult<Writer> {
   const existing = findForwardedSession(writer, request.id);
   if (existing && isInUse(existing)) {
     const isMeant =
@@ -135,7 +135,7 @@ function end(writer: Writer, request: ForwardedSession): Outcome<Writer> {
 }
 
 /** Nothing was heard of a forwarded session for as long as it may be idle. */
-export function expire(writer: Writer, { message }: Delivery<ForwardDue>): Outcome<Writer> {
+export function expire(writer: Writer, { message }: Delivery<ForwardDue>): RuleResult<Writer> {
   const existing = findForwardedSession(writer, message.session);
   return existing && isInUse(existing) ? cancel(writer, existing, 'idle') : [writer, []];
 }
@@ -145,7 +145,7 @@ function cancel(
   writer: Writer,
   existing: ForwardedSession,
   cause: 'idle' | 'given up',
-): Outcome<Writer> {
+): RuleResult<Writer> {
   const { id, replica } = existing;
   const { work, txn } = sessionOf(writer.db, id);
   if (work === null ? txn === null : work.commit !== null) return [writer, []];

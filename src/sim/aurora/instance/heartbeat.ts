@@ -1,4 +1,4 @@
-import { arm, type Effect, type Outcome, send } from '../../engine/effect.ts';
+import { arm, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Heartbeat } from '../messages/recovery-messages.ts';
 import { CONTROL } from '../volume/topology.ts';
@@ -11,7 +11,7 @@ export const heartbeatSoon = ({ settings }: Instance): readonly Effect[] =>
     : [];
 
 /** Tells the control plane that this instance lives, and what it takes itself for (SIGMOD'17 §5). */
-export function beat(instance: Instance): Outcome<Instance> {
+export function beat(instance: Instance): RuleResult<Instance> {
   const { id, role, epoch } = instance;
   const message: Heartbeat = { type: 'HEARTBEAT', instance: id, role, epoch };
   return [instance, [send(CONTROL, message), ...heartbeatSoon(instance)]];

@@ -1,8 +1,8 @@
 import { setup } from 'xstate';
 import type { RunSession } from '../../database/turn.ts';
-import { protocolActions, step } from '../../engine/charts/step.ts';
+import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
 import type { Delivery } from '../../engine/effect.ts';
-import type { Signals } from '../../engine/signal.ts';
+import type { SignalDelivery } from '../../engine/signal.ts';
 import type { Overdue } from '../access/page-fetch.ts';
 import type {
   Ack,
@@ -125,14 +125,14 @@ type InstanceEvent =
   | Delivery<RecoveryState>
   | Delivery<RangeRecorded>
   | Delivery<Truncated>
-  | Signals<'SEND_STREAM' | 'PURGE' | 'PROBE' | 'RESEND' | 'READY_AGAIN' | 'START_OVER'>
+  | SignalDelivery<'SEND_STREAM' | 'PURGE' | 'PROBE' | 'RESEND' | 'READY_AGAIN' | 'START_OVER'>
   | Delivery<GeometryIs>
   | Delivery<MembershipIs>
   | Delivery<MembershipRequest>
-  | Signals<'TELL_POINTS' | 'ASK_AGAIN_TO_GROW' | 'WATCH'>
-  | Signals<'RECOVERY_AGAIN' | 'GRACE_OVER' | 'TRUNCATION_DONE' | 'COMPLETED' | 'OPENED'>
-  | Signals<'HEARTBEAT_DUE' | 'REGISTER_DUE' | 'PATCH'>
-  | Signals<'FEEDBACK_DUE' | 'STREAM_GAP' | 'ATTACH_AGAIN' | 'RESTORE'>
+  | SignalDelivery<'TELL_POINTS' | 'ASK_AGAIN_TO_GROW' | 'WATCH'>
+  | SignalDelivery<'RECOVERY_AGAIN' | 'GRACE_OVER' | 'TRUNCATION_DONE' | 'COMPLETED' | 'OPENED'>
+  | SignalDelivery<'HEARTBEAT_DUE' | 'REGISTER_DUE' | 'PATCH'>
+  | SignalDelivery<'FEEDBACK_DUE' | 'STREAM_GAP' | 'ATTACH_AGAIN' | 'RESTORE'>
   | Delivery<Crash>;
 
 /** Storage has collected what this reader still reads: its read point has not counted for a while. */
@@ -177,8 +177,8 @@ const retryPatchLater = asWriter((instance, delivery) =>
 
 /** What happens to an instance in every state in which its process runs. */
 const RUNNING = {
-  HEARTBEAT_DUE: { actions: step(beat) },
-  CRASH: { target: 'down', actions: step(mindingPatch(crash)) },
+  HEARTBEAT_DUE: { actions: ruleAction(beat) },
+  CRASH: { target: 'down', actions: ruleAction(mindingPatch(crash)) },
 } as const;
 
 /** Rules of write forwarding, which are brought later. */
@@ -199,41 +199,47 @@ const waitOn = asReplica<Delivery<ForwardDue>>((...args) =>
 );
 
 /** While a writer works, it may learn that it was replaced. */
-const FENCED = { guard: isNews, target: 'fenced', actions: step(mindingPatch(fence)) } as const;
+const FENCED = {
+  guard: isNews,
+  target: 'fenced',
+  actions: ruleAction(mindingPatch(fence)),
+} as const;
 
 /** Open for writing: all of it is the writer's work, but for the news that it was replaced. */
 const OPEN = {
   on: {
     ...RUNNING,
-    QUERY: { actions: step(orSystem(asWriter(startStatement))) },
-    RUN: { actions: step(asWriter(runStatement)) },
-    RAW: { actions: step(asWriter(issueRaw)) },
-    FLUSH: { actions: step(asWriter(flush)) },
-    ACK: { actions: step(asWriter(acknowledge)) },
-    PAGE: { actions: step(asWriter(writer.pageArrived)) },
-    READ_REFUSED: [FENCED, { actions: step(asWriter(writer.retryPageRead)) }],
-    OVERDUE: { actions: step(asWriter(writer.retryPageRead)) },
-    SEND_STREAM: { actions: step(asWriter(sendStream)) },
-    PROBE: { actions: step(asWriter(probe)) },
-    FEEDBACK: { actions: step(asWriter(heed)) },
-    ATTACH: { actions: step(asWriter(attach)) },
-    FORWARD: { actions: step(takeRequest) },
-    FORWARD_DUE: { actions: step(expire) },
-    PURGE: { actions: step(asWriter(purge)) },
-    RESEND: { actions: step(asWriter(resend)) },
-    WATCH: { actions: step(asWriter(watch)) },
-    MEMBERSHIP: { actions: step(asWriter(adoptMembership)) },
-    ASK_MEMBERSHIP: { actions: step(asWriter(onMembershipRequest)) },
-    TELL_POINTS: { actions: step(asWriter(sendPointsToIdleGroups)) },
-    GEOMETRY: { actions: step(asWriter(lazyWriterGrowth.forward('adoptGeometry'))) },
-    ASK_AGAIN_TO_GROW: { actions: step(asWriter(lazyWriterGrowth.forward('retryVolumeGrowth'))) },
-    READY_AGAIN: { actions: step(asWriter(readyAgain)) },
-    ENDPOINT: [FENCED, { actions: step(asWriter(onVolumeReadyAcked)) }],
-    REFUSED: [FENCED, { actions: step(asWriter(refresh)) }],
+    QUERY: { actions: ruleAction(orSystem(asWriter(startStatement))) },
+    RUN: { actions: ruleAction(asWriter(runStatement)) },
+    RAW: { actions: ruleAction(asWriter(issueRaw)) },
+    FLUSH: { actions: ruleAction(asWriter(flush)) },
+    ACK: { actions: ruleAction(asWriter(acknowledge)) },
+    PAGE: { actions: ruleAction(asWriter(writer.pageArrived)) },
+    READ_REFUSED: [FENCED, { actions: ruleAction(asWriter(writer.retryPageRead)) }],
+    OVERDUE: { actions: ruleAction(asWriter(writer.retryPageRead)) },
+    SEND_STREAM: { actions: ruleAction(asWriter(sendStream)) },
+    PROBE: { actions: ruleAction(asWriter(probe)) },
+    FEEDBACK: { actions: ruleAction(asWriter(heed)) },
+    ATTACH: { actions: ruleAction(asWriter(attach)) },
+    FORWARD: { actions: ruleAction(takeRequest) },
+    FORWARD_DUE: { actions: ruleAction(expire) },
+    PURGE: { actions: ruleAction(asWriter(purge)) },
+    RESEND: { actions: ruleAction(asWriter(resend)) },
+    WATCH: { actions: ruleAction(asWriter(watch)) },
+    MEMBERSHIP: { actions: ruleAction(asWriter(adoptMembership)) },
+    ASK_MEMBERSHIP: { actions: ruleAction(asWriter(onMembershipRequest)) },
+    TELL_POINTS: { actions: ruleAction(asWriter(sendPointsToIdleGroups)) },
+    GEOMETRY: { actions: ruleAction(asWriter(lazyWriterGrowth.forward('adoptGeometry'))) },
+    ASK_AGAIN_TO_GROW: {
+      actions: ruleAction(asWriter(lazyWriterGrowth.forward('retryVolumeGrowth'))),
+    },
+    READY_AGAIN: { actions: ruleAction(asWriter(readyAgain)) },
+    ENDPOINT: [FENCED, { actions: ruleAction(asWriter(onVolumeReadyAcked)) }],
+    REFUSED: [FENCED, { actions: ruleAction(asWriter(refresh)) }],
     STREAM: FENCED,
     PATCH: [
-      { guard: isQuiet, target: 'restarting', actions: step(spool) },
-      { actions: step(retryPatchLater) },
+      { guard: isQuiet, target: 'restarting', actions: ruleAction(spool) },
+      { actions: ruleAction(retryPatchLater) },
     ],
   },
 } as const;
@@ -243,14 +249,14 @@ const RECOVERING = {
   initial: 'claiming',
   on: {
     ...RUNNING,
-    QUERY: { actions: step(mindingPatch(refuse)) },
-    REFUSED: [FENCED, { actions: step(asWriter(refresh)) }],
-    MEMBERSHIP: { actions: step(asWriter(membersChanged)) },
-    ASK_MEMBERSHIP: { actions: step(asWriter(onMembershipRequest)) },
+    QUERY: { actions: ruleAction(mindingPatch(refuse)) },
+    REFUSED: [FENCED, { actions: ruleAction(asWriter(refresh)) }],
+    MEMBERSHIP: { actions: ruleAction(asWriter(membersChanged)) },
+    ASK_MEMBERSHIP: { actions: ruleAction(asWriter(onMembershipRequest)) },
     VOLUME_REFUSED: {
       guard: isForThisBoot,
       target: 'restarting',
-      actions: step(mindingPatch(standBack)),
+      actions: ruleAction(mindingPatch(standBack)),
     },
   },
   states: {
@@ -259,44 +265,44 @@ const RECOVERING = {
         VOLUME_OPENED: {
           guard: isForThisBoot,
           target: 'polling',
-          actions: step(asWriter(volumeOpened)),
+          actions: ruleAction(asWriter(volumeOpened)),
         },
-        RECOVERY_AGAIN: { actions: step(asWriter(claimAgain)) },
+        RECOVERY_AGAIN: { actions: ruleAction(asWriter(claimAgain)) },
       },
     },
     polling: {
       on: {
-        RECOVERY_STATE: { actions: step(asWriter(onRecoveryReadResponse)) },
-        RECOVERY_AGAIN: { actions: step(asWriter(pollAgain)) },
-        GRACE_OVER: { target: 'truncating', actions: step(asWriter(decide)) },
+        RECOVERY_STATE: { actions: ruleAction(asWriter(onRecoveryReadResponse)) },
+        RECOVERY_AGAIN: { actions: ruleAction(asWriter(pollAgain)) },
+        GRACE_OVER: { target: 'truncating', actions: ruleAction(asWriter(decide)) },
       },
     },
     truncating: {
       on: {
-        RANGE_RECORDED: { actions: step(asWriter(rangeRecorded)) },
-        TRUNCATED: { actions: step(asWriter(truncated)) },
-        RECOVERY_AGAIN: { actions: step(asWriter(truncateAgain)) },
-        TRUNCATION_DONE: { target: 'completing', actions: step(asWriter(complete)) },
+        RANGE_RECORDED: { actions: ruleAction(asWriter(rangeRecorded)) },
+        TRUNCATED: { actions: ruleAction(asWriter(truncated)) },
+        RECOVERY_AGAIN: { actions: ruleAction(asWriter(truncateAgain)) },
+        TRUNCATION_DONE: { target: 'completing', actions: ruleAction(asWriter(complete)) },
       },
     },
     completing: {
       on: {
-        ACK: { actions: step(asWriter(stored)) },
-        TRUNCATED: { actions: step(asWriter(truncatedLate)) },
-        RECOVERY_AGAIN: { actions: step(asWriter(completeAgain)) },
-        COMPLETED: { target: 'opening', actions: step(asWriter(readUndo)) },
+        ACK: { actions: ruleAction(asWriter(stored)) },
+        TRUNCATED: { actions: ruleAction(asWriter(truncatedLate)) },
+        RECOVERY_AGAIN: { actions: ruleAction(asWriter(completeAgain)) },
+        COMPLETED: { target: 'opening', actions: ruleAction(asWriter(readUndo)) },
       },
     },
     opening: {
       on: {
-        PAGE: { actions: step(asWriter(undoPageArrived)) },
+        PAGE: { actions: ruleAction(asWriter(undoPageArrived)) },
         // It only reads by now: nothing else would tell it.
         READ_REFUSED: [
           { ...FENCED, target: '#instance.fenced' },
-          { actions: step(asWriter(writer.retryPageRead)) },
+          { actions: ruleAction(asWriter(writer.retryPageRead)) },
         ],
-        OVERDUE: { actions: step(asWriter(writer.retryPageRead)) },
-        OPENED: { target: '#instance.open', actions: step(mindingPatch(asWriter(opened))) },
+        OVERDUE: { actions: ruleAction(asWriter(writer.retryPageRead)) },
+        OPENED: { target: '#instance.open', actions: ruleAction(mindingPatch(asWriter(opened))) },
       },
     },
   },
@@ -307,29 +313,31 @@ const FOLLOWING = {
   on: {
     ...RUNNING,
     STREAM: [
-      { guard: isNews, target: 'attaching', actions: step(asReplica(followStream)) },
-      { actions: step(asReplica(receiveStream)) },
+      { guard: isNews, target: 'attaching', actions: ruleAction(asReplica(followStream)) },
+      { actions: ruleAction(asReplica(receiveStream)) },
     ],
-    QUERY: { actions: step(asReplica(onReplicaConnection(orSystem(asReplica(reader.startRead))))) },
-    RUN: { actions: step(asReplica(reader.runRead)) },
-    PAGE: { actions: step(asReplica(reader.pageArrived)) },
+    QUERY: {
+      actions: ruleAction(asReplica(onReplicaConnection(orSystem(asReplica(reader.startRead))))),
+    },
+    RUN: { actions: ruleAction(asReplica(reader.runRead)) },
+    PAGE: { actions: ruleAction(asReplica(reader.pageArrived)) },
     READ_REFUSED: [
-      { guard: isBelowFloor, target: 'attaching', actions: step(asReplica(fallOut)) },
-      { actions: step(asReplica(reader.retryReplicaPageRead)) },
+      { guard: isBelowFloor, target: 'attaching', actions: ruleAction(asReplica(fallOut)) },
+      { actions: ruleAction(asReplica(reader.retryReplicaPageRead)) },
     ],
-    OVERDUE: { actions: step(asReplica(reader.retryReplicaPageRead)) },
-    FEEDBACK_DUE: { actions: step(asReplica(sendFeedback)) },
-    FORWARDED: { actions: step(onForwardResponse) },
-    FORWARD_DUE: { actions: step(goOn) },
-    MEMBERSHIP: { actions: step(asReplica(followMembership)) },
-    ASK_MEMBERSHIP: { actions: step(asReplica(onMembershipRequest)) },
-    STREAM_GAP: { target: 'attaching', actions: step(asReplica(fallOut)) },
+    OVERDUE: { actions: ruleAction(asReplica(reader.retryReplicaPageRead)) },
+    FEEDBACK_DUE: { actions: ruleAction(asReplica(sendFeedback)) },
+    FORWARDED: { actions: ruleAction(onForwardResponse) },
+    FORWARD_DUE: { actions: ruleAction(goOn) },
+    MEMBERSHIP: { actions: ruleAction(asReplica(followMembership)) },
+    ASK_MEMBERSHIP: { actions: ruleAction(asReplica(onMembershipRequest)) },
+    STREAM_GAP: { target: 'attaching', actions: ruleAction(asReplica(fallOut)) },
     ENDPOINT: {
       guard: isNews,
       target: 'attaching',
-      actions: step(asReplica(followEndpoint)),
+      actions: ruleAction(asReplica(followEndpoint)),
     },
-    TAKE_OVER: { target: 'recovering', actions: step(asReplica(takeOver)) },
+    TAKE_OVER: { target: 'recovering', actions: ruleAction(asReplica(takeOver)) },
   },
 } as const;
 
@@ -340,22 +348,22 @@ const ATTACHING = {
     ATTACHED: {
       guard: isNotOlder,
       target: 'following',
-      actions: step(asReplica(attached)),
+      actions: ruleAction(asReplica(attached)),
     },
-    RESUMED: { guard: isNotOlder, target: 'following', actions: step(asReplica(resumed)) },
+    RESUMED: { guard: isNotOlder, target: 'following', actions: ruleAction(asReplica(resumed)) },
     FALLEN_BEHIND: {
       guard: isNotOlder,
       target: 'restarting',
-      actions: step(asReplica(fallBehind)),
+      actions: ruleAction(asReplica(fallBehind)),
     },
-    STREAM: { actions: step(asReplica(keepEarly)) },
-    QUERY: { actions: step(asReplica(refuseAndClose)) },
-    MEMBERSHIP: { actions: step(asReplica(followMembership)) },
-    ATTACH_AGAIN: { actions: step(asReplica(requestStreamAttach)) },
-    FORWARDED: { actions: step(onForwardResponse) },
-    FORWARD_DUE: { actions: step(waitOn) },
-    ENDPOINT: { guard: leadsElsewhere, actions: step(asReplica(followEndpoint)) },
-    TAKE_OVER: { target: 'recovering', actions: step(asReplica(takeOver)) },
+    STREAM: { actions: ruleAction(asReplica(keepEarly)) },
+    QUERY: { actions: ruleAction(asReplica(refuseAndClose)) },
+    MEMBERSHIP: { actions: ruleAction(asReplica(followMembership)) },
+    ATTACH_AGAIN: { actions: ruleAction(asReplica(requestStreamAttach)) },
+    FORWARDED: { actions: ruleAction(onForwardResponse) },
+    FORWARD_DUE: { actions: ruleAction(waitOn) },
+    ENDPOINT: { guard: leadsElsewhere, actions: ruleAction(asReplica(followEndpoint)) },
+    TAKE_OVER: { target: 'recovering', actions: ruleAction(asReplica(takeOver)) },
   },
 } as const;
 
@@ -378,42 +386,42 @@ const machineFrom = (initial: 'open' | 'following' | 'absent') =>
       fenced: {
         on: {
           ...RUNNING,
-          QUERY: { actions: step(refuse) },
-          START_OVER: { target: 'restarting', actions: step(restart) },
+          QUERY: { actions: ruleAction(refuse) },
+          START_OVER: { target: 'restarting', actions: ruleAction(restart) },
         },
       },
       following: FOLLOWING,
       attaching: ATTACHING,
       down: {
         on: {
-          QUERY: { actions: step(refuse) },
-          RESTORE: { target: 'restarting', actions: step(restart) },
+          QUERY: { actions: ruleAction(refuse) },
+          RESTORE: { target: 'restarting', actions: ruleAction(restart) },
         },
       },
       restarting: {
         on: {
           ...RUNNING,
-          QUERY: { actions: step(mindingPatch(refuse)) },
-          REGISTER_DUE: { actions: step(register) },
+          QUERY: { actions: ruleAction(mindingPatch(refuse)) },
+          REGISTER_DUE: { actions: ruleAction(register) },
           ROLE: [
             {
               guard: isTheWriter,
               target: 'recovering',
-              actions: step(mindingPatch(recoverInPlace)),
+              actions: ruleAction(mindingPatch(recoverInPlace)),
             },
             {
               guard: isForThisBoot,
               target: 'attaching',
-              actions: step(mindingPatch(becomeReader)),
+              actions: ruleAction(mindingPatch(becomeReader)),
             },
           ],
         },
       },
       absent: {
         on: {
-          QUERY: { actions: step(refuse) },
-          TAKE_OVER: { target: 'restarting', actions: step(launch) },
-          LAUNCH: { target: 'restarting', actions: step(launch) },
+          QUERY: { actions: ruleAction(refuse) },
+          TAKE_OVER: { target: 'restarting', actions: ruleAction(launch) },
+          LAUNCH: { target: 'restarting', actions: ruleAction(launch) },
         },
       },
     },

@@ -1,4 +1,4 @@
-import { arm, type Delivery, disarm, type Effect, type Outcome } from '../../engine/effect.ts';
+import { arm, type Delivery, disarm, type Effect, type RuleResult } from '../../engine/effect.ts';
 import { signal } from '../../engine/signal.ts';
 import type { ReadRefused, Refused, Stream } from '../messages/messages.ts';
 import type { Endpoint } from '../messages/recovery-messages.ts';
@@ -29,7 +29,7 @@ export const epochIn = ({ message }: News): number =>
  * A writer learns that it was replaced (SIGMOD'18 §2.4): it has committed nothing since, so nothing has
  * to be taken back; it only stops. Later it starts over, as a reader.
  */
-export function fence(instance: Instance, news: News): Outcome<Instance> {
+export function fence(instance: Instance, news: News): RuleResult<Instance> {
   const { id, epoch, settings } = instance;
   const [next, clientEffects] = emptied(instance);
   const effects: Effect[] = [
@@ -43,16 +43,16 @@ export function fence(instance: Instance, news: News): Outcome<Instance> {
 }
 
 /** The stream of a newer writer: this reader attaches to that one. */
-export const followStream = (replica: Replica, delivery: Delivery<Stream>): Outcome<Replica> =>
+export const followStream = (replica: Replica, delivery: Delivery<Stream>): RuleResult<Replica> =>
   attachTo(replica, delivery.from, delivery.message.epoch);
 
 /** The endpoint leads to a newer writer. */
 export const followEndpoint = (
   replica: Replica,
   { message }: Delivery<Endpoint>,
-): Outcome<Replica> => attachTo(replica, message.writer, message.epoch);
+): RuleResult<Replica> => attachTo(replica, message.writer, message.epoch);
 
-function attachTo(replica: Replica, writer: string, epoch: number): Outcome<Replica> {
+function attachTo(replica: Replica, writer: string, epoch: number): RuleResult<Replica> {
   const [abandoned, clientEffects] = abandonReads(replica, REPLACED);
   const [next, attachEffects] = requestStreamAttach({ ...abandoned, writer, epoch, early: [] });
   const effects: Effect[] = [
@@ -65,14 +65,14 @@ function attachTo(replica: Replica, writer: string, epoch: number): Outcome<Repl
 }
 
 /** Part of the stream is lost, or storage has given up what is read here: the writer knows how to go on. */
-export function fallOut(replica: Replica): Outcome<Replica> {
+export function fallOut(replica: Replica): RuleResult<Replica> {
   const [next, clientEffects] = interruptReads(replica, OUT_OF_STREAM);
   const [attaching, attachEffects] = requestStreamAttach(next);
   return [attaching, [...clientEffects, ...attachEffects]];
 }
 
 /** The stream may begin before the writer's answer arrives: kept for then. */
-export function keepEarly(replica: Replica, { message }: Delivery<Stream>): Outcome<Replica> {
+export function keepEarly(replica: Replica, { message }: Delivery<Stream>): RuleResult<Replica> {
   return message.epoch < replica.epoch
     ? [replica, []]
     : [{ ...replica, early: [...replica.early, message] }, []];

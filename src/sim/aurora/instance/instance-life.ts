@@ -6,7 +6,7 @@ import {
   type Delivery,
   disarm,
   type Effect,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
@@ -39,7 +39,7 @@ const BOOT_US = 100_000;
 const REGISTER_AGAIN_US = 500_000;
 
 /** Nobody serves at the endpoint: the statement was not run. */
-export const refuse = (instance: Instance, { message }: Delivery<Query>): Outcome<Instance> => [
+export const refuse = (instance: Instance, { message }: Delivery<Query>): RuleResult<Instance> => [
   instance,
   [refusedAt(message.session, instance.role === 'writer' ? NO_WRITER : NO_READER, 'not-serving')],
 ];
@@ -48,7 +48,7 @@ export const refuse = (instance: Instance, { message }: Delivery<Query>): Outcom
  * Everything an instance knows is memory; the volume keeps what matters (SIGMOD'18 §2.4). Clients that
  * waited see their connections end.
  */
-export function crash(instance: Instance, { message }: Delivery<Crash>): Outcome<Instance> {
+export function crash(instance: Instance, { message }: Delivery<Crash>): RuleResult<Instance> {
   const [stopped, clientEffects] = emptied(instance);
   const next = message.engineOnly ? withSurvivingCache(stopped, instance) : stopped;
   const cacheInfo = message.engineOnly && { cachedPages: cacheOf(next).size };
@@ -57,12 +57,12 @@ export function crash(instance: Instance, { message }: Delivery<Crash>): Outcome
 }
 
 /** The instance without its memory, and its clients without their connections. */
-export function emptied(instance: Instance): Outcome<Instance> {
+export function emptied(instance: Instance): RuleResult<Instance> {
   return instance.role === 'writer' ? emptiedWriter(instance) : emptiedReader(instance);
 }
 
 /** Its numbers stay as they were last known: nobody asks it any more, but they can be looked at. */
-function emptiedWriter(writer: Writer): Outcome<Instance> {
+function emptiedWriter(writer: Writer): RuleResult<Instance> {
   const effects: Effect[] = [];
   const waiting = new Set(
     [...writer.commits, ...writer.statusQueries].map(({ session }) => session),
@@ -87,7 +87,7 @@ function emptiedWriter(writer: Writer): Outcome<Instance> {
   ];
 }
 
-function emptiedReader(before: Replica): Outcome<Instance> {
+function emptiedReader(before: Replica): RuleResult<Instance> {
   const [replica, clientEffects] = abandonReads(before, LOST_READER);
   const cache = emptyCache(replica.cache.capacity);
   const queue = AppendLog.empty<never>();
@@ -102,21 +102,21 @@ const reconnected = ({ id, database, view }: ReplicaSession): ReplicaSession => 
 });
 
 /** Power is back: the process starts. */
-export const restart = (instance: Instance): Outcome<Instance> => booting(instance, BOOT_US, []);
+export const restart = (instance: Instance): RuleResult<Instance> => booting(instance, BOOT_US, []);
 
 /** Creating a new instance takes much longer than restarting one. */
 export const launch = (
   instance: Instance,
   { message }: Delivery<TakeOver | Launch>,
-): Outcome<Instance> => booting(instance, message.launchUs, []);
+): RuleResult<Instance> => booting(instance, message.launchUs, []);
 
 /** Its claim to the volume was refused: it asks anew which part it plays. */
-export function standBack(instance: Instance): Outcome<Instance> {
+export function standBack(instance: Instance): RuleResult<Instance> {
   const [next, clientEffects] = emptied(instance);
   return booting(next, 0, [disarm('*'), ...clientEffects]);
 }
 
-function booting(instance: Instance, inUs: Micros, effects: Effect[]): Outcome<Instance> {
+function booting(instance: Instance, inUs: Micros, effects: Effect[]): RuleResult<Instance> {
   const cachedPages = cacheOf(instance).size;
   const cacheInfo = cacheSurvives(instance) && cachedPages > 0 && { cachedPages };
   return [
@@ -134,7 +134,7 @@ function booting(instance: Instance, inUs: Micros, effects: Effect[]): Outcome<I
 export function register(
   instance: Instance,
   _: Delivery<Signal<'REGISTER_DUE'>>,
-): Outcome<Instance> {
+): RuleResult<Instance> {
   const { id, boot } = instance;
   const message: Register = { type: 'REGISTER', instance: id, boot };
   return [
@@ -144,7 +144,10 @@ export function register(
 }
 
 /** Somebody else is the writer: this instance reads along, whatever it was before. */
-export function becomeReader(instance: Instance, { message }: Delivery<Role>): Outcome<Instance> {
+export function becomeReader(
+  instance: Instance,
+  { message }: Delivery<Role>,
+): RuleResult<Instance> {
   const { writer, epoch } = message;
   const reader = instance.role === 'replica' ? instance : readerOf(instance);
   const effects: Effect[] = [disarm('boot')];

@@ -1,4 +1,4 @@
-import { type Delivery, NO_EFFECTS, type Outcome, send } from '../../engine/effect.ts';
+import { type Delivery, NO_EFFECTS, type RuleResult, send } from '../../engine/effect.ts';
 import { informed, isNews } from '../access/seats.ts';
 import type { MembershipIs, MembershipRequest } from '../messages/messages-membership.ts';
 import { cloneReplica, groupAt, type Replica } from '../replica/replica.ts';
@@ -8,7 +8,7 @@ import type { Instance } from './instance.ts';
 export function followMembership(
   replica: Replica,
   { message }: Delivery<MembershipIs>,
-): Outcome<Replica> {
+): RuleResult<Replica> {
   const { group: id } = message.membership;
   const group = replica.groups.at(id);
   if (group === undefined || !isNews(group, message)) return [replica, NO_EFFECTS];
@@ -21,7 +21,7 @@ export function followMembership(
 export function onMembershipRequest<I extends Instance>(
   instance: I,
   { message, from }: Delivery<MembershipRequest>,
-): Outcome<I> {
+): RuleResult<I> {
   const group = instance.groups.at(message.group);
   if (group === undefined) return [instance, NO_EFFECTS];
   const { membership, epochs } = group;

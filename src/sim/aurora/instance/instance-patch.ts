@@ -6,7 +6,7 @@ import { withSession } from '../../database/database.ts';
 import type { SessionId } from '../../database/ids.ts';
 import type { Session } from '../../database/session.ts';
 import { each } from '../../database/sorted-map.ts';
-import { arm, type Delivery, disarm, type Outcome, send } from '../../engine/effect.ts';
+import { arm, type Delivery, disarm, type RuleResult, send } from '../../engine/effect.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { Query } from '../messages/messages.ts';
@@ -60,7 +60,7 @@ const waitedUs = ({ patch }: Writer, atUs: Micros): Micros =>
   patch?.phase === 'waiting' ? atUs - patch.sinceUs : 0;
 
 /** Not now. Nobody is held up to make such an instant: under enough load there is none. */
-export function retryPatchLater(writer: Writer, { atUs }: Delivery): Outcome<Writer> {
+export function retryPatchLater(writer: Writer, { atUs }: Delivery): RuleResult<Writer> {
   const again = arm('patch', POLL_INTERVAL_US, signal('PATCH'));
   const forUs = waitedUs(writer, atUs);
   const isWaiting = writer.patch?.phase === 'waiting';
@@ -76,7 +76,7 @@ export function retryPatchLater(writer: Writer, { atUs }: Delivery): Outcome<Wri
 }
 
 /** The instant has come: only the sessions and the buffer cache outlive the engine. */
-export function spool(writer: Writer, { atUs }: Delivery): Outcome<Instance> {
+export function spool(writer: Writer, { atUs }: Delivery): RuleResult<Instance> {
   const sessions = sessionsOf(writer);
   const patch: Spooled = { phase: 'restarting', sinceUs: atUs, sessions, held: [] };
   const [stopped] = emptied({ ...writer, patch });
@@ -91,8 +91,8 @@ export function spool(writer: Writer, { atUs }: Delivery): Outcome<Instance> {
 export function amend(
   writer: Writer,
   { message, atUs }: Delivery,
-  usual: Outcome<Instance>,
-): Outcome<Instance> {
+  usual: RuleResult<Instance>,
+): RuleResult<Instance> {
   const { patch } = writer;
   const [next, effects] = usual;
   if (patch?.phase !== 'restarting' || next.role !== 'writer') return abandon(writer, atUs, usual);
@@ -104,16 +104,16 @@ export function amend(
 }
 
 /** A connection asks one thing at a time: who asks again has given up what they asked before. */
-function hold(writer: Writer, patch: Spooled, query: Query): Outcome<Writer> {
+function hold(writer: Writer, patch: Spooled, query: Query): RuleResult<Writer> {
   const held = [...patch.held.filter(({ session }) => session !== query.session), query];
   return [{ ...writer, patch: { ...patch, held } }, []];
 }
 
 function reload(
-  [writer, effects]: Outcome<Writer>,
+  [writer, effects]: RuleResult<Writer>,
   { sessions, held, sinceUs }: Spooled,
   atUs: Micros,
-): Outcome<Writer> {
+): RuleResult<Writer> {
   const { id, db, nextLsn } = writer;
   const preservedSessions = sessions.length;
   const patch = { phase: 'done', sinceUs: atUs, preservedSessions, nextLsn } as const;
@@ -128,8 +128,8 @@ function reload(
 function abandon(
   writer: Writer,
   atUs: Micros,
-  [next, effects]: Outcome<Instance>,
-): Outcome<Instance> {
+  [next, effects]: RuleResult<Instance>,
+): RuleResult<Instance> {
   const { patch } = writer;
   const without = next.role === 'writer' ? { ...next, patch: null } : next;
   if (patch?.phase !== 'waiting' && patch?.phase !== 'restarting') return [without, effects];

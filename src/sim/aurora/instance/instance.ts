@@ -1,4 +1,4 @@
-import type { Delivery, Outcome, Rule } from '../../engine/effect.ts';
+import type { Delivery, Rule, RuleResult } from '../../engine/effect.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Writer } from '../writer/writer.ts';
 
@@ -17,5 +17,5 @@ export const asWriter = <D extends Delivery>(rule: Rule<Writer, D>): Rule<Instan
 
 /** The same for a reader. */
 export const asReplica = <D extends Delivery>(
-  rule: (replica: Replica, delivery: D) => Outcome<Instance>,
+  rule: (replica: Replica, delivery: D) => RuleResult<Instance>,
 ): Rule<Instance, D> => rule as unknown as Rule<Instance, D>;

@@ -6,7 +6,7 @@ import {
   type Delivery,
   disarm,
   type Effect,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
@@ -31,7 +31,7 @@ const PROMOTED = 'This replica is being promoted to writer. Run the statement ag
 export function takeOver(
   replica: Replica,
   { message, atUs }: Delivery<TakeOver>,
-): Outcome<Instance> {
+): RuleResult<Instance> {
   const warm = snapshotPoint(replica);
   const [, clientEffects] = abandonReads(replica, PROMOTED);
   const [writer, effects] = claim(candidateOf(replica, replica.cache), message.epoch, warm, atUs);
@@ -42,7 +42,7 @@ export function takeOver(
 export function recoverInPlace(
   instance: Instance,
   { message, atUs }: Delivery<Role>,
-): Outcome<Instance> {
+): RuleResult<Instance> {
   const cache = cacheOf(instance);
   if (cacheSurvives(instance) && cache.size > 0)
     return claim(candidateOf(instance, cache), message.epoch, snapshotPoint(instance), atUs);
@@ -78,7 +78,7 @@ function claim(
   expected: number,
   warm: Warm | null,
   atUs: Micros,
-): Outcome<Instance> {
+): RuleResult<Instance> {
   const next = { ...writer, recovery: newRecovery(expected, atUs, warm) };
   const effects: Effect[] = [disarm('*'), ...heartbeatSoon(next)];
   effects.push(note({ type: 'recovery', instance: writer.id, phase: 'claiming', epoch: expected }));
@@ -87,7 +87,10 @@ function claim(
 }
 
 /** The answer may have been lost: the same claim again. */
-export function claimAgain(writer: Writer, _: Delivery<Signal<'RECOVERY_AGAIN'>>): Outcome<Writer> {
+export function claimAgain(
+  writer: Writer,
+  _: Delivery<Signal<'RECOVERY_AGAIN'>>,
+): RuleResult<Writer> {
   const effects: Effect[] = [];
   sendOpenVolume(writer, effects);
   return [writer, effects];
@@ -104,7 +107,10 @@ function sendOpenVolume(writer: Writer, effects: Effect[]): void {
 }
 
 /** The epoch is this instance's alone: it may ask the segments, who keep the volume, what they hold. */
-export function volumeOpened(writer: Writer, { message }: Delivery<VolumeOpened>): Outcome<Writer> {
+export function volumeOpened(
+  writer: Writer,
+  { message }: Delivery<VolumeOpened>,
+): RuleResult<Writer> {
   const { epoch, geometry, memberships, ranges, instances } = message;
   const { id, settings } = writer;
   const groups = memberships.map((membership) => {

@@ -1,5 +1,5 @@
 import type { SessionId } from '../../database/ids.ts';
-import type { Delivery, Effect, Outcome, Rule } from '../../engine/effect.ts';
+import type { Delivery, Effect, Rule, RuleResult } from '../../engine/effect.ts';
 import type { Query } from '../messages/messages.ts';
 import { refusedAt } from '../messages/reply.ts';
 import { cloneReplica, type Replica } from '../replica/replica.ts';
@@ -24,7 +24,7 @@ const tracksConnections = ({ settings }: Replica): boolean =>
  */
 export const onReplicaConnection =
   (run: Rule<Instance, Delivery<Query>>) =>
-  (replica: Replica, query: Delivery<Query>): Outcome<Instance> => {
+  (replica: Replica, query: Delivery<Query>): RuleResult<Instance> => {
     const acceptsAny = mutated(replica.settings.mutations, 'replica-invents-session');
     if (acceptsAny || !tracksConnections(replica)) return run(replica, query);
     const { session: id, begins, needsWriter } = query.message;
@@ -46,7 +46,7 @@ export const onReplicaConnection =
   };
 
 /** A replica that is reattaching drops the connection, so the session's transaction has to end as well. */
-export function refuseAndClose(replica: Replica, query: Delivery<Query>): Outcome<Instance> {
+export function refuseAndClose(replica: Replica, query: Delivery<Query>): RuleResult<Instance> {
   if (!tracksConnections(replica)) return refuse(replica, query);
   const [closed, closing] = withoutTransaction(replica, query.message.session);
   return [closed, [...closing, ...refuse(closed, query)[1]]];

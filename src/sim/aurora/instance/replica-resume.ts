@@ -1,6 +1,6 @@
 import { emptyCache } from '../../database/pages/page-cache.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
-import { type Delivery, disarm, type Effect, type Outcome } from '../../engine/effect.ts';
+import { type Delivery, disarm, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { FallenBehind, Resumed } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
 import { cloneReplica, type Replica } from '../replica/replica.ts';
@@ -18,7 +18,10 @@ const BEHIND =
  * What was missed is here: the replica goes on with the cache it has. Read views are kept only if the
  * writer has kept what they need; otherwise the transactions that hold them are over.
  */
-export function resumed(replica: Replica, { message, atUs }: Delivery<Resumed>): Outcome<Replica> {
+export function resumed(
+  replica: Replica,
+  { message, atUs }: Delivery<Resumed>,
+): RuleResult<Replica> {
   const effects: Effect[] = [disarm('attach')];
   const next = cloneReplica(replica);
   if (!message.held) next.sessions = replica.sessions.map(cutOff);
@@ -39,7 +42,7 @@ export function resumed(replica: Replica, { message, atUs }: Delivery<Resumed>):
 export function fallBehind(
   replica: Replica,
   { message }: Delivery<FallenBehind>,
-): Outcome<Instance> {
+): RuleResult<Instance> {
   const [left, clientEffects] = abandonReads(replica, BEHIND);
   const next = cloneReplica(left);
   next.cache = emptyCache(replica.cache.capacity);

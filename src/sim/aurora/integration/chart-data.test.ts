@@ -1,7 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { AnyStateMachine } from 'xstate';
-import { activeStates, type Chart, chartOf, statesOf } from '../../engine/charts/chart.ts';
-import { begin } from '../../engine/charts/driver.ts';
+import {
+  activeStatePaths,
+  type Chart,
+  chartOf,
+  flattenChartStates,
+} from '../../engine/charts/chart.ts';
+import { startMachine } from '../../engine/charts/driver.ts';
 import { birthOf } from '../aurora.ts';
 import { objectStoreMachine } from '../backup/object-store-chart.ts';
 import { restoredVolumeMachine } from '../backup/restored-chart.ts';
@@ -60,9 +65,9 @@ function written(node: Written, path = ''): readonly string[] {
 }
 
 const told = (chart: Chart): readonly string[] =>
-  statesOf(chart).flatMap(({ path, kind, initial, moves }) => [
+  flattenChartStates(chart).flatMap(({ path, kind, initial, transitions }) => [
     `${path} ${kind} ${initial ?? '-'}`,
-    ...moves.map(
+    ...transitions.map(
       ({ event, to, guarded }) => `${path}: ${event} ${to ?? 'stays'}${guarded ? ' if' : ''}`,
     ),
   ]);
@@ -79,10 +84,10 @@ describe('a chart as data', () => {
 
   it('leads only to states that there are', () => {
     const strays = (chart: Chart): readonly (string | null)[] => {
-      const states = statesOf(chart);
+      const states = flattenChartStates(chart);
       const known = [null, ...states.map(({ path }) => path)];
       return states
-        .flatMap(({ moves }) => moves.map(({ to }) => to))
+        .flatMap(({ transitions }) => transitions.map(({ to }) => to))
         .filter((to) => !known.includes(to));
     };
     expect(MACHINES.map(chartOf).flatMap(strays)).toEqual([]);
@@ -94,7 +99,7 @@ describe('a chart as data', () => {
 
   it('is lit where an actor stands, in each of its regions', () => {
     const { machine, input } = birthOf(buildCluster(config()), 'A1');
-    expect(activeStates(begin(machine, input).snapshot.value)).toEqual([
+    expect(activeStatePaths(startMachine(machine, input).snapshot.value)).toEqual([
       'up',
       'up.speed',
       'up.speed.normal',

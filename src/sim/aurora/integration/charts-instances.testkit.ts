@@ -1,5 +1,5 @@
 import type { AnyMachineSnapshot, AnyStateMachine } from 'xstate';
-import { begin as born, compiled } from '../../engine/charts/driver.ts';
+import { startMachine as born, createCompiledDriver } from '../../engine/charts/driver.ts';
 import type { Message } from '../../engine/effect.ts';
 import { birthOf } from '../aurora.ts';
 import type { Client } from '../client/client-connection.ts';
@@ -283,7 +283,7 @@ function placed({ row, to, testCluster }: Hand): readonly [AnyStateMachine, AnyM
 
 /** The rows that are taken when a message is handed to an actor in the state that the row names. */
 export function handed(): readonly string[] {
-  const drive = compiled();
+  const drive = createCompiledDriver();
   const raw = {
     row: 'application: ready RAW',
     to: 'load',

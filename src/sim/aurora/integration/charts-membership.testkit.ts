@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { begin as born, compiled } from '../../engine/charts/driver.ts';
+import { startMachine as born, createCompiledDriver } from '../../engine/charts/driver.ts';
 import { birthOf } from '../aurora.ts';
 import { firstMembership } from '../volume/membership.ts';
 import { added, forwards } from '../volume/membership-steps.ts';
@@ -163,7 +163,7 @@ export function handedOver(): readonly string[] {
     const context = { ...(born(machine, input).context as object), ...knows };
     const snapshot = machine.resolveState({ value, context });
     const event = { type: message.type, message, from: '0/a', to: id, atUs: 0, sentUs: 0, luck: 0 };
-    const { accepted, snapshot: after } = compiled()(machine, snapshot, context, event);
+    const { accepted, snapshot: after } = createCompiledDriver()(machine, snapshot, context, event);
     expect([id, value, message.type, accepted]).toEqual([id, value, message.type, true]);
     expect(topOf(after.value)).toBe(leads ?? value);
     return `${name}: ${value} ${message.type}${leads === undefined ? '' : `→${leads}`}`;

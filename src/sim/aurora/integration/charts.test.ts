@@ -1,6 +1,10 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { AnyStateMachine, StateValue } from 'xstate';
-import { begin as born, compiled, interpreted } from '../../engine/charts/driver.ts';
+import {
+  startMachine as born,
+  createCompiledDriver,
+  createInterpretedDriver,
+} from '../../engine/charts/driver.ts';
 import { birthOf } from '../aurora.ts';
 import type { AuroraEvent } from '../aurora-happening.ts';
 import { objectStoreMachine } from '../backup/object-store-chart.ts';
@@ -182,7 +186,7 @@ function refused(): readonly string[] {
   const { epochs } = trial.writer.groups.at(0)!;
   const message = { type: 'READ_REFUSED', request, segment, reason: 'behind', epochs };
   const event = { type: 'READ_REFUSED', message, from: segment, to: 'W', atUs: 0 };
-  const { accepted, effects } = compiled()(machine, snapshot, context, event);
+  const { accepted, effects } = createCompiledDriver()(machine, snapshot, context, event);
   const next = effects.flatMap((effect) => (effect.kind === 'send' ? [effect.to] : []));
   expect(next.length).toBe(1);
   expect(next).not.toContain(segment);
@@ -246,7 +250,7 @@ describe('the charts', () => {
     const snapshot = machine.resolveState({ value, context });
     for (const type of new Set(mine.map(eventOf))) {
       if (allowed.has(type)) continue;
-      for (const driver of [compiled(), interpreted()]) {
+      for (const driver of [createCompiledDriver(), createInterpretedDriver()]) {
         const stepped = driver(machine, snapshot, context, { type });
         expect([type, stepped.accepted, stepped.effects]).toEqual([type, false, []]);
         expect(stepped.context).toBe(context);

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { compiled, interpreted } from '../../engine/charts/driver.ts';
+import { createCompiledDriver, createInterpretedDriver } from '../../engine/charts/driver.ts';
 import type { Intervention } from '../intervention.ts';
 import { begin, commit, put, select, update } from './faults.testkit.ts';
 import { at, type Changes, config, sql, TestCluster } from './trial.testkit.ts';
@@ -46,8 +46,10 @@ const contextsOf = (trial: TestCluster): unknown =>
 describe('a run of the whole cluster', () => {
   it.each([1, 2])('with seed %i is the same whichever driver interprets its charts', (seed) => {
     const changes = config(troubled(10_000));
-    const fast = new TestCluster(changes, acts, { seed, driver: compiled() }).to(160);
-    const exact = new TestCluster(changes, acts, { seed, driver: interpreted() }).to(160);
+    const fast = new TestCluster(changes, acts, { seed, driver: createCompiledDriver() }).to(160);
+    const exact = new TestCluster(changes, acts, { seed, driver: createInterpretedDriver() }).to(
+      160,
+    );
     expect(fast.kernel.hash()).toBe(exact.kernel.hash());
     expect(fast.kernel.count).toBe(exact.kernel.count);
     expect(JSON.stringify(contextsOf(fast))).toBe(JSON.stringify(contextsOf(exact)));

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Lsn } from '../../database/ids.ts';
 import { freePage } from '../../database/pages/page.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
-import type { Delivery, Effect, Outcome } from '../../engine/effect.ts';
+import type { Delivery, Effect, RuleResult } from '../../engine/effect.ts';
 import type { Ack, GossipFill, Refused, Write } from '../messages/messages.ts';
 import type { RecoveryState } from '../messages/recovery-messages.ts';
 import { ENGINE_VERSION } from '../settings/engine-version.ts';
@@ -107,7 +107,7 @@ class Figure {
     return [...log, ...ahead].map(({ lsn }) => lsn);
   }
 
-  #after(member: string, [segment, effects]: Outcome<Segment>): readonly Effect[] {
+  #after(member: string, [segment, effects]: RuleResult<Segment>): readonly Effect[] {
     this.#segments.set(member, segment);
     return effects;
   }

@@ -1,7 +1,7 @@
 import type { Statement } from '../../database/statements/statement.ts';
 import { DEFAULT_VOLUME } from '../../database/volume.ts';
 import type { WorkloadConfig } from '../../database/workload.ts';
-import { compiled, type Driver } from '../../engine/charts/driver.ts';
+import { type ChartDriver, createCompiledDriver } from '../../engine/charts/driver.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import { Kernel } from '../../engine/kernel/kernel.ts';
 import { type Micros, millis, seconds } from '../../engine/time.ts';
@@ -124,7 +124,7 @@ export class TestCluster {
   constructor(
     cluster: ClusterConfig,
     interventions: readonly Intervention[] = [],
-    { seed = 1, driver = compiled() }: { seed?: number; driver?: Driver } = {},
+    { seed = 1, driver = createCompiledDriver() }: { seed?: number; driver?: ChartDriver } = {},
   ) {
     this.config = cluster;
     const inOrder = interventions.toSorted((a, b) => a.at.timeUs - b.at.timeUs);
@@ -153,7 +153,7 @@ export class TestCluster {
       this.step();
       next = this.kernel.nextUs();
     }
-    this.kernel.settle(until);
+    this.kernel.advanceClock(until);
     return this;
   }
 

@@ -1,4 +1,4 @@
-import { arm, type Delivery, type Effect, type Outcome, send } from '../../engine/effect.ts';
+import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Ack, Write } from '../messages/messages.ts';
 import type { Truncated } from '../messages/recovery-messages.ts';
@@ -13,7 +13,10 @@ import { completeTo, recorded } from './recovery-truncate.ts';
  * would make the volume go back. So it is brought to a write quorum of its group before anybody is
  * served (protocol choice; the 2018 paper rebuilds segments when a group has no write quorum, §2.4).
  */
-export function complete(writer: Writer, _: Delivery<Signal<'TRUNCATION_DONE'>>): Outcome<Writer> {
+export function complete(
+  writer: Writer,
+  _: Delivery<Signal<'TRUNCATION_DONE'>>,
+): RuleResult<Writer> {
   const { id, epoch } = writer;
   const effects: Effect[] = [note({ type: 'recovery', instance: id, phase: 'completing', epoch })];
   if (isComplete(writer)) effects.push(done());
@@ -56,7 +59,7 @@ function replicate(writer: Writer, effects: Effect[]): void {
 export function completeAgain(
   writer: Writer,
   _: Delivery<Signal<'RECOVERY_AGAIN'>>,
-): Outcome<Writer> {
+): RuleResult<Writer> {
   if (recountsQuorums(writer) && isComplete(writer)) return [writer, [done()]];
   const effects: Effect[] = [];
   replicate(writer, effects);
@@ -64,7 +67,7 @@ export function completeAgain(
 }
 
 /** A segment says how far it is complete now. */
-export function stored(writer: Writer, { message }: Delivery<Ack>): Outcome<Writer> {
+export function stored(writer: Writer, { message }: Delivery<Ack>): RuleResult<Writer> {
   const group = writer.groups.at(message.group);
   if (group === undefined || message.epochs.volume !== writer.epoch) return [writer, []];
   const next = cloneWriter(writer);
@@ -73,7 +76,10 @@ export function stored(writer: Writer, { message }: Delivery<Ack>): Outcome<Writ
 }
 
 /** A segment that confirms the truncation late says as well how far it is complete. */
-export function truncatedLate(writer: Writer, { message }: Delivery<Truncated>): Outcome<Writer> {
+export function truncatedLate(
+  writer: Writer,
+  { message }: Delivery<Truncated>,
+): RuleResult<Writer> {
   const next = recorded(writer, message);
   return next === null ? [writer, []] : [next, isComplete(next) ? [done()] : []];
 }

@@ -11,7 +11,7 @@ import {
   type Delivery,
   disarm,
   type Effect,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
@@ -41,7 +41,10 @@ const READY_AGAIN_US = 500_000;
  * volume chain goes on from the last record that lives, which may lie below an earlier recovery's end. The
  * catalogue and the undo pages say which transactions were cut off.
  */
-export function readUndo(writer: Writer, { atUs }: Delivery<Signal<'COMPLETED'>>): Outcome<Writer> {
+export function readUndo(
+  writer: Writer,
+  { atUs }: Delivery<Signal<'COMPLETED'>>,
+): RuleResult<Writer> {
   const { id, epoch, settings } = writer;
   const { vdl, annulled, groups: found } = foundBy(writer);
   const { range } = recoveryOf(writer);
@@ -114,7 +117,7 @@ const pageOf = (pages: readonly Page[], no: PageNo): Page | undefined =>
 export function undoPageArrived(
   writer: Writer,
   { message, atUs }: Delivery<ReadPageResponse>,
-): Outcome<Writer> {
+): RuleResult<Writer> {
   const read = writer.reads.find(({ request }) => request === message.request);
   const recovery = recoveryOf(writer);
   if (read === undefined || pageOf(recovery.pages, read.page) !== undefined) return [writer, []];
@@ -132,7 +135,7 @@ export function undoPageArrived(
  * are undone by compensating records while others work (SIGMOD'17 §4.3). Replicas hear of the new epoch,
  * and the control plane of the new writer.
  */
-export function opened(writer: Writer, { atUs }: Delivery<Signal<'OPENED'>>): Outcome<Writer> {
+export function opened(writer: Writer, { atUs }: Delivery<Signal<'OPENED'>>): RuleResult<Writer> {
   const { id, epoch, volume, nextLsn } = writer;
   const { pages, others, sinceUs } = recoveryOf(writer);
   const catalog = pageOf(pages, CATALOG_PAGE);
@@ -179,11 +182,14 @@ function sendVolumeReady({ id, epoch }: Writer, effects: Effect[]): void {
 }
 
 /** The control plane has not answered yet. */
-export function readyAgain(writer: Writer, _: Delivery<Signal<'READY_AGAIN'>>): Outcome<Writer> {
+export function readyAgain(writer: Writer, _: Delivery<Signal<'READY_AGAIN'>>): RuleResult<Writer> {
   const effects: Effect[] = [];
   sendVolumeReady(writer, effects);
   return [writer, effects];
 }
 
 /** The control plane knows. */
-export const onVolumeReadyAcked = (writer: Writer): Outcome<Writer> => [writer, [disarm('ready')]];
+export const onVolumeReadyAcked = (writer: Writer): RuleResult<Writer> => [
+  writer,
+  [disarm('ready')],
+];

@@ -3,7 +3,7 @@ import {
   type Delivery,
   disarm,
   type Effect,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
@@ -57,7 +57,10 @@ export function poll(writer: Writer, effects: Effect[]): void {
 }
 
 /** Retries the members that have not replied. The others may have become a read quorum by a membership change. */
-export function pollAgain(writer: Writer, _: Delivery<Signal<'RECOVERY_AGAIN'>>): Outcome<Writer> {
+export function pollAgain(
+  writer: Writer,
+  _: Delivery<Signal<'RECOVERY_AGAIN'>>,
+): RuleResult<Writer> {
   const effects: Effect[] = [];
   poll(writer, effects);
   const recovery = recoveryOf(writer);
@@ -76,7 +79,7 @@ export function pollAgain(writer: Writer, _: Delivery<Signal<'RECOVERY_AGAIN'>>)
 export function onRecoveryReadResponse(
   writer: Writer,
   { message, atUs }: Delivery<RecoveryState>,
-): Outcome<Writer> {
+): RuleResult<Writer> {
   const recovery = recoveryOf(writer);
   const group = writer.groups.at(message.group);
   const before = recovery.polls[message.group];
@@ -119,7 +122,10 @@ export function onRecoveryReadResponse(
  * A group has other members. The answers of those who left count no more: where the rest is no read quorum, nothing
  * may be decided until the new ones have answered.
  */
-export function membersChanged(writer: Writer, delivery: Delivery<MembershipIs>): Outcome<Writer> {
+export function membersChanged(
+  writer: Writer,
+  delivery: Delivery<MembershipIs>,
+): RuleResult<Writer> {
   const [adopted] = adoptInRecovery(writer, delivery);
   if (adopted === writer || !recountsQuorums(writer)) return pollIfQuorumLost(adopted);
   const [next, effects] = pollIfQuorumLost(
@@ -153,7 +159,7 @@ function withoutEarlyReplies(before: Writer, after: Writer, id: GroupId): Writer
   return next;
 }
 
-function pollIfQuorumLost(adopted: Writer): Outcome<Writer> {
+function pollIfQuorumLost(adopted: Writer): RuleResult<Writer> {
   const { recovery } = adopted;
   const isLost =
     recovery?.isEnough &&
@@ -199,7 +205,7 @@ const byPages = (response: SegmentRecoveryResponse): SegmentRecoveryResponse =>
  * Enough was heard: the points of the volume are what the answers give (SIGMOD'17 §4.3). Everything
  * above the new VDL is to be annulled.
  */
-export function decide(writer: Writer, _: Delivery<Signal<'GRACE_OVER'>>): Outcome<Writer> {
+export function decide(writer: Writer, _: Delivery<Signal<'GRACE_OVER'>>): RuleResult<Writer> {
   const recovery = recoveryOf(writer);
   const { epoch, ranges, settings } = writer;
   const { mutations, allocationLimit } = settings;

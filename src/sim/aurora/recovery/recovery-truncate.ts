@@ -1,4 +1,4 @@
-import { arm, type Delivery, type Effect, type Outcome, send } from '../../engine/effect.ts';
+import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type {
@@ -49,7 +49,7 @@ export function recordRange(writer: Mutable<Writer>, effects: Effect[]): void {
 export function rangeRecorded(
   writer: Writer,
   { message }: Delivery<RangeRecorded>,
-): Outcome<Writer> {
+): RuleResult<Writer> {
   if (message.epoch !== writer.epoch) return [writer, []];
   const recovery = recoveryOf(writer);
   const range = message.ranges.find(({ epoch }) => epoch === writer.epoch) ?? recovery.range;
@@ -78,7 +78,7 @@ function truncate(writer: Writer, effects: Effect[]): void {
 export function truncateAgain(
   writer: Writer,
   _: Delivery<Signal<'RECOVERY_AGAIN'>>,
-): Outcome<Writer> {
+): RuleResult<Writer> {
   if (recountsQuorums(writer) && isTruncated(writer)) return [writer, [truncationDone()]];
   const effects: Effect[] = [];
   const next = cloneWriter(writer);
@@ -91,7 +91,7 @@ export function truncateAgain(
  * A segment has the new epoch and the range on record. With a write quorum of every group no older
  * writer can make anything durable, whoever answered the recovery read (SIGMOD'18 §2.4).
  */
-export function truncated(writer: Writer, delivery: Delivery<Truncated>): Outcome<Writer> {
+export function truncated(writer: Writer, delivery: Delivery<Truncated>): RuleResult<Writer> {
   const next = recorded(writer, delivery.message);
   if (next === null) return [writer, []];
   return [next, isTruncated(next) ? [truncationDone()] : []];

@@ -1,4 +1,4 @@
-import type { Delivery, Effect, Outcome } from '../../engine/effect.ts';
+import type { Delivery, Effect, RuleResult } from '../../engine/effect.ts';
 import { Lazy } from '../../engine/lazy.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Query } from '../messages/messages.ts';
@@ -8,10 +8,10 @@ import type { Replica } from './replica.ts';
 
 /** A replica's part in write forwarding, from `protocol/forwarding`: nothing but a typed SET leads there. */
 export const lazyReplicaForwarding = new Lazy<{
-  takeStatement(replica: Replica, query: Delivery<Query>, effects: Effect[]): Outcome<Replica>;
-  onForwardResponse(replica: Replica, answer: Delivery<Forwarded>): Outcome<Replica>;
-  goOn(replica: Replica, due: Delivery<ForwardDue>): Outcome<Replica>;
-  waitOn(replica: Replica, due: Delivery<ForwardDue>): Outcome<Replica>;
+  takeStatement(replica: Replica, query: Delivery<Query>, effects: Effect[]): RuleResult<Replica>;
+  onForwardResponse(replica: Replica, answer: Delivery<Forwarded>): RuleResult<Replica>;
+  goOn(replica: Replica, due: Delivery<ForwardDue>): RuleResult<Replica>;
+  waitOn(replica: Replica, due: Delivery<ForwardDue>): RuleResult<Replica>;
   readsDue(replica: Replica): readonly Effect[];
   abandon(replica: Mutable<Replica>): readonly Effect[];
   letGo(replica: Mutable<Replica>, forwarder: Forwarder): readonly Effect[];

@@ -6,7 +6,7 @@ import { cached, evictToFit, held, pagesOf, touched } from '../../database/pages
 import { advanceSelect, startSelect } from '../../database/reads/read.ts';
 import { FIRST_CONSOLE_SESSION } from '../../database/statements/connections.ts';
 import { type RunSession, runIn } from '../../database/turn.ts';
-import { type Delivery, disarm, type Effect, type Outcome } from '../../engine/effect.ts';
+import { type Delivery, disarm, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import {
@@ -49,7 +49,7 @@ const OR_FORWARD =
   " To forward writes from this replica, run SET aurora_replica_read_consistency = 'session'.";
 
 /** A statement arrives at a reader. */
-export function startRead(replica: Replica, query: Delivery<Query>): Outcome<Replica> {
+export function startRead(replica: Replica, query: Delivery<Query>): RuleResult<Replica> {
   const { session, statement, text } = query.message;
   const effects: Effect[] = [note({ type: 'statement', instance: replica.id, session, text })];
   return replica.forwarders.length > 0 || statement.kind === 'set-consistency'
@@ -62,7 +62,7 @@ export function readHere(
   replica: Replica,
   { message, atUs }: Delivery<Query>,
   effects: Effect[],
-): Outcome<Replica> {
+): RuleResult<Replica> {
   const { session: id, statement } = message;
   const { firstDatabase } = replica.settings;
   const existing =
@@ -102,7 +102,7 @@ function reportLostTransaction(
   replica: Replica,
   session: ReplicaSession,
   effects: Effect[],
-): Outcome<Replica> {
+): RuleResult<Replica> {
   const { id, lost } = session;
   const problem = typeof lost === 'string' ? lost : LOST_TRANSACTION;
   const closes = playsBy(replica.settings.engine, 'transactions belong to connections');
@@ -117,7 +117,7 @@ function reportLostTransaction(
 export function runRead(
   replica: Replica,
   { message, atUs }: Delivery<RunSession>,
-): Outcome<Replica> {
+): RuleResult<Replica> {
   const session = replica.sessions.find(({ id }) => id === message.session);
   const effects: Effect[] = [];
   return [session === undefined ? replica : progress(replica, session, atUs, effects), effects];
@@ -254,7 +254,7 @@ function sendReplicaPageRead(
 export function retryReplicaPageRead(
   replica: Replica,
   { message, atUs }: Delivery<Overdue> | Delivery<ReadRefused>,
-): Outcome<Replica> {
+): RuleResult<Replica> {
   const read = replica.reads.find(({ request }) => request === message.request);
   if (read === undefined) return [replica, []];
   const effects: Effect[] = [...refreshMembershipOnRefusal(replica.groups.at(read.group), message)];
@@ -271,7 +271,7 @@ export function retryReplicaPageRead(
 export function pageArrived(
   replica: Replica,
   { message, atUs }: Delivery<ReadPageResponse>,
-): Outcome<Replica> {
+): RuleResult<Replica> {
   const read = replica.reads.find(({ request }) => request === message.request);
   if (read === undefined) return [replica, []];
   const isIgnored = mutated(replica.settings.mutations, 'page-without-meanwhile');
@@ -331,7 +331,7 @@ function measured(
 }
 
 /** Every transaction is over, and clients whose statement was under way have to ask again. */
-export function abandonReads(replica: Replica, problem: string): Outcome<Replica> {
+export function abandonReads(replica: Replica, problem: string): RuleResult<Replica> {
   const [interrupted, effects] = interruptReads(replica, problem);
   const next = cloneReplica(interrupted);
   next.sessions = interrupted.sessions.map(cutOff);
@@ -344,7 +344,7 @@ export function abandonReads(replica: Replica, problem: string): Outcome<Replica
 }
 
 /** Clients whose statement was under way have to ask again; transactions in between go on. */
-export function interruptReads(replica: Replica, problem: string): Outcome<Replica> {
+export function interruptReads(replica: Replica, problem: string): RuleResult<Replica> {
   const effects: Effect[] = [];
   for (const { id, work } of replica.sessions)
     if (work !== null) failed(replica, id, problem, effects);

@@ -10,7 +10,7 @@ import {
   type Delivery,
   disarm,
   type Effect,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
@@ -47,7 +47,7 @@ const ATTACH_AGAIN_US = 1_000_000;
 export function receiveStream(
   replica: Replica,
   { message, atUs }: Delivery<Stream>,
-): Outcome<Replica> {
+): RuleResult<Replica> {
   if (message.epoch < replica.epoch || message.sequence <= replica.sequence) return [replica, []];
   const effects: Effect[] = [];
   const next = cloneReplica(replica);
@@ -203,7 +203,7 @@ function inEpoch(groups: Vector<ReplicaGroup>, id: GroupId, volume: number): Vec
 }
 
 /** Tells the writer how old a version reads here may still need (SIGMOD'17 §4.2.3). */
-export function sendFeedback(replica: Replica): Outcome<Replica> {
+export function sendFeedback(replica: Replica): RuleResult<Replica> {
   const feedback: Feedback = {
     type: 'FEEDBACK',
     replica: replica.id,
@@ -231,7 +231,7 @@ export function oldestReadPoint(replica: Replica): Lsn {
 }
 
 /** A part of the stream did not come: the writer is asked for it, or for a place to begin at. */
-export function requestStreamAttach(replica: Replica): Outcome<Replica> {
+export function requestStreamAttach(replica: Replica): RuleResult<Replica> {
   const { id, cache, epoch, streamEpoch } = replica;
   const canResume = cache.size > 0 && streamEpoch === epoch;
   const sequence = canResume ? replica.sequence : null;
@@ -291,7 +291,7 @@ function cacheAfterAttach(
 export function attached(
   replica: Replica,
   { message, atUs }: Delivery<Attached>,
-): Outcome<Replica> {
+): RuleResult<Replica> {
   const effects: Effect[] = [disarm('attach')];
   const next = cloneReplica(replica);
   next.epoch = message.epoch;

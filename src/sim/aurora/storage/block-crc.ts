@@ -2,33 +2,33 @@ import type { Key, Row, UndoPointer, Value } from '../../database/ids.ts';
 import type { Child, EndMark, Page, UndoEntry, UndoRecords } from '../../database/pages/page.ts';
 import { chainPages } from '../../database/pages/undo-chain.ts';
 import type { DatabaseEntry, Dropped } from '../../database/statements/table.ts';
-import { hashText, mix, scatter } from '../../engine/random/chance.ts';
+import { finalizeHash, hashText, mixHash } from '../../engine/random/chance.ts';
 
 /**
  * The check sum of a block (SIGMOD'17 §3.3 step 8: "periodically validate CRC codes on pages"): 32 bits
  * that depend on the page's number, its LSN and everything on it.
  */
 export const crcOf = (page: Page): number =>
-  scatter(overBody(overNumber(overNumber(0, page.no), page.lsn), page));
+  finalizeHash(overBody(overNumber(overNumber(0, page.no), page.lsn), page));
 
 function overBody(hash: number, { body }: Page): number {
   switch (body.kind) {
     case 'free':
-      return mix(hash, 1);
+      return mixHash(hash, 1);
     case 'leaf':
       return body.rows.reduce(
         overRow,
-        body.schema ? overText(hash, JSON.stringify(body.schema)) : mix(hash, 2),
+        body.schema ? overText(hash, JSON.stringify(body.schema)) : mixHash(hash, 2),
       );
     case 'branch':
-      return body.children.reduce(overChild, overNumber(mix(hash, 3), body.level));
+      return body.children.reduce(overChild, overNumber(mixHash(hash, 3), body.level));
     case 'undo':
-      return chainPages(body).reduce(overUndo, mix(hash, 4));
+      return chainPages(body).reduce(overUndo, mixHash(hash, 4));
     case 'space':
-      return overNumber(mix(hash, 5), body.used);
+      return overNumber(mixHash(hash, 5), body.used);
     case 'catalogue':
       return overDropped(
-        body.databases.reduce(overDatabase, overNumber(mix(hash, 6), body.openGroups)),
+        body.databases.reduce(overDatabase, overNumber(mixHash(hash, 6), body.openGroups)),
         body.dropped ?? [],
       );
   }
@@ -36,28 +36,30 @@ function overBody(hash: number, { body }: Page): number {
 
 /** Both halves of a whole number of up to 53 bits. */
 const overNumber = (hash: number, number: number): number =>
-  mix(mix(hash, number | 0), Math.floor(number / 0x1_0000_0000));
+  mixHash(mixHash(hash, number | 0), Math.floor(number / 0x1_0000_0000));
 
 function overText(hash: number, text: string): number {
-  let next = mix(hash, text.length);
-  for (let i = 0; i < text.length; i++) next = mix(next, text.charCodeAt(i));
+  let next = mixHash(hash, text.length);
+  for (let i = 0; i < text.length; i++) next = mixHash(next, text.charCodeAt(i));
   return next;
 }
 
 function overValue(hash: number, value: Value): number {
-  if (value === null) return mix(hash, 7);
+  if (value === null) return mixHash(hash, 7);
   return Number.isInteger(value) ? overNumber(hash, Number(value)) : overText(hash, String(value));
 }
 
 const overKey = (hash: number, key: Key | null): number => overValue(hash, key);
 
 function overPointer(hash: number, pointer: UndoPointer | null): number {
-  return pointer === null ? mix(hash, 8) : mix(overNumber(hash, pointer.page), pointer.slot);
+  return pointer === null
+    ? mixHash(hash, 8)
+    : mixHash(overNumber(hash, pointer.page), pointer.slot);
 }
 
 function overRow(hash: number, row: Row): number {
   let next = overPointer(overNumber(overKey(hash, row.key), row.txn), row.undo);
-  next = mix(next, row.deleted ? 1 : 0);
+  next = mixHash(next, row.deleted ? 1 : 0);
   for (const value of row.values) next = overValue(next, value);
   return next;
 }
@@ -70,17 +72,17 @@ const overUndo = (hash: number, { entries, ends }: UndoRecords): number =>
 
 function overEntry(hash: number, entry: UndoEntry): number {
   let next = overNumber(overNumber(hash, entry.txn), entry.root);
-  next = overNumber(mix(overKey(next, entry.key), entry.nth), entry.home);
-  next = mix(overPointer(next, entry.previous), entry.deletes ? 1 : 0);
-  return entry.before === null ? mix(next, 9) : overRow(next, entry.before);
+  next = overNumber(mixHash(overKey(next, entry.key), entry.nth), entry.home);
+  next = mixHash(overPointer(next, entry.previous), entry.deletes ? 1 : 0);
+  return entry.before === null ? mixHash(next, 9) : overRow(next, entry.before);
 }
 
 const overEnd = (hash: number, { txn, lsn, outcome }: EndMark): number =>
-  mix(overNumber(overNumber(hash, txn), lsn), outcome === 'committed' ? 1 : 0);
+  mixHash(overNumber(overNumber(hash, txn), lsn), outcome === 'committed' ? 1 : 0);
 
 /** The catalogue changes rarely and is deep: its text form will do. */
 const overDatabase = (hash: number, database: DatabaseEntry): number =>
-  mix(hash, hashText(JSON.stringify(database)));
+  mixHash(hash, hashText(JSON.stringify(database)));
 
 const overDropped = (hash: number, dropped: readonly Dropped[]): number =>
   dropped.reduce((sum, { root, txn }) => overNumber(overNumber(sum, root), txn), hash);

@@ -1,4 +1,4 @@
-import { arm, type Effect, type Outcome, send } from '../../engine/effect.ts';
+import { arm, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -38,7 +38,7 @@ export const ackOf = (segment: Segment, records: readonly LogRecord[]): Ack => (
 });
 
 /** Sets gossip, coalescing and collection going where the new content calls for them. */
-export function inBackground(segment: Mutable<Segment>, effects: Effect[]): Outcome<Segment> {
+export function inBackground(segment: Mutable<Segment>, effects: Effect[]): RuleResult<Segment> {
   gossipIfNeeded(segment, effects);
   const long = longChains(segment);
   if (long !== null) {
@@ -79,7 +79,7 @@ export const stageable = ({ scl, vdl }: Segment): number => Math.min(scl, vdl);
 /** The time for a background step has come: the host does it when the disk has nothing better to do. */
 export const later =
   (doing: BackgroundStep) =>
-  (segment: Segment): Outcome<Segment> => [
+  (segment: Segment): RuleResult<Segment> => [
     segment,
     [send(segment.host, diskJob(segment, { kind: 'background', step: doing }))],
   ];

@@ -1,5 +1,5 @@
 import type { Page } from '../../database/pages/page.ts';
-import { type Delivery, type Effect, type Outcome, send } from '../../engine/effect.ts';
+import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { DiskDone } from '../messages/messages.ts';
 import type { Mark, Points, Stage, Staged } from '../messages/messages-upkeep.ts';
@@ -22,7 +22,7 @@ const MAX_VDL_TIMESTAMPS = 256;
  * Step 6: log that is durable, and page versions written since, go to the object store; no instance has
  * a part in it (SIGMOD'17 §3.3). What lies above the VDL could still be annulled, so it waits.
  */
-export function backUp(segment: Segment, { atUs }: Delivery<DiskDone>): Outcome<Segment> {
+export function backUp(segment: Segment, { atUs }: Delivery<DiskDone>): RuleResult<Segment> {
   const { id, group, log, backup } = segment;
   const next = cloneSegment(segment);
   const effects: Effect[] = [];
@@ -73,7 +73,7 @@ function newBlocks(
 }
 
 /** The object store has the group's log up to here: nobody needs to stage it again. */
-export function backedUp(segment: Segment, { message }: Delivery<Staged>): Outcome<Segment> {
+export function backedUp(segment: Segment, { message }: Delivery<Staged>): RuleResult<Segment> {
   if (message.upTo <= segment.backup.upTo) return [segment, []];
   const next = cloneSegment(segment);
   const marks = segment.backup.marks.filter(({ vdl }) => vdl > message.upTo);
@@ -85,7 +85,7 @@ export function backedUp(segment: Segment, { message }: Delivery<Staged>): Outco
  * The writer's points, without records: what is durable, and what nobody reads any more. Whoever had not
  * heard of this writer yet says how far it is: else it would be missed by it (protocol choice).
  */
-export function heedPoints(segment: Segment, delivery: Delivery<Points>): Outcome<Segment> {
+export function heedPoints(segment: Segment, delivery: Delivery<Points>): RuleResult<Segment> {
   const { message, from } = delivery;
   return asWriterBids(segment, delivery, (next, effects) => {
     applyConsistencyPoints(next, message);
@@ -95,7 +95,7 @@ export function heedPoints(segment: Segment, delivery: Delivery<Points>): Outcom
 }
 
 /** A member that is still being filled only learns whom it has to acknowledge to. */
-export const meetWriter = (segment: Segment, delivery: Delivery<Points>): Outcome<Segment> =>
+export const meetWriter = (segment: Segment, delivery: Delivery<Points>): RuleResult<Segment> =>
   asWriterBids(segment, delivery, (next, effects) => [next, effects]);
 
 /** Takes over the points that come with every batch. */

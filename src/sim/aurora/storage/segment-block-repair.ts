@@ -4,7 +4,7 @@ import {
   type Delivery,
   disarm,
   type Effect,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
@@ -26,7 +26,7 @@ const REPAIR_AGAIN_US = 20_000;
 type FoundBy = NoteOf<'block-bad'>['found'];
 
 /** Silently corrupts a page version on this segment's disk. Only its checksum reveals it. */
-export function damage(segment: Segment, { message }: Delivery<Corrupt>): Outcome<Segment> {
+export function damage(segment: Segment, { message }: Delivery<Corrupt>): RuleResult<Segment> {
   const index = message.page - segment.firstPage;
   const stored = segment.pages[index];
   const newest = stored?.versions.at(-1);
@@ -42,7 +42,10 @@ export function damage(segment: Segment, { message }: Delivery<Corrupt>): Outcom
 }
 
 /** The same while the segment's host is up: the next scrub will look at it. */
-export function damageInService(segment: Segment, delivery: Delivery<Corrupt>): Outcome<Segment> {
+export function damageInService(
+  segment: Segment,
+  delivery: Delivery<Corrupt>,
+): RuleResult<Segment> {
   const [next, effects] = damage(segment, delivery);
   return inBackground(cloneSegment(next), [...effects]);
 }
@@ -93,7 +96,7 @@ function question(segment: Segment, { page, lsn, attempts }: BadBlock): readonly
 export function repairAgain(
   segment: Segment,
   _: Delivery<Signal<'REPAIR_AGAIN'>>,
-): Outcome<Segment> {
+): RuleResult<Segment> {
   const bad = segment.scrub.bad
     .filter((each) => isStored(segment, each))
     .map((each) => ({ ...each, attempts: each.attempts + 1 }));
@@ -111,7 +114,10 @@ const isStored = ({ pages, firstPage }: Segment, { page, lsn }: BadBlock): boole
  * A peer lacks a block: it gets the page as of the same LSN, or of the floor where that is higher. A copy
  * without pages has nothing to give (SIGMOD'18 §4.2).
  */
-export function giveBlock(segment: Segment, { message }: Delivery<FetchBlock>): Outcome<Segment> {
+export function giveBlock(
+  segment: Segment,
+  { message }: Delivery<FetchBlock>,
+): RuleResult<Segment> {
   const { page, lsn } = message;
   const index = page - segment.firstPage;
   const oldest = segment.pages[index]?.versions[0];
@@ -123,7 +129,10 @@ export function giveBlock(segment: Segment, { message }: Delivery<FetchBlock>): 
 }
 
 /** The block is back: it takes the bad one's place, and reads of the page are answered again. */
-export function takeBlock(segment: Segment, { message, atUs }: Delivery<Block>): Outcome<Segment> {
+export function takeBlock(
+  segment: Segment,
+  { message, atUs }: Delivery<Block>,
+): RuleResult<Segment> {
   const { page, lsn, image, epochs } = message;
   // Who has not heard of the newest recovery may still hold what it annulled.
   if (epochs.volume < segment.epochs.volume) return [segment, []];

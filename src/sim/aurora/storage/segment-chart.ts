@@ -1,7 +1,7 @@
 import { setup } from 'xstate';
-import { protocolActions, step } from '../../engine/charts/step.ts';
+import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
 import type { Delivery } from '../../engine/effect.ts';
-import type { Signals } from '../../engine/signal.ts';
+import type { SignalDelivery } from '../../engine/signal.ts';
 import type {
   Corrupt,
   DiskDone,
@@ -89,8 +89,8 @@ export type SegmentEvent =
   | Delivery<Join>
   | Delivery<CopyPart>
   | Delivery<CopyChunkResponse>
-  | Signals<'COPY_AGAIN' | 'PART_DONE' | 'COPIED' | 'RETIRED' | 'RETIRE_AGAIN' | 'LOST'>
-  | Signals<
+  | SignalDelivery<'COPY_AGAIN' | 'PART_DONE' | 'COPIED' | 'RETIRED' | 'RETIRE_AGAIN' | 'LOST'>
+  | SignalDelivery<
       | 'GOSSIP_TICK'
       | 'COALESCE'
       | 'BACK_UP'
@@ -122,40 +122,40 @@ const WORK = { coalesce, 'back-up': backUp, collect, scrub } as const;
 
 /** What goes on beside reads and writes, in every state in which the host is up. */
 const upkeep = {
-  POINTS: { actions: step(heedPoints) },
-  COALESCE: { actions: step(later('coalesce')) },
-  BACK_UP: { actions: step(later('back-up')) },
-  STAGED: { actions: step(backedUp) },
-  COLLECT: { actions: step(later('collect')) },
-  SCRUB: { actions: step(later('scrub')) },
-  REPAIR_AGAIN: { actions: step(lazyBlockRepair.forward('repairAgain')) },
-  FETCH_BLOCK: { actions: step(lazyBlockRepair.forward('giveBlock')) },
-  BLOCK: { actions: step(lazyBlockRepair.forward('takeBlock')) },
-  CORRUPT: { actions: step(lazyBlockRepair.forward('damageInService')) },
+  POINTS: { actions: ruleAction(heedPoints) },
+  COALESCE: { actions: ruleAction(later('coalesce')) },
+  BACK_UP: { actions: ruleAction(later('back-up')) },
+  STAGED: { actions: ruleAction(backedUp) },
+  COLLECT: { actions: ruleAction(later('collect')) },
+  SCRUB: { actions: ruleAction(later('scrub')) },
+  REPAIR_AGAIN: { actions: ruleAction(lazyBlockRepair.forward('repairAgain')) },
+  FETCH_BLOCK: { actions: ruleAction(lazyBlockRepair.forward('giveBlock')) },
+  BLOCK: { actions: ruleAction(lazyBlockRepair.forward('takeBlock')) },
+  CORRUPT: { actions: ruleAction(lazyBlockRepair.forward('damageInService')) },
 } as const;
 
 /** What ends a copy, or its host's day, whatever it is doing. */
 const leaving = {
-  ASK_MEMBERSHIP: { actions: step(replyWithMembership) },
-  ERASE: { target: 'absent', actions: step(eraseAll) },
-  LOST: { target: 'absent', actions: step(lost) },
-  HOST_DOWN: { target: 'down', actions: step(hostDown) },
+  ASK_MEMBERSHIP: { actions: ruleAction(replyWithMembership) },
+  ERASE: { target: 'absent', actions: ruleAction(eraseAll) },
+  LOST: { target: 'absent', actions: ruleAction(lost) },
+  HOST_DOWN: { target: 'down', actions: ruleAction(hostDown) },
 } as const;
 
 /** What concerns every copy that has its pages and takes part. */
 const everywhere = {
   ...leaving,
-  MEMBERSHIP: { actions: step(adoptMembership) },
-  JOIN: { actions: step(joinAgain) },
-  COPY: { actions: step(givePart) },
-  REFUSED: { actions: step(refresh) },
-  RETIRED: { target: 'retired', actions: step(retire) },
-  WRITE: { actions: step(receive) },
-  READ_PAGE: { actions: step(startRead) },
-  APPLY_NEXT: { actions: step(applyNext) },
-  GOSSIP: { actions: step(onGossipRequest) },
-  RECOVERY_READ: { actions: step(onRecoveryReadRequest) },
-  TRUNCATE: { actions: step(truncate) },
+  MEMBERSHIP: { actions: ruleAction(adoptMembership) },
+  JOIN: { actions: ruleAction(joinAgain) },
+  COPY: { actions: ruleAction(givePart) },
+  REFUSED: { actions: ruleAction(refresh) },
+  RETIRED: { target: 'retired', actions: ruleAction(retire) },
+  WRITE: { actions: ruleAction(receive) },
+  READ_PAGE: { actions: ruleAction(startRead) },
+  APPLY_NEXT: { actions: ruleAction(applyNext) },
+  GOSSIP: { actions: ruleAction(onGossipRequest) },
+  RECOVERY_READ: { actions: ruleAction(onRecoveryReadRequest) },
+  TRUNCATE: { actions: ruleAction(truncate) },
 } as const;
 
 /**
@@ -175,71 +175,71 @@ const machineFrom = (initial: 'complete' | 'absent') =>
     states: {
       absent: {
         on: {
-          FOUND: { target: 'complete', actions: step(found) },
-          JOIN: { target: 'hydrating', actions: step(join) },
+          FOUND: { target: 'complete', actions: ruleAction(found) },
+          JOIN: { target: 'hydrating', actions: ruleAction(join) },
         },
       },
       hydrating: {
         on: {
           ...leaving,
-          MEMBERSHIP: { actions: step(adoptMembership) },
-          WRITE: { actions: step(receive) },
-          DISK_DONE: { actions: step(persist) },
-          READ_PAGE: { actions: step(refuseHydrating) },
-          JOIN: { actions: step(joinAgain) },
-          POINTS: { actions: step(meetWriter) },
-          COPY_PART: { actions: step(partComes) },
-          PART_DONE: { actions: step(partDone) },
-          COPY_AGAIN: { actions: step(copyAgain) },
-          COPIED: { target: 'catchingUp', actions: step(copied) },
+          MEMBERSHIP: { actions: ruleAction(adoptMembership) },
+          WRITE: { actions: ruleAction(receive) },
+          DISK_DONE: { actions: ruleAction(persist) },
+          READ_PAGE: { actions: ruleAction(refuseHydrating) },
+          JOIN: { actions: ruleAction(joinAgain) },
+          POINTS: { actions: ruleAction(meetWriter) },
+          COPY_PART: { actions: ruleAction(partComes) },
+          PART_DONE: { actions: ruleAction(partDone) },
+          COPY_AGAIN: { actions: ruleAction(copyAgain) },
+          COPIED: { target: 'catchingUp', actions: ruleAction(copied) },
         },
       },
       complete: {
         on: {
           ...everywhere,
-          DISK_DONE: { actions: step(diskDone(persistFill)) },
-          GOSSIP_FILL: { actions: step(receiveFill) },
-          FOUND: { actions: step(foundAgain) },
-          GOSSIP_TICK: { actions: step(gossip) },
+          DISK_DONE: { actions: ruleAction(diskDone(persistFill)) },
+          GOSSIP_FILL: { actions: ruleAction(receiveFill) },
+          FOUND: { actions: ruleAction(foundAgain) },
+          GOSSIP_TICK: { actions: ruleAction(gossip) },
           ...upkeep,
         },
       },
       catchingUp: {
         on: {
           ...everywhere,
-          DISK_DONE: { actions: step(diskDone(persistFillToCatchUp)) },
-          GOSSIP_FILL: { actions: step(receiveFillToCatchUp) },
-          GOSSIP_TICK: { actions: step(gossipToCatchUp) },
+          DISK_DONE: { actions: ruleAction(diskDone(persistFillToCatchUp)) },
+          GOSSIP_FILL: { actions: ruleAction(receiveFillToCatchUp) },
+          GOSSIP_TICK: { actions: ruleAction(gossipToCatchUp) },
           ...upkeep,
-          CAUGHT_UP: { target: 'complete', actions: step(caughtUp) },
+          CAUGHT_UP: { target: 'complete', actions: ruleAction(caughtUp) },
         },
       },
       retired: {
         on: {
           ...leaving,
-          WRITE: { actions: step(refuseWrite) },
-          READ_PAGE: { actions: step(refuseRetired) },
-          GOSSIP: { actions: step(onGossipRequest) },
-          RETIRE_AGAIN: { actions: step(wishAgain) },
+          WRITE: { actions: ruleAction(refuseWrite) },
+          READ_PAGE: { actions: ruleAction(refuseRetired) },
+          GOSSIP: { actions: ruleAction(onGossipRequest) },
+          RETIRE_AGAIN: { actions: ruleAction(wishAgain) },
         },
       },
       down: {
         on: {
-          CORRUPT: { actions: step(lazyBlockRepair.forward('damage')) },
+          CORRUPT: { actions: ruleAction(lazyBlockRepair.forward('damage')) },
           HOST_UP: [
             {
               guard: ({ context }) => context.retired,
               target: 'retired',
-              actions: step(wishAgain),
+              actions: ruleAction(wishAgain),
             },
             {
               guard: ({ context }) => context.hydration !== null,
               target: 'hydrating',
-              actions: step(goOnCopying),
+              actions: ruleAction(goOnCopying),
             },
-            { target: 'catchingUp', actions: step(hostUp) },
+            { target: 'catchingUp', actions: ruleAction(hostUp) },
           ],
-          LOST: { target: 'absent', actions: step(lost) },
+          LOST: { target: 'absent', actions: ruleAction(lost) },
         },
       },
     },

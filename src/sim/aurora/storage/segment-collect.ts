@@ -1,7 +1,7 @@
 import type { Lsn } from '../../database/ids.ts';
-import { arm, type Delivery, type Effect, type Outcome } from '../../engine/effect.ts';
+import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
-import { below, redraw } from '../../engine/random/chance.ts';
+import { deriveRandom, randomIntBelow } from '../../engine/random/chance.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { DiskDone } from '../messages/messages.ts';
@@ -29,7 +29,7 @@ const MAX_VERSIONS = 256;
  * Step 5: a page with a long chain gets a new version, out of place (SIGMOD'17 §3.2). Old versions
  * stay until nobody can read them; the log stays too.
  */
-export function coalesce(segment: Segment, { atUs }: Delivery<DiskDone>): Outcome<Segment> {
+export function coalesce(segment: Segment, { atUs }: Delivery<DiskDone>): RuleResult<Segment> {
   const index = segment.coalescing[0];
   const rest = segment.coalescing.slice(1);
   const effects: Effect[] =
@@ -74,7 +74,10 @@ function thinnedOut({ upkeep }: Segment, stored: StoredPage): StoredPage {
  * Step 7: log below the lowest read point is folded into base pages and dropped (SIGMOD'18 §3.4), but
  * only what is in the object store (§2.1). What a peer may still lack is kept for a minute.
  */
-export function collect(segment: Segment, { atUs, random }: Delivery<DiskDone>): Outcome<Segment> {
+export function collect(
+  segment: Segment,
+  { atUs, random }: Delivery<DiskDone>,
+): RuleResult<Segment> {
   const collectableLsn = collectable(segment);
   const heldSinceUs = collectableLsn > segment.allCompleteTo ? (segment.heldSinceUs ?? atUs) : null;
   const waitOver = heldSinceUs !== null && atUs - heldSinceUs >= KEEP_FOR_LAGGARDS_US;
@@ -112,7 +115,7 @@ const foldedElsewhere = ({ kind, folded, mutations }: Segment, target: Lsn): Lsn
 /** A tail asks one of the full members how far it is. */
 function gossipWithFullPeer(segment: Segment, random: number): Effect[] {
   const full = segment.peers.filter((peer) => isFull(segment.membership, peer));
-  const peer = full[below(redraw(random, WHICH_FULL), full.length)];
+  const peer = full[randomIntBelow(deriveRandom(random, WHICH_FULL), full.length)];
   return peer === undefined ? [] : [...question(segment, peer)];
 }
 

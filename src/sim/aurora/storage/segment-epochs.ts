@@ -5,7 +5,7 @@ import {
   type Delivery,
   type Effect,
   type Message,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
@@ -47,7 +47,7 @@ const EPOCH_OF = {
 export function refusal(
   segment: Segment,
   { from, what, reason, epochs }: Omit<Refusal, 'segment'>,
-): Outcome<Segment> {
+): RuleResult<Segment> {
   const { id, group } = segment;
   const refused: Refused = {
     type: 'REFUSED',
@@ -66,8 +66,8 @@ export function refusal(
 export function asWriterBids(
   segment: Segment,
   { type, message, from }: Delivery<Message & Presented>,
-  then: (next: Mutable<Segment>, effects: Effect[]) => Outcome<Segment>,
-): Outcome<Segment> {
+  then: (next: Mutable<Segment>, effects: Effect[]) => RuleResult<Segment>,
+): RuleResult<Segment> {
   const { epochs } = message;
   const reason = staleness(segment, epochs);
   if (reason !== null) return refusal(segment, { from, what: type, reason, epochs });

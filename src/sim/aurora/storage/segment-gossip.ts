@@ -1,6 +1,6 @@
 import type { Lsn } from '../../database/ids.ts';
-import { arm, type Delivery, type Effect, type Outcome, send } from '../../engine/effect.ts';
-import { below, redraw } from '../../engine/random/chance.ts';
+import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
+import { deriveRandom, randomIntBelow } from '../../engine/random/chance.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { DiskDone, Gossip, GossipFill } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
@@ -28,7 +28,7 @@ const WHICH_PEER = 7;
 export function gossip(
   segment: Segment,
   { random }: Delivery<Signal<'GOSSIP_TICK'>>,
-): Outcome<Segment> {
+): RuleResult<Segment> {
   return turn(segment, random, false);
 }
 
@@ -36,11 +36,11 @@ export function gossip(
 export function gossipToCatchUp(
   segment: Segment,
   { random }: Delivery<Signal<'GOSSIP_TICK'>>,
-): Outcome<Segment> {
+): RuleResult<Segment> {
   return turn(segment, random, true);
 }
 
-function turn(segment: Segment, random: number, isCatchingUp: boolean): Outcome<Segment> {
+function turn(segment: Segment, random: number, isCatchingUp: boolean): RuleResult<Segment> {
   const next = cloneSegment(segment);
   if ((!isCatchingUp && !mayLack(segment)) || mutated(segment.mutations, 'silent-gossip')) {
     next.gossiping = false;
@@ -48,7 +48,7 @@ function turn(segment: Segment, random: number, isCatchingUp: boolean): Outcome<
     return [next, []];
   }
   const peers = isCatchingUp || segment.ahead.length > 0 ? segment.peers : behind(segment);
-  const peer = peers[below(redraw(random, WHICH_PEER), peers.length)];
+  const peer = peers[randomIntBelow(deriveRandom(random, WHICH_PEER), peers.length)];
   const quiet = segment.quietTicks >= TICKS_BEFORE_BACKOFF;
   const effects: Effect[] = [
     arm('gossip', quiet ? QUIET_PERIOD : GOSSIP_PERIOD, signal('GOSSIP_TICK')),
@@ -81,7 +81,10 @@ export function question(segment: Segment, peer: SegmentId): readonly Effect[] {
  * A peer says how far it is complete: give it what it lacks, or say how far this segment is. A peer that
  * knows less of the volume's epochs is refused, and told: it has to drop what was annulled first.
  */
-export function onGossipRequest(segment: Segment, { message }: Delivery<Gossip>): Outcome<Segment> {
+export function onGossipRequest(
+  segment: Segment,
+  { message }: Delivery<Gossip>,
+): RuleResult<Segment> {
   const { segment: peer, epochs, scl } = message;
   if (knowsLess(message, segment)) return [segment, taught(segment, peer, 'GOSSIP', epochs)];
   const reason = staleness(segment, epochs);
@@ -117,7 +120,10 @@ function fillFor(segment: Segment, peerScl: Lsn): GossipFill {
 }
 
 /** What a peer gave goes to disk first, like any write; if the peer is behind, it is helped. */
-export function receiveFill(segment: Segment, { message }: Delivery<GossipFill>): Outcome<Segment> {
+export function receiveFill(
+  segment: Segment,
+  { message }: Delivery<GossipFill>,
+): RuleResult<Segment> {
   const { segment: peer, epochs, scl } = message;
   if (knowsLess(message, segment)) return [segment, taught(segment, peer, 'GOSSIP_FILL', epochs)];
   const reason = staleness(segment, epochs);
@@ -147,7 +153,7 @@ function withFolded(segment: Segment, folded: Lsn): Segment {
 export function receiveFillToCatchUp(
   segment: Segment,
   delivery: Delivery<GossipFill>,
-): Outcome<Segment> {
+): RuleResult<Segment> {
   const [next, effects] = receiveFill(segment, delivery);
   const { message } = delivery;
   const isStale = staleness(segment, message.epochs) !== null;
@@ -158,7 +164,10 @@ export function receiveFillToCatchUp(
 }
 
 /** A peer's records are on disk: they count like any others, and the writer hears of it. */
-export function persistFill(segment: Segment, { message }: Delivery<DiskDone>): Outcome<Segment> {
+export function persistFill(
+  segment: Segment,
+  { message }: Delivery<DiskDone>,
+): RuleResult<Segment> {
   if (message.job.kind !== 'fill') return [segment, []];
   const { fill } = message.job;
   const records = liveOf(segment, fill.records);
@@ -188,7 +197,7 @@ export function persistFill(segment: Segment, { message }: Delivery<DiskDone>): 
 export function persistFillToCatchUp(
   segment: Segment,
   delivery: Delivery<DiskDone>,
-): Outcome<Segment> {
+): RuleResult<Segment> {
   const [next, effects] = persistFill(segment, delivery);
   if (delivery.message.job.kind !== 'fill' || next.scl === segment.scl) return [next, effects];
   return [next, [...effects, ...question(next, delivery.message.job.fill.segment)]];

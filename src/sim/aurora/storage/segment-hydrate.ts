@@ -3,7 +3,7 @@ import {
   type Delivery,
   type Effect,
   NO_EFFECTS,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import { signal } from '../../engine/signal.ts';
@@ -25,7 +25,7 @@ const partsToCopy = (kind: SegmentKind): number => (kind === 'full' ? PARTS : 1)
  * A new member begins: empty, it takes writes from the start and copies base pages from a peer; only
  * when it has them is its SCL worth anything (SIGMOD'18 §4.1, §4.2; parts are a protocol choice).
  */
-export function join(segment: Segment, { message }: Delivery<Join>): Outcome<Segment> {
+export function join(segment: Segment, { message }: Delivery<Join>): RuleResult<Segment> {
   const { membership, kind, sources, copyUs } = message.order;
   const parts = partsToCopy(kind);
   const next = cloneSegment(emptied(segment));
@@ -41,7 +41,7 @@ export function join(segment: Segment, { message }: Delivery<Join>): Outcome<Seg
 }
 
 /** Asked once more to begin: it has begun. */
-export const joinAgain = (segment: Segment): Outcome<Segment> => [segment, [joined(segment)]];
+export const joinAgain = (segment: Segment): RuleResult<Segment> => [segment, [joined(segment)]];
 
 function joined({ id, group }: Segment): Effect {
   const message: Joined = { type: 'JOINED', segment: id, group };
@@ -57,7 +57,7 @@ function requestChunk({ id, epochs, hydration, upkeep }: Segment): readonly Effe
 }
 
 /** A peer sends what it is asked for: a copy in the background, beside its other work. */
-export function givePart(segment: Segment, { message }: Delivery<CopyPart>): Outcome<Segment> {
+export function givePart(segment: Segment, { message }: Delivery<CopyPart>): RuleResult<Segment> {
   const { part } = message;
   const response: CopyChunkResponse = { type: 'COPY_PART', segment: segment.id, part };
   return [segment, [send(message.segment, response)]];
@@ -67,7 +67,7 @@ export function givePart(segment: Segment, { message }: Delivery<CopyPart>): Out
 export function partComes(
   segment: Segment,
   { message, atUs }: Delivery<CopyChunkResponse>,
-): Outcome<Segment> {
+): RuleResult<Segment> {
   const { hydration } = segment;
   if (hydration === null || hydration.sinceUs !== null || message.part !== hydration.part)
     return [segment, NO_EFFECTS];
@@ -77,7 +77,7 @@ export function partComes(
 }
 
 /** One part more is here. After the last one the log is next: peers are asked for it like any gap. */
-export function partDone(segment: Segment): Outcome<Segment> {
+export function partDone(segment: Segment): RuleResult<Segment> {
   const { hydration, id } = segment;
   const source = hydration?.sources[0];
   if (hydration === null || source === undefined) return [segment, NO_EFFECTS];
@@ -91,7 +91,7 @@ export function partDone(segment: Segment): Outcome<Segment> {
 }
 
 /** The peer does not answer: the next one that is still a member is asked for the same part. */
-export function copyAgain(segment: Segment): Outcome<Segment> {
+export function copyAgain(segment: Segment): RuleResult<Segment> {
   const { hydration, membership, id } = segment;
   if (hydration === null) return [segment, NO_EFFECTS];
   const [first, ...others] = hydration.sources;
@@ -107,7 +107,7 @@ export function copyAgain(segment: Segment): Outcome<Segment> {
 }
 
 /** All parts are here: what they amount to, and the log above it, is handed over in one exchange. */
-export function copied(segment: Segment): Outcome<Segment> {
+export function copied(segment: Segment): RuleResult<Segment> {
   const { id, hydration, epochs, ranges, scl } = segment;
   const source = hydration?.sources[0];
   const next = cloneSegment(segment);
@@ -123,7 +123,7 @@ export function copied(segment: Segment): Outcome<Segment> {
 }
 
 /** The host is back: the copy goes on with the part it was at. */
-export function goOnCopying(segment: Segment): Outcome<Segment> {
+export function goOnCopying(segment: Segment): RuleResult<Segment> {
   const { hydration, id } = segment;
   if (hydration === null) return [segment, NO_EFFECTS];
   const next = cloneSegment(segment);

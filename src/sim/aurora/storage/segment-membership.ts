@@ -4,7 +4,7 @@ import {
   disarm,
   type Effect,
   NO_EFFECTS,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
@@ -40,7 +40,7 @@ export const isBased = ({ hydration, scl }: Segment): boolean => hydration === n
 export function adoptMembership(
   segment: Segment,
   { message, from }: Delivery<MembershipIs>,
-): Outcome<Segment> {
+): RuleResult<Segment> {
   const effects: Effect[] = [];
   const next = adopted(segment, message, effects);
   if (from === CONTROL) effects.push(send(CONTROL, recordOf(next)));
@@ -125,7 +125,10 @@ export function requestMembershipIfNewer(
 }
 
 /** A peer refused this segment for an old membership: it asks that peer for the present one. */
-export function refresh(segment: Segment, { message, from }: Delivery<Refused>): Outcome<Segment> {
+export function refresh(
+  segment: Segment,
+  { message, from }: Delivery<Refused>,
+): RuleResult<Segment> {
   return [segment, requestMembershipIfNewer(segment, from, message.epochs)];
 }
 
@@ -133,7 +136,7 @@ export function refresh(segment: Segment, { message, from }: Delivery<Refused>):
 export function replyWithMembership(
   segment: Segment,
   { from }: Delivery<MembershipRequest>,
-): Outcome<Segment> {
+): RuleResult<Segment> {
   const { membership, epochs } = segment;
   const { geometry, volume } = epochs;
   const reply: MembershipIs = { type: 'MEMBERSHIP', membership, geometry, volume };
@@ -141,7 +144,7 @@ export function replyWithMembership(
 }
 
 /** Others keep the group now: this copy serves nobody, and waits for leave to go (SIGMOD'18 §4.1). */
-export function retire(segment: Segment): Outcome<Segment> {
+export function retire(segment: Segment): RuleResult<Segment> {
   const { id } = segment;
   return [
     segment,
@@ -150,7 +153,7 @@ export function retire(segment: Segment): Outcome<Segment> {
 }
 
 /** Asks again, or for the first time after a restart. */
-export const wishAgain = (segment: Segment): Outcome<Segment> => [segment, wish(segment)];
+export const wishAgain = (segment: Segment): RuleResult<Segment> => [segment, wish(segment)];
 
 function wish({ id, group }: Segment): readonly Effect[] {
   const retiring: Retiring = { type: 'RETIRING', segment: id, group };
@@ -158,14 +161,14 @@ function wish({ id, group }: Segment): readonly Effect[] {
 }
 
 /** Nobody needs this copy any more: its room is free. */
-export function eraseAll(segment: Segment): Outcome<Segment> {
+export function eraseAll(segment: Segment): RuleResult<Segment> {
   const erased: SegmentErasedMessage = { type: 'GONE', segment: segment.id };
   const [next, effects] = lost(segment);
   return [next, [...effects, send(segment.host, erased)]];
 }
 
 /** The disk is gone with everything on it. */
-export function lost(segment: Segment): Outcome<Segment> {
+export function lost(segment: Segment): RuleResult<Segment> {
   const { id } = segment;
   return [
     emptied(segment),

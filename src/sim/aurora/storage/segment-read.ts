@@ -2,7 +2,7 @@ import type { Row } from '../../database/ids.ts';
 import { applyDelta } from '../../database/pages/delta.ts';
 import { describeDelta } from '../../database/pages/describe-delta.ts';
 import type { Page } from '../../database/pages/page.ts';
-import { arm, type Delivery, type Effect, type Outcome, send } from '../../engine/effect.ts';
+import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { DiskDone, ReadPage, ReadPageResponse, ReadRefused } from '../messages/messages.ts';
@@ -30,7 +30,7 @@ export const rowsOf = ({ body }: Page): readonly Row[] => (body.kind === 'leaf' 
  * and only between the floor and what this segment is complete to; the group's tail at the read point
  * stands for the latter, so that an idle group can be read.
  */
-export function startRead(segment: Segment, delivery: Delivery<ReadPage>): Outcome<Segment> {
+export function startRead(segment: Segment, delivery: Delivery<ReadPage>): RuleResult<Segment> {
   const { message, from } = delivery;
   const reason = staleness(segment, message.epochs);
   if (reason !== null) return refuse(segment, message, from, reason);
@@ -46,7 +46,10 @@ function whatLacks(segment: Segment, { tail, readPoint }: ReadPage): ReadRefused
   return readPoint < segment.floor ? 'below-floor' : null;
 }
 
-function rebuild(segment: Segment, { message, from, atUs }: Delivery<ReadPage>): Outcome<Segment> {
+function rebuild(
+  segment: Segment,
+  { message, from, atUs }: Delivery<ReadPage>,
+): RuleResult<Segment> {
   const { request, page, readPoint } = message;
   const lacks = whatLacks(segment, message);
   if (lacks !== null) return refuse(segment, message, from, lacks);
@@ -84,20 +87,20 @@ function rebuild(segment: Segment, { message, from, atUs }: Delivery<ReadPage>):
 export const refuseHydrating = (
   segment: Segment,
   { message, from }: Delivery<ReadPage>,
-): Outcome<Segment> => refuse(segment, message, from, 'hydrating');
+): RuleResult<Segment> => refuse(segment, message, from, 'hydrating');
 
 /** A replaced member is asked for a page by somebody who has not heard of that. */
 export const refuseRetired = (
   segment: Segment,
   { message, from }: Delivery<ReadPage>,
-): Outcome<Segment> => refuse(segment, message, from, 'stale-membership-epoch');
+): RuleResult<Segment> => refuse(segment, message, from, 'stale-membership-epoch');
 
 const refuse = (
   segment: Segment,
   message: ReadPage,
   instance: string,
   reason: ReadRefused['reason'],
-): Outcome<Segment> => [segment, refusal(segment, message, instance, reason)];
+): RuleResult<Segment> => [segment, refusal(segment, message, instance, reason)];
 
 function refusal(
   { id, epochs }: Segment,
@@ -119,7 +122,7 @@ function refusal(
 export function baseRead(
   segment: Segment,
   { message, atUs }: Delivery<DiskDone>,
-): Outcome<Segment> {
+): RuleResult<Segment> {
   const { job } = message;
   const read = job.kind === 'read' ? segment.reads.find(({ id }) => id === job.read) : undefined;
   if (read === undefined) return [segment, []];
@@ -132,7 +135,7 @@ export function baseRead(
   return proceed(replaced(segment, applying), applying, [baseNote(segment, applying)]);
 }
 
-function refuseCorruptBase(segment: Segment, read: Rebuild, atUs: Micros): Outcome<Segment> {
+function refuseCorruptBase(segment: Segment, read: Rebuild, atUs: Micros): RuleResult<Segment> {
   const next = cloneSegment(segment);
   next.reads = segment.reads.filter(({ id }) => id !== read.id);
   const effects: Effect[] = [];
@@ -143,7 +146,7 @@ function refuseCorruptBase(segment: Segment, read: Rebuild, atUs: Micros): Outco
 }
 
 /** What the read needs was collected while the disk was busy: its reader had been given up. */
-function refuseBelowFloor(segment: Segment, read: Rebuild): Outcome<Segment> {
+function refuseBelowFloor(segment: Segment, read: Rebuild): RuleResult<Segment> {
   const next = cloneSegment(segment);
   next.reads = segment.reads.filter(({ id }) => id !== read.id);
   const request = { request: read.request, page: read.base.no };
@@ -164,7 +167,7 @@ const baseNote = (segment: Segment, read: Rebuild): Effect =>
   });
 
 /** One record settles on the page: an event of its own, so that it can be seen and stepped. */
-export function applyNext(segment: Segment, { message }: Delivery<ApplyNext>): Outcome<Segment> {
+export function applyNext(segment: Segment, { message }: Delivery<ApplyNext>): RuleResult<Segment> {
   const read = segment.reads.find(({ id }) => id === message.read);
   const record = read?.left[0];
   if (read === undefined || record === undefined) return [segment, []];
@@ -209,7 +212,7 @@ const rebuildOf = (read: Rebuild): Mutable<Rebuild> => ({
 });
 
 /** Applies the next record after the time that takes, or answers when none is left. */
-function proceed(segment: Mutable<Segment>, read: Rebuild, effects: Effect[]): Outcome<Segment> {
+function proceed(segment: Mutable<Segment>, read: Rebuild, effects: Effect[]): RuleResult<Segment> {
   if (read.left.length > 0) {
     const next: ApplyNext = { type: 'APPLY_NEXT', read: read.id };
     effects.push(arm(`apply #${read.id}`, { table: 'applyRecord' }, next));

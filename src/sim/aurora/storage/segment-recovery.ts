@@ -1,4 +1,4 @@
-import { type Delivery, type Outcome, send } from '../../engine/effect.ts';
+import { type Delivery, type RuleResult, send } from '../../engine/effect.ts';
 import type {
   RecoveryRead,
   RecoveryState,
@@ -17,7 +17,7 @@ import { asWriterBids } from './segment-epochs.ts';
 export function onRecoveryReadRequest(
   segment: Segment,
   delivery: Delivery<RecoveryRead>,
-): Outcome<Segment> {
+): RuleResult<Segment> {
   const { message, from } = delivery;
   return asWriterBids(segment, delivery, (next, effects) => {
     effects.push(send(from, stateOf(next, message.epochs, message.above)));
@@ -47,7 +47,7 @@ function stateOf(
 }
 
 /** What the recovery annuls, on record here from now on (SIGMOD'18 §2.4). */
-export function truncate(segment: Segment, delivery: Delivery<Truncate>): Outcome<Segment> {
+export function truncate(segment: Segment, delivery: Delivery<Truncate>): RuleResult<Segment> {
   return asWriterBids(segment, delivery, (next, effects) => {
     const { id, group, scl, epochs } = next;
     const response: Truncated = { type: 'TRUNCATED', segment: id, group, epochs, scl };

@@ -1,4 +1,4 @@
-import type { Delivery, Effect, Outcome } from '../../engine/effect.ts';
+import type { Delivery, Effect, RuleResult } from '../../engine/effect.ts';
 import { Lazy } from '../../engine/lazy.ts';
 import type { DiskDone } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
@@ -12,7 +12,7 @@ export const lazyBlockRepair = new Lazy<typeof import('./segment-block-repair.ts
 export const startBlockRepair = lazyBlockRepair.forward('startBlockRepair');
 
 /** Step 8: every stored version is read and its sum computed and compared (SIGMOD'17 §3.3). */
-export function scrub(segment: Segment, { atUs }: Delivery<DiskDone>): Outcome<Segment> {
+export function scrub(segment: Segment, { atUs }: Delivery<DiskDone>): RuleResult<Segment> {
   const next = cloneSegment(segment);
   const effects: Effect[] = [];
   let blocks = 0;

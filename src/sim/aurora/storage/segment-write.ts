@@ -3,7 +3,7 @@ import {
   type Delivery,
   disarm,
   type Effect,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import { signal } from '../../engine/signal.ts';
@@ -23,7 +23,7 @@ import { reportIfNew, requestMembershipIfNewer } from './segment-membership.ts';
  * Step 1: into the incoming queue, in memory; the disk is asked to persist (SIGMOD'17 §3.3). A writer
  * that was replaced is refused (SIGMOD'18 §2.4).
  */
-export function receive(segment: Segment, { message, from }: Delivery<Write>): Outcome<Segment> {
+export function receive(segment: Segment, { message, from }: Delivery<Write>): RuleResult<Segment> {
   const { records, epochs } = message;
   const reason = staleness(segment, epochs);
   if (reason !== null) return refusal(segment, { from, what: 'WRITE', reason, epochs });
@@ -53,7 +53,7 @@ export function receive(segment: Segment, { message, from }: Delivery<Write>): O
 export const refuseWrite = (
   segment: Segment,
   { message, from }: Delivery<Write>,
-): Outcome<Segment> => {
+): RuleResult<Segment> => {
   const { epochs } = message;
   const reason = staleness(segment, epochs) ?? 'stale-membership-epoch';
   return refusal(segment, { from, what: 'WRITE', reason, epochs });
@@ -64,7 +64,7 @@ export const refuseWrite = (
  * sorts it into the log and sees gaps; the background steps are set going. A promise given to a new
  * writer while the batch waited for the disk comes first: the batch does not count.
  */
-export function persist(segment: Segment, delivery: Delivery<DiskDone>): Outcome<Segment> {
+export function persist(segment: Segment, delivery: Delivery<DiskDone>): RuleResult<Segment> {
   const { job, tookUs } = delivery.message;
   if (job.kind !== 'write') return [segment, []];
   const { records, epochs } = job.write;
@@ -101,7 +101,7 @@ const firstOf = (records: readonly LogRecord[]): number => records[0]?.lsn ?? 0;
 const lastOf = (records: readonly LogRecord[]): number => records[records.length - 1]?.lsn ?? 0;
 
 /** The host is gone: everything in memory with it; log and pages are on disk (SIGMOD'17 §3.3). */
-export function hostDown(segment: Segment): Outcome<Segment> {
+export function hostDown(segment: Segment): RuleResult<Segment> {
   const next = cloneSegment(segment);
   next.built = [];
   next.reads = [];
@@ -116,7 +116,7 @@ export function hostDown(segment: Segment): Outcome<Segment> {
 }
 
 /** The host is back: ask a peer at once what was missed. */
-export function hostUp(segment: Segment): Outcome<Segment> {
+export function hostUp(segment: Segment): RuleResult<Segment> {
   const effects: Effect[] = [
     note({ type: 'segment-state', segment: segment.id, state: 'catching up' }),
     arm('gossip', { fromUs: 1_000, toUs: 5_000 }, signal('GOSSIP_TICK')),
@@ -127,7 +127,7 @@ export function hostUp(segment: Segment): Outcome<Segment> {
 }
 
 /** The segment lacks nothing that its peers have: the writer and the host hear of it. */
-export function caughtUp(segment: Segment): Outcome<Segment> {
+export function caughtUp(segment: Segment): RuleResult<Segment> {
   const { id, host, writer } = segment;
   const ready: Ready = { type: 'READY', segment: id };
   return [

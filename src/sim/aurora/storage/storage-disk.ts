@@ -3,7 +3,7 @@ import {
   type Delivery,
   type Effect,
   NO_EFFECTS,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
@@ -28,7 +28,7 @@ const THROTTLE_US = 2_000;
 export function enqueue(
   node: StorageNode,
   { message, atUs }: Delivery<Disk>,
-): Outcome<StorageNode> {
+): RuleResult<StorageNode> {
   const next = cloneStorageNode(node);
   const waiting: WaitingJob = { disk: message, sinceUs: atUs };
   if (message.job.kind === 'background') {
@@ -51,7 +51,7 @@ function timed({ job }: Disk, throttled: boolean): Effect {
 export function finish(
   node: StorageNode,
   { atUs }: Delivery<Signal<'DISK_READY'>>,
-): Outcome<StorageNode> {
+): RuleResult<StorageNode> {
   const head = node.queue[0];
   const following = node.queue[1];
   if (head === undefined) return [node, NO_EFFECTS];
@@ -73,7 +73,7 @@ function done({ disk, sinceUs }: WaitingJob, atUs: Micros): Effect {
 export function backgroundTurn(
   node: StorageNode,
   { atUs }: Delivery<Signal<'BACKGROUND_READY'>>,
-): Outcome<StorageNode> {
+): RuleResult<StorageNode> {
   const { id: host, queue, background } = node;
   const head = background[0];
   if (head === undefined) return [node, NO_EFFECTS];

@@ -1,7 +1,14 @@
 import { setup } from 'xstate';
-import { protocolActions, step } from '../../engine/charts/step.ts';
-import { arm, type Delivery, disarm, NO_EFFECTS, type Outcome, send } from '../../engine/effect.ts';
-import { type Signal, type Signals, signal } from '../../engine/signal.ts';
+import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
+import {
+  arm,
+  type Delivery,
+  disarm,
+  NO_EFFECTS,
+  type RuleResult,
+  send,
+} from '../../engine/effect.ts';
+import { type Signal, type SignalDelivery, signal } from '../../engine/signal.ts';
 import type { Disk } from '../messages/messages.ts';
 import type { Found, Host } from '../messages/messages-growth.ts';
 import type {
@@ -20,14 +27,14 @@ import { cloneStorageNode, type HostChange, newNode, type StorageNode } from './
 const RESTART_US = 50_000;
 
 /** A segment of a new group is to live here: power and disk reach it from now on. */
-function host(node: StorageNode, { message }: Delivery<Host>): Outcome<StorageNode> {
+function host(node: StorageNode, { message }: Delivery<Host>): RuleResult<StorageNode> {
   const { segment, founding } = message;
   const found: Found = { type: 'FOUND', founding };
   return [withSegment(node, segment), [send(segment, found)]];
 }
 
 /** Power lost: what waited in memory or had not reached the disk is gone; the disk itself stays. */
-function crash(node: StorageNode): Outcome<StorageNode> {
+function crash(node: StorageNode): RuleResult<StorageNode> {
   const segmentSignals = node.segments.map((segment) => send(segment, signal('HOST_DOWN')));
   return [
     newNode(node.id, node.segments),
@@ -36,7 +43,7 @@ function crash(node: StorageNode): Outcome<StorageNode> {
 }
 
 /** Power is back: the process starts and will read its disk. */
-function powerUp(node: StorageNode): Outcome<StorageNode> {
+function powerUp(node: StorageNode): RuleResult<StorageNode> {
   return [
     node,
     [
@@ -47,7 +54,7 @@ function powerUp(node: StorageNode): Outcome<StorageNode> {
 }
 
 /** A new member of a group is to be carried: the segment begins to fill itself. */
-function carry(node: StorageNode, { message }: Delivery<Carry>): Outcome<StorageNode> {
+function carry(node: StorageNode, { message }: Delivery<Carry>): RuleResult<StorageNode> {
   const { segment, order } = message;
   const join: Join = { type: 'JOIN', order };
   return [withSegment(node, segment), [send(segment, join)]];
@@ -62,13 +69,13 @@ function withSegment(node: StorageNode, segment: SegmentId): StorageNode {
 function onSegmentErased(
   node: StorageNode,
   { message }: Delivery<SegmentErasedMessage>,
-): Outcome<StorageNode> {
+): RuleResult<StorageNode> {
   const segments = node.segments.filter((id) => id !== message.segment);
   return [{ ...node, segments }, NO_EFFECTS];
 }
 
 /** The machine is lost for good, with its disks and everything on them. */
-function lose(node: StorageNode): Outcome<StorageNode> {
+function lose(node: StorageNode): RuleResult<StorageNode> {
   const segmentSignals = node.segments.map((segment) => send(segment, signal('LOST')));
   return [
     newNode(node.id, []),
@@ -77,7 +84,7 @@ function lose(node: StorageNode): Outcome<StorageNode> {
 }
 
 /** Taken down for a patch: it restarts at once, and says when its segments are complete again. */
-function takeDown(node: StorageNode): Outcome<StorageNode> {
+function takeDown(node: StorageNode): RuleResult<StorageNode> {
   const segmentSignals = node.segments.map((segment) => send(segment, signal('HOST_DOWN')));
   return [
     { ...newNode(node.id, node.segments), patching: node.segments },
@@ -91,26 +98,26 @@ function takeDown(node: StorageNode): Outcome<StorageNode> {
 }
 
 /** A segment is complete again: after a patch the control plane waits for all of them. */
-function ready(node: StorageNode, { message }: Delivery<Ready>): Outcome<StorageNode> {
+function ready(node: StorageNode, { message }: Delivery<Ready>): RuleResult<StorageNode> {
   const { patching } = node;
   if (patching === null) return [node, NO_EFFECTS];
   const left = patching.filter((each) => each !== message.segment);
   return patchedIfAll({ ...node, patching: left });
 }
 
-function patchedIfAll(node: StorageNode): Outcome<StorageNode> {
+function patchedIfAll(node: StorageNode): RuleResult<StorageNode> {
   if (node.patching === null || node.patching.length > 0) return [node, NO_EFFECTS];
   const patched: Patched = { type: 'PATCHED', host: node.id };
   return [{ ...node, patching: null }, [send(CONTROL, patched)]];
 }
 
-const reportHealthy = (node: StorageNode): Outcome<StorageNode> => [
+const reportHealthy = (node: StorageNode): RuleResult<StorageNode> => [
   node,
   [send(CONTROL, signal('HEALTHY'))],
 ];
 
 /** Serving again, with the segments as the disk has them. */
-function started(node: StorageNode): Outcome<StorageNode> {
+function started(node: StorageNode): RuleResult<StorageNode> {
   const segmentSignals = node.segments.map((segment) => send(segment, signal('HOST_UP')));
   const changes = node.onceUp.map((change) => send(node.id, signal(change)));
   const next = cloneStorageNode(node);
@@ -121,14 +128,14 @@ function started(node: StorageNode): Outcome<StorageNode> {
 }
 
 const remember = <T extends HostChange>(change: T) =>
-  step<StorageNode, Delivery<Signal<T>>>((node) => {
+  ruleAction<StorageNode, Delivery<Signal<T>>>((node) => {
     const next = cloneStorageNode(node);
     next.onceUp = [...node.onceUp, change];
     return [next, NO_EFFECTS];
   });
 
 /** Brought back whole: what was done to it while it was starting is undone. */
-function forget(node: StorageNode): Outcome<StorageNode> {
+function forget(node: StorageNode): RuleResult<StorageNode> {
   const next = cloneStorageNode(node);
   next.onceUp = [];
   return [next, NO_EFFECTS];
@@ -137,13 +144,13 @@ function forget(node: StorageNode): Outcome<StorageNode> {
 type NodeStateChange = 'slow' | 'normal speed' | 'isolated' | 'connected';
 const reportState =
   (state: NodeStateChange) =>
-  (node: StorageNode): Outcome<StorageNode> => [
+  (node: StorageNode): RuleResult<StorageNode> => [
     node,
     [note({ type: 'node', host: node.id, state })],
   ];
 
 const on = <T extends string>(state: NodeStateChange) =>
-  step<StorageNode, Delivery<Signal<T>>>(reportState(state));
+  ruleAction<StorageNode, Delivery<Signal<T>>>(reportState(state));
 
 export type StorageNodeEvent =
   | Delivery<Disk>
@@ -151,7 +158,7 @@ export type StorageNodeEvent =
   | Delivery<Carry>
   | Delivery<SegmentErasedMessage>
   | Delivery<Ready>
-  | Signals<
+  | SignalDelivery<
       | 'DISK_READY'
       | 'BACKGROUND_READY'
       | 'CRASH'
@@ -178,17 +185,17 @@ export const storageNodeMachine = setup({
     up: {
       type: 'parallel',
       on: {
-        DISK: { actions: step(enqueue) },
-        DISK_READY: { actions: step(finish) },
-        BACKGROUND_READY: { actions: step(backgroundTurn) },
-        HOST: { actions: step(host) },
-        CARRY: { actions: step(carry) },
-        GONE: { actions: step(onSegmentErased) },
-        READY: { actions: step(ready) },
-        HEALTH_CHECK: { actions: step(reportHealthy) },
-        CRASH: { target: 'down', actions: step(crash) },
-        LOSE: { target: 'lost', actions: step(lose) },
-        TAKE_DOWN: { target: 'restarting', actions: step(takeDown) },
+        DISK: { actions: ruleAction(enqueue) },
+        DISK_READY: { actions: ruleAction(finish) },
+        BACKGROUND_READY: { actions: ruleAction(backgroundTurn) },
+        HOST: { actions: ruleAction(host) },
+        CARRY: { actions: ruleAction(carry) },
+        GONE: { actions: ruleAction(onSegmentErased) },
+        READY: { actions: ruleAction(ready) },
+        HEALTH_CHECK: { actions: ruleAction(reportHealthy) },
+        CRASH: { target: 'down', actions: ruleAction(crash) },
+        LOSE: { target: 'lost', actions: ruleAction(lose) },
+        TAKE_DOWN: { target: 'restarting', actions: ruleAction(takeDown) },
       },
       states: {
         speed: {
@@ -221,22 +228,22 @@ export const storageNodeMachine = setup({
     },
     down: {
       on: {
-        RESTORE: { target: 'restarting', actions: step(powerUp) },
-        LOSE: { target: 'lost', actions: step(lose) },
+        RESTORE: { target: 'restarting', actions: ruleAction(powerUp) },
+        LOSE: { target: 'lost', actions: ruleAction(lose) },
       },
     },
     restarting: {
       on: {
-        STARTED: { target: 'up', actions: step(started) },
-        RESTORE: { actions: step(forget) },
+        STARTED: { target: 'up', actions: ruleAction(started) },
+        RESTORE: { actions: ruleAction(forget) },
         SLOW: { actions: remember('SLOW') },
         NORMAL: { actions: remember('NORMAL') },
         ISOLATE: { actions: remember('ISOLATE') },
         CONNECT: { actions: remember('CONNECT') },
-        CRASH: { target: 'down', actions: step(crash) },
-        LOSE: { target: 'lost', actions: step(lose) },
+        CRASH: { target: 'down', actions: ruleAction(crash) },
+        LOSE: { target: 'lost', actions: ruleAction(lose) },
       },
     },
-    lost: { on: { RESTORE: { target: 'restarting', actions: step(powerUp) } } },
+    lost: { on: { RESTORE: { target: 'restarting', actions: ruleAction(powerUp) } } },
   },
 });

@@ -6,7 +6,7 @@ import { clientOf } from '../../database/statements/connections.ts';
 import type { Disks } from '../../database/statements/system.ts';
 import { messageResult } from '../../database/transactions/outcome.ts';
 import { type ActorId, type Effect, send } from '../../engine/effect.ts';
-import { redraw } from '../../engine/random/chance.ts';
+import { deriveRandom } from '../../engine/random/chance.ts';
 import { err, ok, type Result } from '../../engine/result.ts';
 import { signal } from '../../engine/signal.ts';
 import { millis, seconds } from '../../engine/time.ts';
@@ -115,7 +115,7 @@ function segmentsIn({ groups, settings }: Server, disks: Disks): Result<readonly
 function share(all: readonly ActorId[], ppm: number, random: number): readonly ActorId[] {
   const count = Math.max(1, Math.round((all.length * ppm) / MILLION));
   const drawn = all
-    .map((id, i) => ({ id, lot: redraw(random, i + 1) }))
+    .map((id, i) => ({ id, lot: deriveRandom(random, i + 1) }))
     .sort((a, b) => a.lot - b.lot);
   const selected = new Set(drawn.slice(0, count).map(({ id }) => id));
   return all.filter((id) => selected.has(id));

@@ -2,7 +2,7 @@
  * `replica_host_status` measures liveness on demand (protocol choice): periodic reports would fill an idle run with
  * events. The writer probes its replicas with an empty part of the stream, and a replica asks the writer for one.
  */
-import { arm, type Delivery, type Effect, type Outcome, send } from '../../engine/effect.ts';
+import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import { type StatusQuery, statusTimer } from '../access/status-query.ts';
 import type { Query } from '../messages/messages.ts';
 import { sendFeedback } from '../replica/replica-stream.ts';
@@ -28,7 +28,7 @@ export const isProbeComplete = (server: Server, pending: StatusQuery): boolean =
     : server.sequence >= pending.sequence;
 
 /** Defers the query until the probe is answered or times out. Returns null when the query can run. */
-export function awaitProbe(server: Server, query: Delivery<Query>): Outcome<Server> | null {
+export function awaitProbe(server: Server, query: Delivery<Query>): RuleResult<Server> | null {
   const { message, atUs } = query;
   const again = (delayUs: number) => arm(statusTimer(message.session), delayUs, message);
   if (!playsBy(server.settings.engine, 'replica status is probed')) {
@@ -50,7 +50,7 @@ export function awaitProbe(server: Server, query: Delivery<Query>): Outcome<Serv
   return [{ ...next, statusQueries }, [...effects, again(FIRST_WAIT_US)]];
 }
 
-function probe(server: Server, atUs: number): Outcome<Server> {
+function probe(server: Server, atUs: number): RuleResult<Server> {
   const [next, effects] =
     server.role === 'writer' ? streamToAll(cloneWriter(server), atUs, []) : sendFeedback(server);
   return [next, effects.map(withReplyRequest)];

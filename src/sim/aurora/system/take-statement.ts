@@ -2,7 +2,7 @@ import { hasWork, openSession } from '../../database/database.ts';
 import { get } from '../../database/sorted-map.ts';
 import type { QueryResult } from '../../database/statements/statement.ts';
 import type { SystemStatement } from '../../database/statements/system.ts';
-import type { Delivery, Effect, Outcome } from '../../engine/effect.ts';
+import type { Delivery, Effect, RuleResult } from '../../engine/effect.ts';
 import { ok, type Result } from '../../engine/result.ts';
 import { refusal } from '../forwarding/forwarder.ts';
 import type { Query } from '../messages/messages.ts';
@@ -16,7 +16,7 @@ import { awaitProbe, pendingQuery, withoutQuery } from './status-probe.ts';
 import { selectVariables, showVariables } from './variables.ts';
 
 /** Answers at once, unless replicas have to be asked first; null where the connection is gone or busy, which is told as for any statement. */
-export function takeStatement(before: Server, query: Delivery<Query>): Outcome<Server> | null {
+export function takeStatement(before: Server, query: Delivery<Query>): RuleResult<Server> | null {
   const { session, statement, text } = query.message;
   const server = connected(before, query.message);
   if (server === null || statement.kind !== 'system') return null;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { chartOf, statesOf } from '../../engine/charts/chart.ts';
+import { chartOf, flattenChartStates } from '../../engine/charts/chart.ts';
 import type { AuroraEnvelope, AuroraEvent } from '../aurora-happening.ts';
 import { objectStoreMachine } from '../backup/object-store-chart.ts';
 import { restoredVolumeMachine } from '../backup/restored-chart.ts';
@@ -29,8 +29,8 @@ const MACHINES = [
 
 it('of every event of every chart it is known who sends it', () => {
   const unknown = MACHINES.flatMap((machine) =>
-    statesOf(chartOf(machine))
-      .flatMap(({ moves }) => moves)
+    flattenChartStates(chartOf(machine))
+      .flatMap(({ transitions }) => transitions)
       .filter(({ event }) => sendersOf(machine.id, event).length === 0)
       .map(({ event }) => `${machine.id}: ${event}`),
   );

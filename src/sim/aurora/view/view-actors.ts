@@ -1,5 +1,5 @@
 import type { AnyStateMachine, StateValue } from 'xstate';
-import { begin } from '../../engine/charts/driver.ts';
+import { startMachine } from '../../engine/charts/driver.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Kernel } from '../../engine/kernel/kernel.ts';
 import { birthOf } from '../aurora.ts';
@@ -42,7 +42,7 @@ function seen(world: World, id: ActorId): Seen<unknown> {
   let first = byActor.get(id);
   if (first === undefined) {
     const { machine, input } = birthOf(cluster, id);
-    const { snapshot, context } = begin(machine, input);
+    const { snapshot, context } = startMachine(machine, input);
     first = described(snapshot.value, context);
     byActor.set(id, first);
   }
@@ -66,7 +66,7 @@ export function machineStateOf(world: World, id: ActorId): MachineState {
   const actor = world.actor(id);
   if (actor !== undefined) return { machine: actor.machine, value: actor.snapshot.value };
   const { machine, input } = birthOf(world.network.cluster, id);
-  return { machine, value: begin(machine, input).snapshot.value };
+  return { machine, value: startMachine(machine, input).snapshot.value };
 }
 
 /** `up › normal · connected`: nested states after ›, parallel ones beside each other. */

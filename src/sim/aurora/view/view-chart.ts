@@ -1,8 +1,8 @@
-import { activeStates, type Chart, chartOf } from '../../engine/charts/chart.ts';
+import { activeStatePaths, type Chart, chartOf } from '../../engine/charts/chart.ts';
 import type { MachineState } from './view-actors.ts';
 
-export type { ChartMove, ChartState } from '../../engine/charts/chart.ts';
-export { statesOf } from '../../engine/charts/chart.ts';
+export type { ChartState, ChartTransition } from '../../engine/charts/chart.ts';
+export { flattenChartStates } from '../../engine/charts/chart.ts';
 
 /** An actor's chart, and where in it the actor stands. */
 export interface ChartView {
@@ -14,5 +14,5 @@ export interface ChartView {
 /** Where an actor stands in its own chart. */
 export const chartView = ({ machine, value }: MachineState): ChartView => ({
   chart: chartOf(machine),
-  active: activeStates(value),
+  active: activeStatePaths(value),
 });

@@ -12,7 +12,7 @@ import { type World, writerIn } from './view-actors.ts';
 export function flightViews(world: World): readonly FlightView[] {
   const { placeOf } = world.network.cluster;
   const out: FlightView[] = [];
-  for (const envelope of world.waiting) {
+  for (const envelope of world.pending) {
     const kind = envelope.timer === null ? flightKind(envelope.type) : undefined;
     if (kind === undefined) continue;
     const fromHost = placeOf(envelope.from).host;

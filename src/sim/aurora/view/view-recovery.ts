@@ -29,7 +29,7 @@ const QUORUM_WAIT_PHASES: readonly RecoveryPhase[] = ['polling', 'truncating', '
 
 /** Whether an instance is about to take the next step. */
 const goesOn = (world: World, id: ActorId): boolean =>
-  world.waiting.some(({ timer, to }) => to === id && (timer === 'phase' || timer === 'grace'));
+  world.pending.some(({ timer, to }) => to === id && (timer === 'phase' || timer === 'grace'));
 
 /** How far an instance has come with opening the volume; null when it is not about to. */
 export function recoveryView(world: World, writer: Writer, chart: string): RecoveryView | null {

@@ -198,7 +198,7 @@ function meterState(
 
 /** Members for which a batch with this record is in flight or waits for a disk. */
 function segmentsAwaitingRecord(world: World, group: GroupId, lsn: number): ReadonlySet<string> {
-  const flying = world.waiting.flatMap(({ message, to, lost }) =>
+  const flying = world.pending.flatMap(({ message, to, lost }) =>
     lost === null && message.type === 'WRITE' && carries(message, group, lsn) ? [to] : [],
   );
   const queued = world.network.cluster.hosts.flatMap((host) =>

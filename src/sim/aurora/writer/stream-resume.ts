@@ -1,5 +1,5 @@
 import type { Lsn } from '../../database/ids.ts';
-import { type Delivery, type Effect, type Outcome, send } from '../../engine/effect.ts';
+import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { Attach, FallenBehind, Resumed, Stream } from '../messages/messages.ts';
@@ -35,7 +35,7 @@ const lagOf = ({ silentSinceUs }: ReplicaLink, atUs: Micros): Micros =>
 export function resume(
   writer: Writer,
   { message, atUs }: Delivery<Attach>,
-): Outcome<Writer> | null {
+): RuleResult<Writer> | null {
   const { replica: id, sequence, epoch } = message;
   const link = writer.replicas.find((each) => each.id === id);
   if (link === undefined || sequence === null || epoch !== writer.epoch) return null;
@@ -50,7 +50,7 @@ export function resume(
   return goOn(writer, link, sequence);
 }
 
-function goOn(writer: Writer, link: ReplicaLink, sequence: number): Outcome<Writer> {
+function goOn(writer: Writer, link: ReplicaLink, sequence: number): RuleResult<Writer> {
   const { parts, volume, vdlAtUs } = writer;
   const resumed: Resumed = {
     type: 'RESUMED',

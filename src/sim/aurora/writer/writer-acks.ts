@@ -2,7 +2,13 @@ import type { Lsn } from '../../database/ids.ts';
 import { clientOf } from '../../database/statements/connections.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
 import type { Vector } from '../../engine/containers/vector.ts';
-import { type Delivery, type Effect, NO_EFFECTS, type Outcome, send } from '../../engine/effect.ts';
+import {
+  type Delivery,
+  type Effect,
+  NO_EFFECTS,
+  type RuleResult,
+  send,
+} from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { Ack, Reply } from '../messages/messages.ts';
@@ -33,7 +39,7 @@ import { durableMoved } from './writer-wake.ts';
  * was acknowledged in another volume epoch says nothing in this one; what a member says that knows a
  * newer membership counts only once the writer knows that too.
  */
-export function acknowledge(writer: Writer, { message, atUs }: Delivery<Ack>): Outcome<Writer> {
+export function acknowledge(writer: Writer, { message, atUs }: Delivery<Ack>): RuleResult<Writer> {
   const group = writer.groups.at(message.group);
   if (group === undefined || isOfAnotherEpoch(writer, message)) return [writer, NO_EFFECTS];
   if (message.epochs.membership > group.epochs.membership)

@@ -1,4 +1,4 @@
-import type { Delivery, Effect, Outcome } from '../../engine/effect.ts';
+import type { Delivery, Effect, RuleResult } from '../../engine/effect.ts';
 import { Lazy } from '../../engine/lazy.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -8,9 +8,9 @@ import type { Writer } from './writer.ts';
 
 /** The writer's part in write forwarding, from `protocol/forwarding`. */
 export const lazyWriterForwarding = new Lazy<{
-  takeDirect(writer: Writer, query: Delivery<Query>): Outcome<Writer>;
-  takeRequest(writer: Writer, request: Delivery<Forward>): Outcome<Writer>;
-  expire(writer: Writer, due: Delivery<ForwardDue>): Outcome<Writer>;
+  takeDirect(writer: Writer, query: Delivery<Query>): RuleResult<Writer>;
+  takeRequest(writer: Writer, request: Delivery<Forward>): RuleResult<Writer>;
+  expire(writer: Writer, due: Delivery<ForwardDue>): RuleResult<Writer>;
   relay(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]): void;
   relayStop(writer: Writer, effects: Effect[]): void;
 }>();

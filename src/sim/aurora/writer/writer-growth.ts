@@ -5,7 +5,7 @@ import {
   type Delivery,
   disarm,
   type Effect,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
@@ -48,13 +48,16 @@ function requestGeometry({ groups }: Writer, full: boolean): Effect {
 export const retryVolumeGrowth = (
   writer: Writer,
   _: Delivery<Signal<'ASK_AGAIN_TO_GROW'>>,
-): Outcome<Writer> => [writer, question(writer)];
+): RuleResult<Writer> => [writer, question(writer)];
 
 /**
  * The volume has grown: the new groups are used from now on, under the new geometry epoch, which every
  * request presents (SIGMOD'18 §4.1). Members of the other groups adopt it from the next request.
  */
-export function adoptGeometry(writer: Writer, { message }: Delivery<GeometryIs>): Outcome<Writer> {
+export function adoptGeometry(
+  writer: Writer,
+  { message }: Delivery<GeometryIs>,
+): RuleResult<Writer> {
   const { epoch, groups: appended } = message;
   const fresh = appended.filter(({ membership }) => membership.group >= writer.groups.length);
   if (fresh.length === 0) return [writer, []];

@@ -2,7 +2,7 @@ import type { Lsn, PageNo, SessionId } from '../../database/ids.ts';
 import type { Draft } from '../../database/pages/delta.ts';
 import { groupOf } from '../../database/pages/layout.ts';
 import { cached } from '../../database/pages/page-cache.ts';
-import { type Delivery, type Effect, type Outcome, send } from '../../engine/effect.ts';
+import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { Write } from '../messages/messages.ts';
@@ -112,7 +112,7 @@ export function boardAgain(
 }
 
 /** The boxcar leaves: to the members of its group and to nobody else (SIGMOD'17 §3.2, §5). */
-export function flush(writer: Writer, { message, atUs }: Delivery<Flush>): Outcome<Writer> {
+export function flush(writer: Writer, { message, atUs }: Delivery<Flush>): RuleResult<Writer> {
   const group = writer.groups.at(message.group);
   if (group === undefined || group.boxcar.length === 0) return [writer, []];
   const { boxcar } = group;

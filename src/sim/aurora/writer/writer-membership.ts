@@ -1,4 +1,4 @@
-import { type Delivery, type Effect, type Outcome, send } from '../../engine/effect.ts';
+import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import { informed, isNews, requestMembershipIfStale } from '../access/seats.ts';
 import type { Refused } from '../messages/messages.ts';
 import type { GeometryRequest } from '../messages/messages-growth.ts';
@@ -21,7 +21,7 @@ import { pointsTo } from './writer-points.ts';
 export function adoptMembership(
   writer: Writer,
   { message, atUs }: Delivery<MembershipIs>,
-): Outcome<Writer> {
+): RuleResult<Writer> {
   const group = writer.groups.at(message.membership.group);
   if (group === undefined || message.volume > writer.epoch) return [writer, []];
   if (!isNews(group, message)) return [writer, []];
@@ -77,7 +77,7 @@ function regrouped(
 export function adoptInRecovery(
   writer: Writer,
   { message }: Delivery<MembershipIs>,
-): Outcome<Writer> {
+): RuleResult<Writer> {
   const group = writer.groups.at(message.membership.group);
   if (group === undefined || message.volume > writer.epoch || !isNews(group, message))
     return [writer, []];
@@ -87,7 +87,7 @@ export function adoptInRecovery(
 }
 
 /** A member refused a write for an old membership: one more request brings the present one. */
-export function refresh(writer: Writer, { message }: Delivery<Refused>): Outcome<Writer> {
+export function refresh(writer: Writer, { message }: Delivery<Refused>): RuleResult<Writer> {
   const group = writer.groups.at(message.group);
   if (group === undefined) return [writer, []];
   const requests = requestMembershipIfStale(group, message.segment, message.epochs);

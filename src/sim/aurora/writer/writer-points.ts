@@ -1,4 +1,4 @@
-import { arm, type Delivery, type Effect, type Outcome, send } from '../../engine/effect.ts';
+import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Points } from '../messages/messages-upkeep.ts';
 import { playsBy } from '../settings/engine-version.ts';
@@ -15,7 +15,7 @@ import { POINTS_UPDATE_DELAY_US } from './writer-wake.ts';
 export function sendPointsToIdleGroups(
   writer: Writer,
   { atUs }: Delivery<Signal<'TELL_POINTS'>>,
-): Outcome<Writer> {
+): RuleResult<Writer> {
   const effects: Effect[] = [];
   const next = cloneWriter(writer);
   const unread = new Set(writer.unread);

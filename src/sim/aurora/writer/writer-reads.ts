@@ -1,7 +1,7 @@
 import type { PageNo, SessionId } from '../../database/ids.ts';
 import { groupOf } from '../../database/pages/layout.ts';
 import { runSoon } from '../../database/turn.ts';
-import { type Delivery, disarm, type Effect, type Outcome } from '../../engine/effect.ts';
+import { type Delivery, disarm, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import {
@@ -89,7 +89,7 @@ function eligible(writer: Writer, { group: id, tail }: PendingRead): readonly Me
 export function retryPageRead(
   writer: Writer,
   { message, atUs }: Delivery<Overdue> | Delivery<ReadRefused>,
-): Outcome<Writer> {
+): RuleResult<Writer> {
   const read = writer.reads.find(({ request }) => request === message.request);
   if (read === undefined) return [writer, []];
   const effects: Effect[] = [...refreshMembershipOnRefusal(writer.groups.at(read.group), message)];
@@ -120,7 +120,7 @@ export const admission = (
 export function pageArrived(
   writer: Writer,
   { message, atUs }: Delivery<ReadPageResponse>,
-): Outcome<Writer> {
+): RuleResult<Writer> {
   const read = writer.reads.find(({ request }) => request === message.request);
   if (read === undefined) return [writer, []];
   const next = cloneWriter(writer);

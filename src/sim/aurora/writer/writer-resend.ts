@@ -1,4 +1,4 @@
-import type { Delivery, Effect, Outcome } from '../../engine/effect.ts';
+import type { Delivery, Effect, RuleResult } from '../../engine/effect.ts';
 import type { Signal } from '../../engine/signal.ts';
 import { mutated } from '../settings/mutations.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
@@ -16,7 +16,7 @@ const RESEND_LIMIT = 512;
  * short of their quorum since the turn before go back into their group's boxcar: operations are
  * idempotent, and who has them already answers with its SCL (SIGMOD'18 §2.3).
  */
-export function resend(writer: Writer, { atUs }: Delivery<Signal<'RESEND'>>): Outcome<Writer> {
+export function resend(writer: Writer, { atUs }: Delivery<Signal<'RESEND'>>): RuleResult<Writer> {
   const { pending } = writer.volume;
   const next = cloneWriter(writer);
   next.resending = false;

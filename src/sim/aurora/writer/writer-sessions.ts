@@ -19,7 +19,7 @@ import { isDefinition } from '../../database/statements/definition.ts';
 import type { Progress } from '../../database/transactions/mini-transaction.ts';
 import { rollingBack } from '../../database/transactions/outcome.ts';
 import { type RunSession, runIn, runSoon } from '../../database/turn.ts';
-import { arm, type Delivery, type Effect, type Outcome } from '../../engine/effect.ts';
+import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -59,13 +59,13 @@ const ABANDONED =
 type Part<K extends Progress['kind']> = Extract<Progress, { readonly kind: K }>;
 
 /** A statement arrives from a client. */
-export const startStatement = (writer: Writer, query: Delivery<Query>): Outcome<Writer> =>
+export const startStatement = (writer: Writer, query: Delivery<Query>): RuleResult<Writer> =>
   writer.forwarded.length > 0
     ? lazyWriterForwarding.module.takeDirect(writer, query)
     : startHere(writer, query);
 
 /** A statement begins on a connection; the connection is opened with the first one. */
-export function startHere(writer: Writer, { message, atUs }: Delivery<Query>): Outcome<Writer> {
+export function startHere(writer: Writer, { message, atUs }: Delivery<Query>): RuleResult<Writer> {
   const { session, statement, text, begins } = message;
   const existing = get(writer.db.sessions, session);
   if (!existing && !begins) return [writer, [refusedAt(session, NO_CONNECTION, 'no-connection')]];
@@ -85,7 +85,7 @@ const ownsTransactions = ({ settings }: Writer): boolean =>
   playsBy(settings.engine, 'transactions belong to connections');
 
 /** The client gave up its previous connection inside a transaction. The new connection must not inherit that. */
-function closeAbandoned(writer: Writer, session: SessionId): Outcome<Writer> {
+function closeAbandoned(writer: Writer, session: SessionId): RuleResult<Writer> {
   const next = cloneWriter(writer);
   next.db = rollingBack(submit(writer.db, session, { kind: 'rollback' }), session, ABANDONED);
   return [next, [runSoon(session)]];
@@ -95,7 +95,7 @@ function closeAbandoned(writer: Writer, session: SessionId): Outcome<Writer> {
 export function runStatement(
   writer: Writer,
   { message, atUs }: Delivery<RunSession>,
-): Outcome<Writer> {
+): RuleResult<Writer> {
   if (!hasWork(writer.db, message.session)) return [writer, []];
   const effects: Effect[] = [];
   const next = cloneWriter(writer);
@@ -273,7 +273,7 @@ function queue(
  * A transaction of bare records, without statements: for the log alone. Like any change it needs its
  * pages in the cache; without, it only brings one in.
  */
-export function issueRaw(writer: Writer, { message, atUs }: Delivery<Raw>): Outcome<Writer> {
+export function issueRaw(writer: Writer, { message, atUs }: Delivery<Raw>): RuleResult<Writer> {
   const { pages } = message;
   if (!mayAllocate(writer, pages.length)) return [writer, []];
   const txn = writer.nextLsn + pages.length - 1;
@@ -306,7 +306,7 @@ function purgeNote(records: readonly LogRecord[]): readonly Effect[] {
 /**
  * One step of purge in the background: undo that no read view of any instance needs (SIGMOD'18 §3.1).
  */
-export function purge(writer: Writer, { atUs }: Delivery<Signal<'PURGE'>>): Outcome<Writer> {
+export function purge(writer: Writer, { atUs }: Delivery<Signal<'PURGE'>>): RuleResult<Writer> {
   const { vdl } = writer.volume;
   const isBlind = mutated(writer.settings.mutations, 'purge-ignores-views');
   const step = purgeStep(writer.db, isBlind ? vdl : lowestReadPoint(writer), vdl);

@@ -1,5 +1,5 @@
 import type { Lsn } from '../../database/ids.ts';
-import { arm, type Delivery, type Effect, type Outcome, send } from '../../engine/effect.ts';
+import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -30,7 +30,7 @@ export function streamSoon(writer: Mutable<Writer>, effects: Effect[]): void {
 export function sendStream(
   writer: Writer,
   { atUs }: Delivery<Signal<'SEND_STREAM'>>,
-): Outcome<Writer> {
+): RuleResult<Writer> {
   const replicas = writer.replicas.map((link) => (isForgotten(link, atUs) ? detached(link) : link));
   const listening = replicas.filter(({ attached }) => attached);
   const next = cloneWriter(writer);
@@ -44,7 +44,7 @@ function streamTo(
   writer: Mutable<Writer>,
   listening: readonly ReplicaLink[],
   atUs: Micros,
-): Outcome<Writer> {
+): RuleResult<Writer> {
   const { outbox, volume, vdlAtUs, epoch } = writer;
   const sequence = writer.sequence + 1;
   const stream: Stream = {
@@ -91,7 +91,7 @@ export function streamToAll(
   writer: Mutable<Writer>,
   atUs: Micros,
   effects: readonly Effect[],
-): Outcome<Writer> {
+): RuleResult<Writer> {
   const [next, sent] = streamTo(writer, writer.replicas, atUs);
   return [next, [...effects, ...sent]];
 }
@@ -112,7 +112,7 @@ const detached = (link: ReplicaLink): ReplicaLink => ({ ...link, attached: false
  * A replica that has not said for a while that it has everything may have lost the end of the stream:
  * one more part, sent to all and even to those given up, lets it see the gap (protocol choice).
  */
-export function probe(writer: Writer, { atUs }: Delivery<Signal<'PROBE'>>): Outcome<Writer> {
+export function probe(writer: Writer, { atUs }: Delivery<Signal<'PROBE'>>): RuleResult<Writer> {
   const replicas = writer.replicas.map((link) => (isForgotten(link, atUs) ? detached(link) : link));
   const next = cloneWriter(writer);
   next.probing = false;
@@ -148,7 +148,7 @@ function silentSince(
 }
 
 /** A replica says how old a version its reads may still need (SIGMOD'17 §4.2.3). */
-export function heed(writer: Writer, { message, atUs }: Delivery<Feedback>): Outcome<Writer> {
+export function heed(writer: Writer, { message, atUs }: Delivery<Feedback>): RuleResult<Writer> {
   const { replica, readPoint, sequence, lagUs } = message;
   const next = cloneWriter(writer);
   const feedback = { lagUs, sequence, atUs };
@@ -175,14 +175,14 @@ export function heed(writer: Writer, { message, atUs }: Delivery<Feedback>): Out
 }
 
 /** A replica that missed part of the stream goes on where it was, if it can; otherwise it joins anew. */
-export const attach = (writer: Writer, delivery: Delivery<Attach>): Outcome<Writer> =>
+export const attach = (writer: Writer, delivery: Delivery<Attach>): RuleResult<Writer> =>
   resume(writer, delivery) ?? joined(writer, delivery);
 
 /**
  * A replica joins at VDL: no data are copied (protocol choice of order: its read point is registered
  * before it learns VDL, so that nothing it may ask for is collected).
  */
-function joined(writer: Writer, { message }: Delivery<Attach>): Outcome<Writer> {
+function joined(writer: Writer, { message }: Delivery<Attach>): RuleResult<Writer> {
   const { volume, groups, vdlAtUs, sequence, db, outbox, epoch, ranges } = writer;
   const link: ReplicaLink = {
     id: message.replica,

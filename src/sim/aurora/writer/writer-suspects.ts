@@ -4,7 +4,7 @@ import {
   type Delivery,
   type Effect,
   NO_EFFECTS,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
@@ -29,7 +29,7 @@ export function watchSoon(writer: Mutable<Writer>, effects: Effect[]): void {
  * nothing since (SIGMOD'18 §4.1: an instance that sees no timely acks; the period is a protocol choice).
  * Suspicion may be wrong: it starts a change that can be taken back.
  */
-export function watch(writer: Writer, _: Delivery<Signal<'WATCH'>>): Outcome<Writer> {
+export function watch(writer: Writer, _: Delivery<Signal<'WATCH'>>): RuleResult<Writer> {
   const effects: Effect[] = [];
   const next = cloneWriter(writer);
   next.watching = false;

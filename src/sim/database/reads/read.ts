@@ -1,6 +1,6 @@
 import { Lazy } from '../../engine/lazy.ts';
 import { err, ok, type Result } from '../../engine/result.ts';
-import { guardLoop } from '../../engine/stall.ts';
+import { checkLoopLimit } from '../../engine/stall.ts';
 import type { Row, Value } from '../ids.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import { type CatalogBody, catalogBodyOf } from '../pages/page.ts';
@@ -123,7 +123,7 @@ export const startRead = (
 export function advanceSelect(start: ReadWork, getPage: GetPage, view: ReadView): ReadProgress {
   let work = start;
   for (let steps = 0; ; steps++) {
-    guardLoop(steps, 'a read');
+    checkLoopLimit(steps, 'a read');
     const step = stepSelect(work, getPage, view);
     if (step.kind !== 'on') return step;
     work = step.work;

@@ -1,7 +1,7 @@
 import type { AnyStateMachine, AnyStateNode, StateValue } from 'xstate';
 
 /** One arrow of a chart, or, without a target, something a state answers without leaving it. */
-export interface ChartMove {
+export interface ChartTransition {
   readonly event: string;
   /** The path of the state it leads to; null when the state stays. */
   readonly to: string | null;
@@ -18,7 +18,7 @@ export interface ChartState {
   /** Where it begins, by name; null for one that holds no others, or all of them at once. */
   readonly initial: string | null;
   readonly states: readonly ChartState[];
-  readonly moves: readonly ChartMove[];
+  readonly transitions: readonly ChartTransition[];
 }
 
 /** A machine as plain data, for whoever draws it. */
@@ -33,7 +33,7 @@ const charts = new WeakMap<AnyStateMachine, Chart>();
 export function chartOf(machine: AnyStateMachine): Chart {
   let chart = charts.get(machine);
   if (chart === undefined) {
-    chart = { id: machine.id, root: stateOf(machine.root) };
+    chart = { id: machine.id, root: toChartState(machine.root) };
     charts.set(machine, chart);
   }
   return chart;
@@ -41,13 +41,13 @@ export function chartOf(machine: AnyStateMachine): Chart {
 
 const pathOf = ({ path }: AnyStateNode): string => path.join('.');
 
-const stateOf = (node: AnyStateNode): ChartState => ({
+const toChartState = (node: AnyStateNode): ChartState => ({
   path: pathOf(node),
   name: node.path.at(-1) ?? node.key,
   kind: kindOf(node),
   initial: node.initial?.target[0]?.key ?? null,
-  states: Object.values(node.states).map(stateOf),
-  moves: [...node.transitions.values()].flat().map(({ eventType, target, guard }) => ({
+  states: Object.values(node.states).map(toChartState),
+  transitions: [...node.transitions.values()].flat().map(({ eventType, target, guard }) => ({
     event: eventType,
     to: target?.[0] ? pathOf(target[0]) : null,
     guarded: guard !== undefined,
@@ -67,19 +67,20 @@ function kindOf({ type }: AnyStateNode): ChartState['kind'] {
 }
 
 /** The states that a value means, outermost first: `up`, `up.speed`, `up.speed.slow`, … */
-export function activeStates(value: StateValue, outer = ''): readonly string[] {
-  const within = (name: string): string => (outer === '' ? name : `${outer}.${name}`);
-  if (typeof value === 'string') return [within(value)];
+export function activeStatePaths(value: StateValue, parentPath = ''): readonly string[] {
+  const childPath = (name: string): string => (parentPath === '' ? name : `${parentPath}.${name}`);
+  if (typeof value === 'string') return [childPath(value)];
   return Object.entries(value).flatMap(([name, inner]) => [
-    within(name),
-    ...(inner === undefined ? [] : activeStates(inner, within(name))),
+    childPath(name),
+    ...(inner === undefined ? [] : activeStatePaths(inner, childPath(name))),
   ]);
 }
 
 /** A chart's states, each before those inside it; the chart itself is none of them. */
-export const statesOf = ({ root }: Chart): readonly ChartState[] => root.states.flatMap(withInner);
+export const flattenChartStates = ({ root }: Chart): readonly ChartState[] =>
+  root.states.flatMap(withDescendants);
 
-const withInner = (state: ChartState): readonly ChartState[] => [
+const withDescendants = (state: ChartState): readonly ChartState[] => [
   state,
-  ...state.states.flatMap(withInner),
+  ...state.states.flatMap(withDescendants),
 ];

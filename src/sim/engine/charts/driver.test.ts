@@ -9,12 +9,24 @@ import {
   initialTransition,
   transition,
 } from 'xstate';
-import type { Effect, Outcome } from '../effect.ts';
-import { type Context, charts, everything, regions, single, types } from './driver.testkit.ts';
-import { begin, compiled, interpreted, type Stepped } from './driver.ts';
-import { step } from './step.ts';
+import type { Effect, RuleResult } from '../effect.ts';
+import {
+  allFeaturesMachine,
+  minimalMachine,
+  parallelMachine,
+  TEST_CHARTS,
+  TEST_EVENT_TYPES,
+  type TestContext,
+} from './driver.testkit.ts';
+import {
+  createCompiledDriver,
+  createInterpretedDriver,
+  startMachine,
+  type TransitionResult,
+} from './driver.ts';
+import { ruleAction } from './step.ts';
 
-const told = ({ snapshot, context, effects, accepted }: Stepped) => ({
+const told = ({ snapshot, context, effects, accepted }: TransitionResult) => ({
   value: snapshot.value,
   context,
   effects,
@@ -40,16 +52,16 @@ function byXState(machine: AnyStateMachine, snapshot: AnyMachineSnapshot, event:
 }
 
 describe('the drivers', () => {
-  it.each(charts)(
+  it.each(TEST_CHARTS)(
     'agree with each other and with XState on %s',
     (_, machine) => {
-      const slow = interpreted();
-      const fast = compiled();
+      const slow = createInterpretedDriver();
+      const fast = createCompiledDriver();
       fc.assert(
         fc.property(
-          fc.array(fc.constantFrom(...types), { maxLength: 30, size: 'max' }),
+          fc.array(fc.constantFrom(...TEST_EVENT_TYPES), { maxLength: 30, size: 'max' }),
           (sequence) => {
-            let a = begin(machine, undefined);
+            let a = startMachine(machine, undefined);
             let b = a;
             let c = initialTransition(machine)[0] as AnyMachineSnapshot;
             for (const type of sequence) {
@@ -62,16 +74,17 @@ describe('the drivers', () => {
             }
           },
         ),
-        { numRuns: machine === everything ? 2_000 : 200 },
+        { numRuns: machine === allFeaturesMachine ? 2_000 : 200 },
       );
     },
     60_000,
   );
 
   it('accept a step that changes nothing, and no event that the chart does not name', () => {
-    for (const driver of [interpreted(), compiled()]) {
-      const { snapshot, context } = begin(everything, undefined);
-      const accepted = (type: string) => driver(everything, snapshot, context, { type }).accepted;
+    for (const driver of [createInterpretedDriver(), createCompiledDriver()]) {
+      const { snapshot, context } = startMachine(allFeaturesMachine, undefined);
+      const accepted = (type: string) =>
+        driver(allFeaturesMachine, snapshot, context, { type }).accepted;
       expect(accepted('LOOK')).toBe(true);
       expect(accepted('NEVER')).toBe(false);
       expect(accepted('NOTHING')).toBe(false);
@@ -80,51 +93,54 @@ describe('the drivers', () => {
 
   it('give a rule the very event, whatever the driver', () => {
     const heard: EventObject[] = [];
-    const hear = (c: Context, e: EventObject): Outcome<Context> => {
+    const hear = (c: TestContext, e: EventObject): RuleResult<TestContext> => {
       heard.push(e);
       return [c, []];
     };
-    const machine = single({ PLAIN: { actions: step(hear) }, HOP: { actions: [step(hear)] } });
-    const { snapshot, context } = begin(machine, undefined);
+    const machine = minimalMachine({
+      PLAIN: { actions: ruleAction(hear) },
+      HOP: { actions: [ruleAction(hear)] },
+    });
+    const { snapshot, context } = startMachine(machine, undefined);
     const event = { type: 'PLAIN', luck: 7 };
-    interpreted()(machine, snapshot, context, event);
-    compiled()(machine, snapshot, context, event);
+    createInterpretedDriver()(machine, snapshot, context, event);
+    createCompiledDriver()(machine, snapshot, context, event);
     expect(heard[0]).toBe(event);
     expect(heard[1]).toBe(event);
   });
 
   it('take the context from the argument, not from the snapshot', () => {
-    const { snapshot } = begin(everything, undefined);
-    for (const driver of [interpreted(), compiled()]) {
-      const { context } = driver(everything, snapshot, { n: 41, log: [] }, { type: 'HOP' });
+    const { snapshot } = startMachine(allFeaturesMachine, undefined);
+    for (const driver of [createInterpretedDriver(), createCompiledDriver()]) {
+      const { context } = driver(allFeaturesMachine, snapshot, { n: 41, log: [] }, { type: 'HOP' });
       expect(context).toEqual({ n: 42, log: ['HOP'] });
     }
   });
 
   it('leave alone what the chart decides without them', () => {
     let asked = 0;
-    const reference = interpreted();
-    const driver = compiled((...args) => {
+    const reference = createInterpretedDriver();
+    const driver = createCompiledDriver((...args) => {
       asked++;
       return reference(...args);
     });
-    const { snapshot, context } = begin(everything, undefined);
+    const { snapshot, context } = startMachine(allFeaturesMachine, undefined);
     for (const type of ['OTHER', 'INHERITED', 'LOOK', 'NEVER'])
-      driver(everything, snapshot, context, { type });
+      driver(allFeaturesMachine, snapshot, context, { type });
     expect(asked).toBe(0);
   });
 
   it('go the way they know without asking again', () => {
     let asked = 0;
-    const reference = interpreted();
-    const driver = compiled((...args) => {
+    const reference = createInterpretedDriver();
+    const driver = createCompiledDriver((...args) => {
       asked++;
       return reference(...args);
     });
-    let { snapshot, context } = begin(regions, undefined);
+    let { snapshot, context } = startMachine(parallelMachine, undefined);
     const go = (...sequence: readonly string[]): void => {
       for (const type of sequence)
-        ({ snapshot, context } = driver(regions, snapshot, context, { type }));
+        ({ snapshot, context } = driver(parallelMachine, snapshot, context, { type }));
     };
     go('GO', 'BACK', 'DOWN', 'AGAIN');
     expect(asked).toBe(4);
@@ -144,18 +160,18 @@ describe('the drivers', () => {
     });
     const timer = 'xstate.after.5000.alarm.quiet';
     const armed = { kind: 'arm', timer, delay: 5_000, message: { type: timer } };
-    const quiet = begin(alarm, undefined);
+    const quiet = startMachine(alarm, undefined);
     expect(quiet.effects).toEqual([armed]);
-    const again = compiled()(alarm, quiet.snapshot, quiet.context, { type: 'SNOOZE' });
+    const again = createCompiledDriver()(alarm, quiet.snapshot, quiet.context, { type: 'SNOOZE' });
     expect(again.effects).toEqual([{ kind: 'disarm', timer }, armed]);
-    const rung = compiled()(alarm, again.snapshot, again.context, { type: timer });
+    const rung = createCompiledDriver()(alarm, again.snapshot, again.context, { type: timer });
     expect(rung.snapshot.value).toBe('ringing');
   });
 
   it('refuse an action that is neither a step nor a timer', () => {
     const machine = createMachine({ on: { SHOUT: { actions: 'shout' } } });
-    const { snapshot, context } = begin(machine, undefined);
-    expect(() => compiled()(machine, snapshot, context, { type: 'SHOUT' })).toThrow(
+    const { snapshot, context } = startMachine(machine, undefined);
+    expect(() => createCompiledDriver()(machine, snapshot, context, { type: 'SHOUT' })).toThrow(
       'a protocol machine may not use the action "shout"',
     );
   });

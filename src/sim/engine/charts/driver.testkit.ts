@@ -7,72 +7,82 @@ import {
   or,
   setup,
 } from 'xstate';
-import type { Outcome } from '../effect.ts';
-import { protocolActions, step } from './step.ts';
+import type { RuleResult } from '../effect.ts';
+import { protocolActions, ruleAction } from './step.ts';
 
-export interface Context {
+export interface TestContext {
   readonly n: number;
   readonly log: readonly string[];
 }
 
-const begun = (): Context => ({ n: 0, log: [] });
-const add = (c: Context, e: EventObject): Outcome<Context> => [
+const initialContext = (): TestContext => ({ n: 0, log: [] });
+const appendEvent = (c: TestContext, e: EventObject): RuleResult<TestContext> => [
   { n: c.n + 1, log: [...c.log, e.type] },
   [{ kind: 'disarm', timer: `${c.n}` }],
 ];
-const noOp = (c: Context): Outcome<Context> => [c, []];
-const emitEffect = (c: Context): Outcome<Context> => [
+const noOp = (c: TestContext): RuleResult<TestContext> => [c, []];
+const emitEffect = (c: TestContext): RuleResult<TestContext> => [
   c,
   [{ kind: 'disarm', timer: `asked ${c.n}` }],
 ];
-const everyThird = ({ context }: { context: Context }): boolean => context.n % 3 === 0;
+const everyThird = ({ context }: { context: TestContext }): boolean => context.n % 3 === 0;
 
 /** Everything at once: parallel regions, nesting, inheritance, guards, always, after, re-entry. */
-export const everything = setup({
-  types: {} as { context: Context; events: EventObject },
+export const allFeaturesMachine = setup({
+  types: {} as { context: TestContext; events: EventObject },
   actions: protocolActions,
 }).createMachine({
   id: 'chart',
-  context: begun,
+  context: initialContext,
   type: 'parallel',
-  on: { INHERITED: { actions: step(add) }, LOOK: { actions: step(noOp) }, MAYBE: {} },
+  on: {
+    INHERITED: { actions: ruleAction(appendEvent) },
+    LOOK: { actions: ruleAction(noOp) },
+    MAYBE: {},
+  },
   states: {
     left: {
       initial: 'one',
       states: {
         one: {
           on: {
-            BOTH: { actions: step(add) },
-            GUARDED: { guard: ({ context }) => context.n % 2 === 0, actions: step(add) },
-            HOP: { target: 'two', actions: step(add) },
-            GO: { target: 'two', actions: step(add) },
-            TWICE: { actions: [step(add), step(emitEffect)] },
+            BOTH: { actions: ruleAction(appendEvent) },
+            GUARDED: {
+              guard: ({ context }) => context.n % 2 === 0,
+              actions: ruleAction(appendEvent),
+            },
+            HOP: { target: 'two', actions: ruleAction(appendEvent) },
+            GO: { target: 'two', actions: ruleAction(appendEvent) },
+            TWICE: { actions: [ruleAction(appendEvent), ruleAction(emitEffect)] },
             FOREIGN: { actions: assign({ n: ({ context }) => context.n + 10 }) },
-            PLAIN: { actions: step(add) },
+            PLAIN: { actions: ruleAction(appendEvent) },
             NOTHING: { actions: [] },
           },
           after: { 50: 'two' },
         },
         two: {
           initial: 'upper',
-          entry: step(emitEffect),
+          entry: ruleAction(emitEffect),
           on: {
             BACK: 'one',
-            INHERITED: { actions: step(emitEffect) },
-            PLAIN: { actions: step(noOp) },
+            INHERITED: { actions: ruleAction(emitEffect) },
+            PLAIN: { actions: ruleAction(noOp) },
           },
           states: {
             upper: {
               on: {
-                BOTH: [{ guard: everyThird, actions: step(add) }, { actions: step(noOp) }],
-                DOWN: { target: 'lower', actions: step(emitEffect) },
-                AGAIN: { target: 'upper', reenter: true, actions: step(add) },
+                BOTH: [
+                  { guard: everyThird, actions: ruleAction(appendEvent) },
+                  { actions: ruleAction(noOp) },
+                ],
+                DOWN: { target: 'lower', actions: ruleAction(emitEffect) },
+                AGAIN: { target: 'upper', reenter: true, actions: ruleAction(appendEvent) },
               },
-              after: { 70: { target: 'lower', actions: step(add) } },
+              after: { 70: { target: 'lower', actions: ruleAction(appendEvent) } },
             },
             lower: {
-              exit: step(emitEffect),
-              on: { 'FAMILY.*': { actions: step(add) }, LOOK: { guard: everyThird } },
+              exit: ruleAction(emitEffect),
+              on: { 'FAMILY.*': { actions: ruleAction(appendEvent) }, LOOK: { guard: everyThird } },
             },
           },
         },
@@ -83,55 +93,58 @@ export const everything = setup({
       states: {
         p: {
           on: {
-            OTHER: { actions: step(add) },
-            BOTH: { actions: step(noOp) },
+            OTHER: { actions: ruleAction(appendEvent) },
+            BOTH: { actions: ruleAction(noOp) },
             GO: 'q',
-            MAYBE: { guard: everyThird, actions: step(noOp) },
+            MAYBE: { guard: everyThird, actions: ruleAction(noOp) },
           },
         },
         q: {
           always: { guard: ({ context }) => context.n % 7 === 6, target: 'p' },
           on: {
-            OTHER: { actions: step(add) },
+            OTHER: { actions: ruleAction(appendEvent) },
             BACK: { target: 'q', reenter: true },
-            SECOND: [{ guard: everyThird, actions: step(emitEffect) }, { actions: step(add) }],
+            SECOND: [
+              { guard: everyThird, actions: ruleAction(emitEffect) },
+              { actions: ruleAction(appendEvent) },
+            ],
           },
         },
-        unreached: { on: { NEVER: { actions: step(add) } } },
+        unreached: { on: { NEVER: { actions: ruleAction(appendEvent) } } },
       },
     },
   },
 });
 
 /** The conditions of the fast driver, each in a chart of its own so that none hides another. */
-export const single = (on: object, rest: object = {}): AnyStateMachine =>
+export const minimalMachine = (on: object, rest: object = {}): AnyStateMachine =>
   setup({
-    types: {} as { context: Context; events: EventObject },
+    types: {} as { context: TestContext; events: EventObject },
     actions: protocolActions,
   }).createMachine({
     id: 'single',
-    context: begun,
+    context: initialContext,
     initial: 'a',
     states: { a: { on: on as never, ...rest }, b: { on: { BACK: 'a' } } },
   });
 
 /** A chart whose state b has something to it. */
-const entered = (b: object): AnyStateMachine =>
+const machineWithTarget = (b: object): AnyStateMachine =>
   setup({
-    types: {} as { context: Context; events: EventObject },
+    types: {} as { context: TestContext; events: EventObject },
     actions: protocolActions,
   }).createMachine({
     id: 'entered',
-    context: begun,
+    context: initialContext,
     initial: 'a',
     states: {
-      a: { on: { GO: { target: 'b', actions: step(add) } } },
-      b: { on: { BACK: { target: 'a', actions: step(add) }, PLAIN: 'b' }, ...b },
+      a: { on: { GO: { target: 'b', actions: ruleAction(appendEvent) } } },
+      b: { on: { BACK: { target: 'a', actions: ruleAction(appendEvent) }, PLAIN: 'b' }, ...b },
     },
   });
 
-const guarded = setup({
-  types: {} as { context: Context; events: EventObject },
+const guardedMachine = setup({
+  types: {} as { context: TestContext; events: EventObject },
   actions: protocolActions,
   guards: {
     everyThird,
@@ -141,44 +154,59 @@ const guarded = setup({
   },
 }).createMachine({
   id: 'guarded',
-  context: begun,
+  context: initialContext,
   initial: 'a',
-  on: { INHERITED: { guard: 'odd', actions: step(add) }, PLAIN: { actions: step(noOp) } },
+  on: {
+    INHERITED: { guard: 'odd', actions: ruleAction(appendEvent) },
+    PLAIN: { actions: ruleAction(noOp) },
+  },
   states: {
     a: {
       on: {
         GO: [
-          { guard: 'everyThird', actions: step(add) },
-          { guard: 'odd', target: 'b', actions: step(add) },
-          { target: 'b', actions: step(emitEffect) },
+          { guard: 'everyThird', actions: ruleAction(appendEvent) },
+          { guard: 'odd', target: 'b', actions: ruleAction(appendEvent) },
+          { target: 'b', actions: ruleAction(emitEffect) },
         ],
-        BOTH: { guard: { type: 'above', params: 3 }, target: 'b', actions: step(add) },
-        HOP: [{ guard: 'neither', target: 'b' }, { actions: step(add) }],
-        PLAIN: { guard: everyThird, actions: step(add) },
+        BOTH: {
+          guard: { type: 'above', params: 3 },
+          target: 'b',
+          actions: ruleAction(appendEvent),
+        },
+        HOP: [{ guard: 'neither', target: 'b' }, { actions: ruleAction(appendEvent) }],
+        PLAIN: { guard: everyThird, actions: ruleAction(appendEvent) },
         MAYBE: { guard: 'odd', target: 'b' },
       },
     },
-    b: { on: { BACK: [{ guard: 'odd', target: 'a' }, { actions: step(add) }], INHERITED: 'a' } },
+    b: {
+      on: {
+        BACK: [{ guard: 'odd', target: 'a' }, { actions: ruleAction(appendEvent) }],
+        INHERITED: 'a',
+      },
+    },
   },
 });
 
-export const regions = setup({
-  types: {} as { context: Context; events: EventObject },
+export const parallelMachine = setup({
+  types: {} as { context: TestContext; events: EventObject },
   actions: protocolActions,
 }).createMachine({
   id: 'regions',
-  context: begun,
+  context: initialContext,
   initial: 'on',
   states: {
     on: {
       type: 'parallel',
-      on: { DOWN: { target: 'off', actions: step(add) }, PLAIN: { actions: step(add) } },
+      on: {
+        DOWN: { target: 'off', actions: ruleAction(appendEvent) },
+        PLAIN: { actions: ruleAction(appendEvent) },
+      },
       states: {
         left: {
           initial: 'a',
           states: {
-            a: { on: { GO: { target: 'b', actions: step(add) }, BOTH: 'b' } },
-            b: { on: { BACK: { target: 'a', actions: step(emitEffect) }, BOTH: 'a' } },
+            a: { on: { GO: { target: 'b', actions: ruleAction(appendEvent) }, BOTH: 'b' } },
+            b: { on: { BACK: { target: 'a', actions: ruleAction(emitEffect) }, BOTH: 'a' } },
           },
         },
         right: {
@@ -187,13 +215,13 @@ export const regions = setup({
         },
       },
     },
-    off: { on: { AGAIN: { target: 'on', actions: step(noOp) } } },
+    off: { on: { AGAIN: { target: 'on', actions: ruleAction(noOp) } } },
   },
 });
 
-const remembering = createMachine({
+const historyMachine = createMachine({
   id: 'remembering',
-  context: begun,
+  context: initialContext,
   initial: 'on',
   states: {
     on: {
@@ -210,49 +238,72 @@ const remembering = createMachine({
 });
 
 /** Every way a chart may be made, so that no shortcut of the fast driver is taken where it may not. */
-export const charts: readonly (readonly [string, AnyStateMachine])[] = [
-  ['everything at once', everything],
-  ['a guard', single({ PLAIN: { guard: everyThird, actions: step(add) }, BOTH: step(add) })],
-  ['a target', single({ PLAIN: { target: 'b', actions: step(add) } })],
+export const TEST_CHARTS: readonly (readonly [string, AnyStateMachine])[] = [
+  ['everything at once', allFeaturesMachine],
   [
-    'a target that is the state itself',
-    single({ PLAIN: { target: 'a', actions: step(emitEffect) } }),
-  ],
-  ['a guard before a target', guarded],
-  ['parallel states that move alone', regions],
-  ['a target that has something to do on entry', entered({ entry: step(emitEffect) })],
-  ['a target that has something to do on exit', entered({ exit: step(emitEffect) })],
-  ['a target with a timer', entered({ after: { 30: 'a' } })],
-  ['a target that moves on at once', entered({ always: { guard: everyThird, target: 'a' } })],
-  ['a target that ends it', entered({ type: 'final' })],
-  [
-    'a target that begins with an action',
-    entered({
-      initial: { target: 'c', actions: step(emitEffect) },
-      states: { c: { on: { PLAIN: { actions: step(add) } } } },
+    'a guard',
+    minimalMachine({
+      PLAIN: { guard: everyThird, actions: ruleAction(appendEvent) },
+      BOTH: ruleAction(appendEvent),
     }),
   ],
-  ['a target that is remembered', remembering],
-  ['two actions', single({ PLAIN: { actions: [step(add), step(emitEffect)] } })],
-  ['an action that is no step', single({ PLAIN: { actions: assign({ n: 3 }) } })],
-  ['no action', single({ PLAIN: {}, BOTH: { actions: step(add) } })],
+  ['a target', minimalMachine({ PLAIN: { target: 'b', actions: ruleAction(appendEvent) } })],
+  [
+    'a target that is the state itself',
+    minimalMachine({ PLAIN: { target: 'a', actions: ruleAction(emitEffect) } }),
+  ],
+  ['a guard before a target', guardedMachine],
+  ['parallel states that move alone', parallelMachine],
+  [
+    'a target that has something to do on entry',
+    machineWithTarget({ entry: ruleAction(emitEffect) }),
+  ],
+  [
+    'a target that has something to do on exit',
+    machineWithTarget({ exit: ruleAction(emitEffect) }),
+  ],
+  ['a target with a timer', machineWithTarget({ after: { 30: 'a' } })],
+  [
+    'a target that moves on at once',
+    machineWithTarget({ always: { guard: everyThird, target: 'a' } }),
+  ],
+  ['a target that ends it', machineWithTarget({ type: 'final' })],
+  [
+    'a target that begins with an action',
+    machineWithTarget({
+      initial: { target: 'c', actions: ruleAction(emitEffect) },
+      states: { c: { on: { PLAIN: { actions: ruleAction(appendEvent) } } } },
+    }),
+  ],
+  ['a target that is remembered', historyMachine],
+  [
+    'two actions',
+    minimalMachine({ PLAIN: { actions: [ruleAction(appendEvent), ruleAction(emitEffect)] } }),
+  ],
+  ['an action that is no step', minimalMachine({ PLAIN: { actions: assign({ n: 3 }) } })],
+  ['no action', minimalMachine({ PLAIN: {}, BOTH: { actions: ruleAction(appendEvent) } })],
   [
     'two candidates',
-    single({ PLAIN: [{ guard: everyThird, actions: step(add) }, { actions: step(emitEffect) }] }),
+    minimalMachine({
+      PLAIN: [
+        { guard: everyThird, actions: ruleAction(appendEvent) },
+        { actions: ruleAction(emitEffect) },
+      ],
+    }),
   ],
   [
     'an always',
-    single(
-      { PLAIN: { actions: step(add) } },
-      { always: { guard: ({ context }: { context: Context }) => context.n > 1, target: 'b' } },
+    minimalMachine(
+      { PLAIN: { actions: ruleAction(appendEvent) } },
+      { always: { guard: ({ context }: { context: TestContext }) => context.n > 1, target: 'b' } },
     ),
   ],
-  ['a wildcard', single({ '*': { actions: step(add) } })],
-  ['a wildcard below a name', single({ 'FAMILY.*': { actions: step(add) } })],
+  ['a wildcard', minimalMachine({ '*': { actions: ruleAction(appendEvent) } })],
+  ['a wildcard below a name', minimalMachine({ 'FAMILY.*': { actions: ruleAction(appendEvent) } })],
 ];
 
 /** Every event that one of them knows. */
-export const types = [
+export const TEST_EVENT_TYPES = [
   'INHERITED',
   'LOOK',
   'MAYBE',

@@ -10,10 +10,10 @@ import {
   initialTransition,
 } from 'xstate';
 import { disarm, type Effect, type Message, NO_EFFECTS, type Rule } from '../effect.ts';
-import { ruleOf } from './step.ts';
+import { ruleOfAction } from './step.ts';
 
 /** What one event did to one machine. `accepted` is false when the chart has no transition for it. */
-export interface Stepped {
+export interface TransitionResult {
   readonly snapshot: AnyMachineSnapshot;
   readonly context: unknown;
   readonly effects: readonly Effect[];
@@ -25,12 +25,12 @@ export interface Stepped {
  * compiled driver need not rebuild a snapshot for a transition that only changes context; a
  * snapshot's own `context` may therefore be stale.
  */
-export type Driver = (
+export type ChartDriver = (
   machine: AnyStateMachine,
   snapshot: AnyMachineSnapshot,
   context: unknown,
   event: EventObject,
-) => Stepped;
+) => TransitionResult;
 
 /** What XState hands an executor: our own `effects`, or the timers that `after` compiles to. */
 type MachineAction = { readonly type: string; readonly params?: unknown };
@@ -55,25 +55,27 @@ function effectsOf({ type, params }: MachineAction): readonly Effect[] {
  * Where charts begin in which only events make something happen; null for others. What an actor's input
  * decides is its context alone, so all actors of a machine share it: XState would find it anew for each.
  */
-const beginnings = new WeakMap<AnyStateMachine, AnyMachineSnapshot | null>();
+const initialSnapshots = new WeakMap<AnyStateMachine, AnyMachineSnapshot | null>();
 
-function beginningOf(machine: AnyStateMachine): AnyMachineSnapshot | null {
-  let beginning = beginnings.get(machine);
-  if (beginning === undefined) {
+function sharedInitialSnapshot(machine: AnyStateMachine): AnyMachineSnapshot | null {
+  let initial = initialSnapshots.get(machine);
+  if (initial === undefined) {
     // No state named: each begins where the chart says.
-    beginning = isQuiet(machine.root) ? machine.resolveState({ value: {}, context: {} }) : null;
-    beginnings.set(machine, beginning);
+    initial = hasNoImplicitBehavior(machine.root)
+      ? machine.resolveState({ value: {}, context: {} })
+      : null;
+    initialSnapshots.set(machine, initial);
   }
-  return beginning;
+  return initial;
 }
 
 /** A machine's first snapshot, and what it asks for on entry. */
-export function begin(machine: AnyStateMachine, input: unknown): Stepped {
+export function startMachine(machine: AnyStateMachine, input: unknown): TransitionResult {
   const { context: contextOf } = machine.config;
-  const beginning = typeof contextOf === 'function' ? beginningOf(machine) : null;
-  if (beginning !== null && typeof contextOf === 'function') {
+  const initial = typeof contextOf === 'function' ? sharedInitialSnapshot(machine) : null;
+  if (initial !== null && typeof contextOf === 'function') {
     const context: unknown = contextOf({ input } as Parameters<typeof contextOf>[0]);
-    return { snapshot: { ...beginning, context }, context, effects: NO_EFFECTS, accepted: true };
+    return { snapshot: { ...initial, context }, context, effects: NO_EFFECTS, accepted: true };
   }
   const [snapshot, actions] = initialTransition(machine, input);
   const effects = actions.flatMap((action) => effectsOf(action as MachineAction));
@@ -84,7 +86,7 @@ export function begin(machine: AnyStateMachine, input: unknown): Stepped {
  * The meaning of a chart: XState's own transition function, with one inert actor scope kept per
  * machine instead of the throwaway actor that XState's `transition` builds on every call.
  */
-export function interpreted(): Driver {
+export function createInterpretedDriver(): ChartDriver {
   let effects: readonly Effect[] = NO_EFFECTS;
   const collect = (action: unknown): void => {
     const more = effectsOf(action as MachineAction);
@@ -115,16 +117,16 @@ export function interpreted(): Driver {
 
 function inertScope(machine: AnyStateMachine, collect: (action: unknown) => void): AnyActorScope {
   const self = createActor(machine);
-  const nothing = (): void => {};
+  const noop = (): void => {};
   return {
     self,
     system: self.system,
     id: machine.id,
     sessionId: machine.id,
-    logger: nothing,
-    defer: nothing,
-    emit: nothing,
-    stopChild: nothing,
+    logger: noop,
+    defer: noop,
+    emit: noop,
+    stopChild: noop,
     actionExecutor: collect,
   } as AnyActorScope;
 }
@@ -134,18 +136,20 @@ function inertScope(machine: AnyStateMachine, collect: (action: unknown) => void
  * takes the next state from the plan; everything else it leaves to the reference. A property test
  * holds the two equal.
  */
-export function compiled(reference: Driver = interpreted()): Driver {
-  const plans = new Plans();
+export function createCompiledDriver(
+  reference: ChartDriver = createInterpretedDriver(),
+): ChartDriver {
+  const plans = new PlanCache();
   return (machine, snapshot, context, event) => {
     const plan = plans.find(machine, snapshot, event.type);
     if (plan === 'interpret') return reference(machine, snapshot, context, event);
     const branch = selectBranch(plan, context, event);
     if (branch === undefined) return { snapshot, context, effects: NO_EFFECTS, accepted: false };
-    if (!branch.moves) return applyRule(snapshot, branch.rule, context, event);
+    if (!branch.hasTarget) return applyRule(snapshot, branch.rule, context, event);
     if (branch.to !== null) return applyRule(branch.to, branch.rule, context, event);
-    const stepped = reference(machine, snapshot, context, event);
-    branch.to = stepped.snapshot;
-    return stepped;
+    const result = reference(machine, snapshot, context, event);
+    branch.to = result.snapshot;
+    return result;
   };
 }
 
@@ -164,7 +168,7 @@ function applyRule(
   rule: Branch['rule'],
   context: unknown,
   event: EventObject,
-): Stepped {
+): TransitionResult {
   if (rule === null) return { snapshot, context, effects: NO_EFFECTS, accepted: true };
   const [next, effects] = rule(context, event);
   return { snapshot, context: next, effects, accepted: true };
@@ -176,26 +180,26 @@ type Guard = (args: { readonly context: unknown; readonly event: EventObject }) 
 interface Branch {
   readonly guard: Guard | null;
   readonly rule: Rule<unknown, unknown> | null;
-  readonly moves: boolean;
+  readonly hasTarget: boolean;
   /** Where a transition with a target leads: filled in by the reference when first taken. */
   to: AnyMachineSnapshot | null;
 }
 
 /** The transitions to try in order, the first whose guard holds being taken. */
-type Plan = readonly Branch[] | 'interpret';
+type TransitionPlan = readonly Branch[] | 'interpret';
 
-type Row = Map<string, Plan>;
+type PlansByEvent = Map<string, TransitionPlan>;
 
 /** What was decided so far, by machine, state value and event type. */
-class Plans {
-  readonly #byName = new WeakMap<AnyStateMachine, Map<string, Row>>();
+class PlanCache {
+  readonly #byStateValue = new WeakMap<AnyStateMachine, Map<string, PlansByEvent>>();
   /** The same rows by snapshot: an actor keeps its snapshot for as long as it keeps its state. */
-  readonly #bySnapshot = new WeakMap<AnyMachineSnapshot, Row>();
+  readonly #bySnapshot = new WeakMap<AnyMachineSnapshot, PlansByEvent>();
 
-  find(machine: AnyStateMachine, snapshot: AnyMachineSnapshot, type: string): Plan {
+  find(machine: AnyStateMachine, snapshot: AnyMachineSnapshot, type: string): TransitionPlan {
     let row = this.#bySnapshot.get(snapshot);
     if (row === undefined) {
-      row = this.#rowNamed(machine, JSON.stringify(snapshot.value));
+      row = this.#plansForState(machine, JSON.stringify(snapshot.value));
       this.#bySnapshot.set(snapshot, row);
     }
     let plan = row.get(type);
@@ -206,11 +210,11 @@ class Plans {
     return plan;
   }
 
-  #rowNamed(machine: AnyStateMachine, name: string): Row {
-    let rows = this.#byName.get(machine);
+  #plansForState(machine: AnyStateMachine, name: string): PlansByEvent {
+    let rows = this.#byStateValue.get(machine);
     if (rows === undefined) {
       rows = new Map();
-      this.#byName.set(machine, rows);
+      this.#byStateValue.set(machine, rows);
     }
     let row = rows.get(name);
     if (row === undefined) {
@@ -226,13 +230,17 @@ class Plans {
  * where several transitions could be taken together (those of different states), where a transition
  * moves through a chart that does something on the way, and for any action or guard that is not ours.
  */
-function planFor(machine: AnyStateMachine, snapshot: AnyMachineSnapshot, type: string): Plan {
+function planFor(
+  machine: AnyStateMachine,
+  snapshot: AnyMachineSnapshot,
+  type: string,
+): TransitionPlan {
   const candidates = getNextTransitions(snapshot);
   if (candidates.some((t) => t.eventType === '' || t.eventType.includes('*'))) return 'interpret';
-  const named = candidates.filter((t) => t.eventType === type);
-  if (named.some((t) => t.source !== named[0]?.source)) return 'interpret';
+  const matching = candidates.filter((t) => t.eventType === type);
+  if (matching.some((t) => t.source !== matching[0]?.source)) return 'interpret';
   const plan: Branch[] = [];
-  for (const transition of named) {
+  for (const transition of matching) {
     const branch = branchFor(machine, transition);
     if (branch === null) return 'interpret';
     plan.push(branch);
@@ -243,11 +251,11 @@ function planFor(machine: AnyStateMachine, snapshot: AnyMachineSnapshot, type: s
 function branchFor(machine: AnyStateMachine, transition: AnyTransitionDefinition): Branch | null {
   const { actions, target } = transition;
   const guard = transition.guard === undefined ? null : guardOf(machine, transition.guard);
-  const rule = actions.length === 0 ? null : ruleOf(actions[0]);
-  const moves = target !== undefined;
+  const rule = actions.length === 0 ? null : ruleOfAction(actions[0]);
+  const hasTarget = target !== undefined;
   if (guard === undefined || rule === undefined || actions.length > 1) return null;
-  if (moves ? !isQuiet(machine.root) : rule === null) return null;
-  return { guard, rule, moves, to: null };
+  if (hasTarget ? !hasNoImplicitBehavior(machine.root) : rule === null) return null;
+  return { guard, rule, hasTarget, to: null };
 }
 
 /** The predicate behind a guard, unless it takes parameters or is made of other guards. */
@@ -257,9 +265,10 @@ function guardOf(machine: AnyStateMachine, guard: unknown): Guard | undefined {
 }
 
 /** Whether nothing happens in a state, or in those below, but by the transitions that events name. */
-function isQuiet(node: AnyStateNode): boolean {
+function hasNoImplicitBehavior(node: AnyStateNode): boolean {
   const { entry, exit, invoke, initial, always, type } = node;
-  const acts = entry.length + exit.length + invoke.length + (initial?.actions.length ?? 0);
-  if (acts > 0 || (always?.length ?? 0) > 0 || type === 'final' || type === 'history') return false;
-  return Object.values(node.states).every(isQuiet);
+  const actionCount = entry.length + exit.length + invoke.length + (initial?.actions.length ?? 0);
+  if (actionCount > 0 || (always?.length ?? 0) > 0 || type === 'final' || type === 'history')
+    return false;
+  return Object.values(node.states).every(hasNoImplicitBehavior);
 }

@@ -11,7 +11,7 @@ export type EffectsParams = readonly Effect[];
  * Lifts a pure rule into an XState action: the chart says *when*, the rule says *what*. The result
  * is typed by the delivery the rule takes, so wiring it to another event is a compile error.
  */
-export function step<C, D extends EventObject>(
+export function ruleAction<C, D extends EventObject>(
   rule: Rule<C, D>,
 ): (args: { context: C; event: D }) => void {
   const action = enqueueActions(({ context, event, enqueue }) => {
@@ -23,8 +23,8 @@ export function step<C, D extends EventObject>(
   return action as unknown as (args: { context: C; event: D }) => void;
 }
 
-/** The rule behind an action made by `step`, if it is one. */
-export const ruleOf = (action: unknown): AnyRule | undefined => rules.get(action as object);
+/** The rule behind an action made by `ruleAction`, if it is one. */
+export const ruleOfAction = (action: unknown): AnyRule | undefined => rules.get(action as object);
 
 /** What every protocol machine passes to XState's `setup` as its actions. */
 export const protocolActions = { effects: (_: unknown, _params: EffectsParams): void => {} };

@@ -1,5 +1,5 @@
-const BITS = 6;
-const CHUNK = 1 << BITS;
+const CHUNK_BITS = 6;
+const CHUNK_SIZE = 1 << CHUNK_BITS;
 
 /**
  * An immutable list that grows at the end and is trimmed at the front, in amortised constant time
@@ -9,12 +9,12 @@ const CHUNK = 1 << BITS;
 export class AppendLog<T> {
   readonly #chunks: T[][];
   /** Index of the first live entry within the first chunk. */
-  readonly #skip: number;
+  readonly #offset: number;
   readonly length: number;
 
   private constructor(chunks: T[][], skip: number, length: number) {
     this.#chunks = chunks;
-    this.#skip = skip;
+    this.#offset = skip;
     this.length = length;
   }
 
@@ -32,8 +32,8 @@ export class AppendLog<T> {
 
   at(index: number): T | undefined {
     if (index < 0 || index >= this.length) return undefined;
-    const place = this.#skip + index;
-    return this.#chunks[place >> BITS]?.[place & (CHUNK - 1)];
+    const offset = this.#offset + index;
+    return this.#chunks[offset >> CHUNK_BITS]?.[offset & (CHUNK_SIZE - 1)];
   }
 
   get last(): T | undefined {
@@ -41,44 +41,44 @@ export class AppendLog<T> {
   }
 
   push(item: T): AppendLog<T> {
-    const end = this.#skip + this.length;
-    const at = end >> BITS;
-    const used = end & (CHUNK - 1);
+    const end = this.#offset + this.length;
+    const at = end >> CHUNK_BITS;
+    const used = end & (CHUNK_SIZE - 1);
     const tail = this.#chunks[at];
     if (tail === undefined && this.length > 0) {
       this.#chunks.push([item]);
-      return new AppendLog(this.#chunks, this.#skip, this.length + 1);
+      return new AppendLog(this.#chunks, this.#offset, this.length + 1);
     }
     if (tail?.length === used) {
       tail.push(item);
-      return new AppendLog(this.#chunks, this.#skip, this.length + 1);
+      return new AppendLog(this.#chunks, this.#offset, this.length + 1);
     }
     const newChunk = tail === undefined ? [item] : [...tail.slice(0, used), item];
-    return new AppendLog([...this.#chunks.slice(0, at), newChunk], this.#skip, this.length + 1);
+    return new AppendLog([...this.#chunks.slice(0, at), newChunk], this.#offset, this.length + 1);
   }
 
   /** Without its first `count` entries. */
   drop(count: number): AppendLog<T> {
     if (count <= 0) return this;
     if (count >= this.length) return AppendLog.empty<T>();
-    const place = this.#skip + count;
-    const droppedChunks = place >> BITS;
-    const end = Math.ceil((this.#skip + this.length) / CHUNK);
+    const offset = this.#offset + count;
+    const droppedChunks = offset >> CHUNK_BITS;
+    const end = Math.ceil((this.#offset + this.length) / CHUNK_SIZE);
     return new AppendLog(
       droppedChunks === 0 ? this.#chunks : this.#chunks.slice(droppedChunks, end),
-      place & (CHUNK - 1),
+      offset & (CHUNK_SIZE - 1),
       this.length - count,
     );
   }
 
   /** The first index whose entry satisfies a condition that is false, then true along the list. */
-  firstIndex(reached: (item: T) => boolean): number {
+  firstIndex(predicate: (item: T) => boolean): number {
     let low = 0;
     let high = this.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       const item = this.at(middle);
-      if (item !== undefined && reached(item)) high = middle;
+      if (item !== undefined && predicate(item)) high = middle;
       else low = middle + 1;
     }
     return low;

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AppendLog } from './append-log.ts';
-import { CowArray, type Saved } from './cow-array.ts';
+import { CowArray, type CowArraySnapshot } from './cow-array.ts';
 import { Vector } from './vector.ts';
 
 describe('an append log', () => {
@@ -89,7 +89,7 @@ describe('a copy-on-write array', () => {
       fc.property(fc.array(op, { maxLength: 80, size: 'max' }), (ops) => {
         const array = new CowArray<number>();
         let plain: number[] = [];
-        const saves: [Saved<number>, readonly number[]][] = [];
+        const saves: [CowArraySnapshot<number>, readonly number[]][] = [];
         const check = (expected: readonly number[]) => {
           const places = Array.from({ length: 160 }, (_, i) => i);
           expect(places.map((i) => array.get(i))).toEqual(places.map((i) => expected[i]));

@@ -1,8 +1,8 @@
-const BITS = 5;
-const CHUNK = 1 << BITS;
+const CHUNK_BITS = 5;
+const CHUNK_SIZE = 1 << CHUNK_BITS;
 
 /** A saved state of a `CowArray`: the chunks as they were, shared until somebody writes. */
-export type Saved<T> = readonly (readonly (T | undefined)[])[];
+export type CowArraySnapshot<T> = readonly (readonly (T | undefined)[])[];
 
 /**
  * A growing array whose `save` costs one reference per 32 entries: chunks are copied only when they
@@ -13,11 +13,11 @@ export class CowArray<T> {
   #owned: boolean[] = [];
 
   get(index: number): T | undefined {
-    return this.#chunks[index >> BITS]?.[index & (CHUNK - 1)];
+    return this.#chunks[index >> CHUNK_BITS]?.[index & (CHUNK_SIZE - 1)];
   }
 
   set(index: number, value: T): void {
-    const at = index >> BITS;
+    const at = index >> CHUNK_BITS;
     let chunk = this.#chunks[at];
     if (chunk === undefined) {
       while (this.#chunks.length <= at) {
@@ -31,15 +31,15 @@ export class CowArray<T> {
       this.#chunks[at] = chunk;
       this.#owned[at] = true;
     }
-    chunk[index & (CHUNK - 1)] = value;
+    chunk[index & (CHUNK_SIZE - 1)] = value;
   }
 
-  save(): Saved<T> {
+  save(): CowArraySnapshot<T> {
     this.#owned.fill(false);
     return this.#chunks.slice();
   }
 
-  restore(saved: Saved<T>): void {
+  restore(saved: CowArraySnapshot<T>): void {
     this.#chunks = saved.slice() as (T | undefined)[][];
     this.#owned = this.#chunks.map(() => false);
   }

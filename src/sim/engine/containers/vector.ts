@@ -1,5 +1,5 @@
-const BITS = 5;
-const WIDTH = 1 << BITS;
+const CHUNK_BITS = 5;
+const CHUNK_SIZE = 1 << CHUNK_BITS;
 
 /**
  * An immutable array of fixed length in which `with` copies 32 entries and one spine, whatever the
@@ -16,21 +16,21 @@ export class Vector<T> {
 
   static of<T>(items: readonly T[]): Vector<T> {
     const chunks: T[][] = [];
-    for (let i = 0; i < items.length; i += WIDTH) chunks.push(items.slice(i, i + WIDTH));
+    for (let i = 0; i < items.length; i += CHUNK_SIZE) chunks.push(items.slice(i, i + CHUNK_SIZE));
     return new Vector(chunks, items.length);
   }
 
   at(index: number): T | undefined {
-    return this.#chunks[index >> BITS]?.[index & (WIDTH - 1)];
+    return this.#chunks[index >> CHUNK_BITS]?.[index & (CHUNK_SIZE - 1)];
   }
 
   with(index: number, item: T): Vector<T> {
-    const chunk = this.#chunks[index >> BITS];
+    const chunk = this.#chunks[index >> CHUNK_BITS];
     if (chunk === undefined || index >= this.length) return this;
     const newChunk = chunk.slice();
-    newChunk[index & (WIDTH - 1)] = item;
+    newChunk[index & (CHUNK_SIZE - 1)] = item;
     const chunks = this.#chunks.slice();
-    chunks[index >> BITS] = newChunk;
+    chunks[index >> CHUNK_BITS] = newChunk;
     return new Vector(chunks, this.length);
   }
 

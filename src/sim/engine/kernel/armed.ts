@@ -1,19 +1,19 @@
 /** A timer of an actor: the flight that carries it is told by its order. */
-export interface Armed {
+export interface ArmedTimer {
   readonly name: string;
   readonly order: number;
 }
 
 /** Shared by all actors without a timer. */
-export const NO_TIMERS: readonly Armed[] = [];
+export const NO_TIMERS: readonly ArmedTimer[] = [];
 
-function indexOf(timers: readonly Armed[], name: string): number {
+function indexOf(timers: readonly ArmedTimer[], name: string): number {
   for (let i = 0; i < timers.length; i++) if (timers[i]?.name === name) return i;
   return -1;
 }
 
 /** The timers but the one of that name; the same list when there is none. */
-export function without(timers: readonly Armed[], name: string): readonly Armed[] {
+export function withoutTimer(timers: readonly ArmedTimer[], name: string): readonly ArmedTimer[] {
   const at = indexOf(timers, name);
   if (at === -1) return timers;
   if (timers.length === 1) return NO_TIMERS;
@@ -21,7 +21,7 @@ export function without(timers: readonly Armed[], name: string): readonly Armed[
 }
 
 /** The timers with this one armed anew. */
-export function withTimer(timers: readonly Armed[], armed: Armed): readonly Armed[] {
+export function withTimer(timers: readonly ArmedTimer[], armed: ArmedTimer): readonly ArmedTimer[] {
   if (timers.length === 0) return [armed];
   const next = timers.slice();
   const at = indexOf(timers, armed.name);

@@ -1,7 +1,7 @@
 const NONE: readonly never[] = [];
 
 /** What one event adds up to, without the spare room that growing an array leaves in each account. */
-export class Gathered<T> {
+export class ReusableBuffer<T> {
   readonly #items: T[] = [];
   #count = 0;
 

@@ -1,25 +1,27 @@
 import { describe, expect, it } from 'vitest';
 import { arm } from '../effect.ts';
 import {
-  act,
-  armA,
-  busy,
-  byName,
-  played,
+  armTimerA,
+  createScriptedKernel,
+  createToyKernel,
+  FAULT_SCHEDULE,
+  respondByType,
   runAndListReceived,
-  scripted,
-  world,
+  runEvents,
+  toyAct,
 } from './kernel.testkit.ts';
 
 describe('an action from outside', () => {
-  const three = byName({ GO: [armA(5), arm('b', 5, { type: 'B' }), arm('c', 5, { type: 'C' })] });
-  const kill = (timeUs: number, n: number) => act(timeUs, n, 'KILL', 'it');
+  const three = respondByType({
+    GO: [armTimerA(5), arm('b', 5, { type: 'B' }), arm('c', 5, { type: 'C' })],
+  });
+  const kill = (timeUs: number, n: number) => toyAct(timeUs, n, 'KILL', 'it');
 
   it('happens between the very events that its position names', () => {
-    const at = (n: number) => runAndListReceived(scripted(three, [kill(5, n)]));
+    const at = (n: number) => runAndListReceived(createScriptedKernel(three, [kill(5, n)]));
     expect(at(0)).toEqual(['GO 0', 'A 5', 'B 5', 'C 5', 'KILL 5']);
     const orderOf = (n: number) =>
-      played(scripted(three, [kill(5, n)]), 9).map(({ envelope }) => envelope.type);
+      runEvents(createScriptedKernel(three, [kill(5, n)]), 9).map(({ envelope }) => envelope.type);
     expect(orderOf(0)).toEqual(['GO', 'INTERVENTION', 'A', 'B', 'C', 'KILL']);
     expect(orderOf(1)).toEqual(['GO', 'A', 'INTERVENTION', 'B', 'C', 'KILL']);
     expect(orderOf(2)).toEqual(['GO', 'A', 'B', 'INTERVENTION', 'C', 'KILL']);
@@ -28,8 +30,8 @@ describe('an action from outside', () => {
   });
 
   it('can share its microsecond with others, which keep their order', () => {
-    const kernel = scripted(three, [kill(5, 1), kill(5, 1), kill(5, 1), kill(5, 2)]);
-    const events = played(kernel, 20);
+    const kernel = createScriptedKernel(three, [kill(5, 1), kill(5, 1), kill(5, 1), kill(5, 2)]);
+    const events = runEvents(kernel, 20);
     expect(events.map(({ envelope, n }) => `${n} ${envelope.type}`)).toEqual([
       '1 GO',
       '1 A',
@@ -48,8 +50,8 @@ describe('an action from outside', () => {
   });
 
   it('happens at its time when nothing else does, even after everything', () => {
-    const kernel = scripted(three, [kill(3, 0), kill(50, 7)]);
-    const times = played(kernel, 20).map(({ timeUs, envelope }) => `${timeUs} ${envelope.type}`);
+    const kernel = createScriptedKernel(three, [kill(3, 0), kill(50, 7)]);
+    const times = runEvents(kernel, 20).map(({ timeUs, envelope }) => `${timeUs} ${envelope.type}`);
     expect(times).toEqual([
       '0 GO',
       '3 INTERVENTION',
@@ -64,21 +66,24 @@ describe('an action from outside', () => {
   });
 
   it('that is due earlier than the one before it waits for that one', () => {
-    const kernel = scripted(three, [kill(4, 0), kill(2, 0)]);
-    const times = played(kernel, 20).map(({ timeUs, envelope }) => `${timeUs} ${envelope.type}`);
-    const late = scripted(three, [kill(4, 0), kill(2, 0)]);
-    expect(played(late, 2).map(({ timeUs }) => timeUs)).toEqual([0, 4]);
+    const kernel = createScriptedKernel(three, [kill(4, 0), kill(2, 0)]);
+    const times = runEvents(kernel, 20).map(({ timeUs, envelope }) => `${timeUs} ${envelope.type}`);
+    const late = createScriptedKernel(three, [kill(4, 0), kill(2, 0)]);
+    expect(runEvents(late, 2).map(({ timeUs }) => timeUs)).toEqual([0, 4]);
     expect(late.nextUs()).toBe(4);
     expect(times.slice(1, 5)).toEqual(['4 INTERVENTION', '4 INTERVENTION', '4 KILL', '4 KILL']);
   });
 
   it('is told with its own facts', () => {
-    const events = played(world(busy), 500);
+    const events = runEvents(createToyKernel(FAULT_SCHEDULE), 500);
     const told = events.filter(({ envelope }) => envelope.type === 'INTERVENTION');
     expect(told.slice(0, 2).map(({ notes, accepted }) => [notes, accepted])).toEqual([
       [[{ type: 'CHOKE' }], true],
       [[{ type: 'KILL' }], true],
     ]);
-    expect(told[0]?.envelope.message).toEqual({ type: 'INTERVENTION', intervention: busy[0] });
+    expect(told[0]?.envelope.message).toEqual({
+      type: 'INTERVENTION',
+      intervention: FAULT_SCHEDULE[0],
+    });
   });
 });

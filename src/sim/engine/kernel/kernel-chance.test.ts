@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { SimEvent } from '../happening.ts';
-import { draw, redraw } from '../random/chance.ts';
-import { Directory } from '../random/directory.ts';
-import { digest, type Toy, toyModel } from '../toy.testkit.ts';
-import { act, played, world } from './kernel.testkit.ts';
+import { deriveRandom, randomAt } from '../random/chance.ts';
+import { ActorDirectory } from '../random/directory.ts';
+import { kernelDigest, type ToySystem, toyModel } from '../toy.testkit.ts';
+import { createToyKernel, runEvents, toyAct } from './kernel.testkit.ts';
 import { Kernel } from './kernel.ts';
 
 describe('chance', () => {
   /** The delay and loss of every message, by kind and link and its number there. */
-  function fates(events: readonly SimEvent<Toy>[]): ReadonlyMap<string, string> {
+  function fates(events: readonly SimEvent<ToySystem>[]): ReadonlyMap<string, string> {
     const ordinals = new Map<string, number>();
     const out = new Map<string, string>();
     for (const { sent } of events)
@@ -22,9 +22,12 @@ describe('chance', () => {
   }
 
   it('deals the n-th message of a kind on a link the same, whatever is killed elsewhere', () => {
-    const calm = fates(played(world(), 3_000));
+    const calm = fates(runEvents(createToyKernel(), 3_000));
     const killed = fates(
-      played(world([act(333, 0, 'KILL', 'S5'), act(600, 0, 'KILL', 'W')]), 3_000),
+      runEvents(
+        createToyKernel([toyAct(333, 0, 'KILL', 'S5'), toyAct(600, 0, 'KILL', 'W')]),
+        3_000,
+      ),
     );
     const both = [...calm.keys()].filter((key) => killed.has(key));
     expect(both.length).toBeGreaterThan(500);
@@ -32,12 +35,12 @@ describe('chance', () => {
   });
 
   it('is not changed by which actors were asked about before', () => {
-    const asked = world();
+    const asked = createToyKernel();
     for (let i = 0; i < 50; i++) asked.actor(`X${i}`);
-    const plain = world();
-    played(asked, 500);
-    played(plain, 500);
-    expect(digest(asked)).toBe(digest(plain));
+    const plain = createToyKernel();
+    runEvents(asked, 500);
+    runEvents(plain, 500);
+    expect(kernelDigest(asked)).toBe(kernelDigest(plain));
   });
 
   it('draws the delay, the loss and the choice of one message apart', () => {
@@ -46,25 +49,25 @@ describe('chance', () => {
       ...toyModel(),
       transmit: (network, { delayRandom, lossRandom }) => {
         drawn.push([delayRandom, lossRandom]);
-        return { network, delayUs: 1, lost: null, againUs: null };
+        return { network, delayUs: 1, lost: null, duplicateUs: null };
       },
     };
-    const sent = played(new Kernel(model, 1, []), 100).flatMap((event) => event.sent);
+    const sent = runEvents(new Kernel(model, 1, []), 100).flatMap((event) => event.sent);
     expect(drawn).toHaveLength(sent.length);
     const all = drawn.flatMap((pair, i) => [...pair, sent[i]?.random]);
     expect(new Set(all).size).toBe(all.length);
-    expect(sent[0]?.random).toBe(redraw(lucksOf(1), 3));
-    expect(drawn[0]).toEqual([redraw(lucksOf(1), 1), redraw(lucksOf(1), 2)]);
+    expect(sent[0]?.random).toBe(deriveRandom(lucksOf(1), 3));
+    expect(drawn[0]).toEqual([deriveRandom(lucksOf(1), 1), deriveRandom(lucksOf(1), 2)]);
   });
 
   /** The luck behind the first message from the writer to its first segment. */
   function lucksOf(seed: number): number {
-    const directory = new Directory(seed);
-    return draw(directory.link(directory.entry('W'), 'S0', 'WRITE').key, 0);
+    const directory = new ActorDirectory(seed);
+    return randomAt(directory.link(directory.entry('W'), 'S0', 'WRITE').key, 0);
   }
 
   it('loses about as many messages as the network says', () => {
-    const sent = played(world(), 5_000).flatMap((event) => event.sent);
+    const sent = runEvents(createToyKernel(), 5_000).flatMap((event) => event.sent);
     const lost = sent.filter((flight) => flight.lost !== null).length;
     expect(lost / sent.length).toBeGreaterThan(0.015);
     expect(lost / sent.length).toBeLessThan(0.05);

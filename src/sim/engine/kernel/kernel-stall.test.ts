@@ -1,9 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { guardLoop, MAX_EVENTS_PER_INSTANT, StallError } from '../stall.ts';
-import { act, armA, played, type Scripted, scripted } from './kernel.testkit.ts';
+import { checkLoopLimit, MAX_EVENTS_PER_INSTANT, StallError } from '../stall.ts';
+import {
+  armTimerA,
+  createScriptedKernel,
+  runEvents,
+  type ScriptedSystem,
+  toyAct,
+} from './kernel.testkit.ts';
 import type { Kernel } from './kernel.ts';
 
-function stallOf(kernel: Kernel<Scripted>): StallError {
+function stallOf(kernel: Kernel<ScriptedSystem>): StallError {
   try {
     while (kernel.step() !== null);
   } catch (error) {
@@ -15,13 +21,13 @@ function stallOf(kernel: Kernel<Scripted>): StallError {
 
 /** Arms a timer of 5 µs, and loops forever when it fires. */
 function loopsOnTimer(type: string) {
-  if (type === 'A') for (let steps = 0; ; steps++) guardLoop(steps, 'the rule');
-  return type === 'GO' ? [armA(5)] : [];
+  if (type === 'A') for (let steps = 0; ; steps++) checkLoopLimit(steps, 'the rule');
+  return type === 'GO' ? [armTimerA(5)] : [];
 }
 
 describe('a loop inside one event', () => {
   it('is reported with the seed, the position and the actor', () => {
-    expect(stallOf(scripted(loopsOnTimer))).toMatchObject({
+    expect(stallOf(createScriptedKernel(loopsOnTimer))).toMatchObject({
       seed: 1,
       at: { timeUs: 5, n: 1 },
       message:
@@ -30,8 +36,8 @@ describe('a loop inside one event', () => {
   });
 
   it('leaves the kernel before that event, where it stalls again', () => {
-    const kernel = scripted(loopsOnTimer);
-    played(kernel, 1);
+    const kernel = createScriptedKernel(loopsOnTimer);
+    runEvents(kernel, 1);
     const before = kernel.save();
     const first = stallOf(kernel);
     expect(kernel.save()).toEqual(before);
@@ -39,10 +45,10 @@ describe('a loop inside one event', () => {
   });
 
   it('still lets an earlier intervention run', () => {
-    const kernel = scripted(loopsOnTimer);
+    const kernel = createScriptedKernel(loopsOnTimer);
     stallOf(kernel);
-    kernel.reschedule([act(2, 0, 'KILL', 'it')]);
-    expect(played(kernel, 2).map(({ envelope }) => envelope.type)).toEqual([
+    kernel.reschedule([toyAct(2, 0, 'KILL', 'it')]);
+    expect(runEvents(kernel, 2).map(({ envelope }) => envelope.type)).toEqual([
       'INTERVENTION',
       'KILL',
     ]);
@@ -51,9 +57,9 @@ describe('a loop inside one event', () => {
 
 describe('endless events at one instant', () => {
   /** A kernel with a timer pending, as if `n` events had already run in this microsecond. */
-  function busyKernel(n: number, delayUs: number): Kernel<Scripted> {
-    const kernel = scripted(() => [armA(delayUs)]);
-    played(kernel, 1);
+  function busyKernel(n: number, delayUs: number): Kernel<ScriptedSystem> {
+    const kernel = createScriptedKernel(() => [armTimerA(delayUs)]);
+    runEvents(kernel, 1);
     kernel.restore({ ...kernel.save(), position: { timeUs: 0, n } });
     return kernel;
   }
@@ -68,6 +74,6 @@ describe('endless events at one instant', () => {
   });
 
   it('are not suspected once time advances', () => {
-    expect(played(busyKernel(MAX_EVENTS_PER_INSTANT, 1), 3)).toHaveLength(3);
+    expect(runEvents(busyKernel(MAX_EVENTS_PER_INSTANT, 1), 3)).toHaveLength(3);
   });
 });

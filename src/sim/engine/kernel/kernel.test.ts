@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { createMachine } from 'xstate';
-import { interpreted } from '../charts/driver.ts';
+import { createInterpretedDriver } from '../charts/driver.ts';
 import { arm, type Effect, type Message } from '../effect.ts';
 import type { Envelope, SimEvent } from '../happening.ts';
-import type { Model, System } from '../model.ts';
+import type { SystemModel, SystemTypes } from '../model.ts';
 import { comparePositions } from '../time.ts';
-import { digest, frozen, placeOf, toyModel } from '../toy.testkit.ts';
+import { freezingDriver, kernelDigest, positionOf, toyModel } from '../toy.testkit.ts';
 import {
-  armA,
-  busy,
-  byName,
-  played,
-  type Scripted,
-  scripted,
-  steps,
-  world,
+  armTimerA,
+  createScriptedKernel,
+  createToyKernel,
+  FAULT_SCHEDULE,
+  iterateEvents,
+  respondByType,
+  runEvents,
+  type ScriptedSystem,
 } from './kernel.testkit.ts';
 import { Kernel } from './kernel.ts';
 
@@ -24,18 +24,28 @@ const isRepeat = (before: Envelope<Message> | undefined, flight: Envelope<Messag
 
 describe('a run', () => {
   it('is the same every time, to the last bit', () => {
-    const one = world(busy);
-    const other = world(busy);
-    expect(played(one, 3_000)).toEqual(played(other, 3_000));
-    expect(digest(one)).toBe(digest(other));
-    const slow = new Kernel(toyModel(), 1, busy, frozen(interpreted()));
-    played(slow, 3_000);
-    expect(digest(slow)).toBe(digest(one));
+    const one = createToyKernel(FAULT_SCHEDULE);
+    const other = createToyKernel(FAULT_SCHEDULE);
+    expect(runEvents(one, 3_000)).toEqual(runEvents(other, 3_000));
+    expect(kernelDigest(one)).toBe(kernelDigest(other));
+    const slow = new Kernel(
+      toyModel(),
+      1,
+      FAULT_SCHEDULE,
+      freezingDriver(createInterpretedDriver()),
+    );
+    runEvents(slow, 3_000);
+    expect(kernelDigest(slow)).toBe(kernelDigest(one));
   });
 
   it('differs with its seed and with what is done to it', () => {
-    const hashes = [world(), world([], 2), world(busy), world(busy.slice(1))].map((kernel) => {
-      played(kernel, 500);
+    const hashes = [
+      createToyKernel(),
+      createToyKernel([], 2),
+      createToyKernel(FAULT_SCHEDULE),
+      createToyKernel(FAULT_SCHEDULE.slice(1)),
+    ].map((kernel) => {
+      runEvents(kernel, 500);
       return kernel.hash();
     });
     expect(new Set(hashes).size).toBe(4);
@@ -43,13 +53,13 @@ describe('a run', () => {
   });
 
   it('orders its events by time and, in a tie, by scheduling', () => {
-    const events = played(world(busy), 3_000);
+    const events = runEvents(createToyKernel(FAULT_SCHEDULE), 3_000);
     let ties = 0;
     events.forEach((event, i) => {
       expect(event.count).toBe(i + 1);
       const before = events[i - 1];
       if (before === undefined) return;
-      expect(comparePositions(placeOf(before), placeOf(event))).toBeLessThan(0);
+      expect(comparePositions(positionOf(before), positionOf(event))).toBeLessThan(0);
       if (before.timeUs !== event.timeUs) return;
       ties++;
       expect(event.n).toBe(before.n + 1);
@@ -61,7 +71,7 @@ describe('a run', () => {
 
   it('has a hash that sees the kind of a note and the numbers in it', () => {
     const hashOf = (note: Effect) => {
-      const kernel = scripted(() => [note]);
+      const kernel = createScriptedKernel(() => [note]);
       kernel.step();
       return kernel.hash();
     };
@@ -74,11 +84,11 @@ describe('a run', () => {
 
 describe('a delivery', () => {
   it('is marked where the chart does not accept it, and changes nothing there', () => {
-    const kernel = world(busy);
+    const kernel = createToyKernel(FAULT_SCHEDULE);
     const known = new Map<string, unknown>();
-    const contextOf = ({ envelope }: SimEvent<System>) => kernel.actor(envelope.to)?.context;
+    const contextOf = ({ envelope }: SimEvent<SystemTypes>) => kernel.actor(envelope.to)?.context;
     let refused = 0;
-    for (const event of steps(kernel, 2_000)) {
+    for (const event of iterateEvents(kernel, 2_000)) {
       const { envelope, accepted, sent, notes } = event;
       if (!accepted) {
         refused++;
@@ -92,7 +102,9 @@ describe('a delivery', () => {
   });
 
   it('of a lost message is an event that its receiver never sees', () => {
-    const lost = played(world(busy), 2_000).filter(({ envelope }) => envelope.lost !== null);
+    const lost = runEvents(createToyKernel(FAULT_SCHEDULE), 2_000).filter(
+      ({ envelope }) => envelope.lost !== null,
+    );
     expect(lost.length).toBeGreaterThan(20);
     expect(
       lost.every(({ accepted, sent, notes }) => !accepted && sent.length + notes.length === 0),
@@ -100,15 +112,15 @@ describe('a delivery', () => {
   });
 
   it('that is refused leaves another hash than one that is accepted', () => {
-    const refusing: Model<Scripted> = {
+    const refusing: SystemModel<ScriptedSystem> = {
       network: 0,
-      start: [{ to: 'it', message: { type: 'GO' } }],
-      birth: () => ({ machine: createMachine({}), input: undefined }),
-      transmit: (network) => ({ network, delayUs: 1, lost: null, againUs: null }),
-      sample: () => 1,
-      react: (network) => ({ network, posts: [], notes: [] }),
+      initialMessages: [{ to: 'it', message: { type: 'GO' } }],
+      actorSpec: () => ({ machine: createMachine({}), input: undefined }),
+      transmit: (network) => ({ network, delayUs: 1, lost: null, duplicateUs: null }),
+      sampleLatency: () => 1,
+      applyIntervention: (network) => ({ network, messages: [], notes: [] }),
     };
-    const kernels = [new Kernel(refusing, 1, []), scripted(() => [])];
+    const kernels = [new Kernel(refusing, 1, []), createScriptedKernel(() => [])];
     expect(kernels.map((kernel) => kernel.step()?.accepted)).toEqual([false, true]);
     expect(kernels[0]?.hash()).not.toBe(kernels[1]?.hash());
   });
@@ -121,7 +133,7 @@ describe('a delivery', () => {
     const toy = toyModel();
     const model = {
       ...toy,
-      birth: (id: string) => (id === 'S2' ? { machine, input: undefined } : toy.birth(id)),
+      actorSpec: (id: string) => (id === 'S2' ? { machine, input: undefined } : toy.actorSpec(id)),
     };
     const kernel = new Kernel(model, 1, []);
     const born = () => kernel.actor('S2');
@@ -135,14 +147,14 @@ describe('a delivery', () => {
   });
 
   it('hands the network on as each message left it', () => {
-    const kernel = world(busy);
-    const sent = played(kernel, 1_000).flatMap((event) => event.sent);
+    const kernel = createToyKernel(FAULT_SCHEDULE);
+    const sent = runEvents(kernel, 1_000).flatMap((event) => event.sent);
     const repeats = sent.filter((flight, i) => isRepeat(sent[i - 1], flight));
-    expect(kernel.network.carried).toBe(sent.length - repeats.length);
+    expect(kernel.network.sentCount).toBe(sent.length - repeats.length);
   });
 
   it('lets a message arrive twice where the network says so', () => {
-    const happened = played(world(busy), 1_000);
+    const happened = runEvents(createToyKernel(FAULT_SCHEDULE), 1_000);
     const sent = happened.flatMap((event) => event.sent);
     const repeats = sent.filter((flight, i) => isRepeat(sent[i - 1], flight));
     expect(repeats.length).toBeGreaterThan(3);
@@ -152,12 +164,12 @@ describe('a delivery', () => {
   });
 
   it('brings its receiver into being, but no other actor', () => {
-    const kernel = world();
+    const kernel = createToyKernel();
     expect(kernel.actorIds()).toEqual([]);
     kernel.step();
     expect(kernel.actorIds()).toEqual(['W']);
     expect(kernel.actor('L1')).toBeUndefined();
-    played(kernel, 500);
+    runEvents(kernel, 500);
     expect(kernel.actorIds().toSorted()).toEqual([
       'L0',
       'L1',
@@ -175,43 +187,45 @@ describe('a delivery', () => {
 
 describe('time', () => {
   it('passes between events when it is let, and never backwards', () => {
-    const kernel = scripted(byName({ GO: [armA(10)] }));
-    played(kernel, 1);
-    kernel.settle(4);
+    const kernel = createScriptedKernel(respondByType({ GO: [armTimerA(10)] }));
+    runEvents(kernel, 1);
+    kernel.advanceClock(4);
     expect(kernel.position).toEqual({ timeUs: 4, n: 0 });
-    kernel.settle(2);
+    kernel.advanceClock(2);
     expect(kernel.position).toEqual({ timeUs: 4, n: 0 });
-    expect(played(kernel, 1)[0]).toMatchObject({ timeUs: 10, n: 1, count: 2 });
+    expect(runEvents(kernel, 1)[0]).toMatchObject({ timeUs: 10, n: 1, count: 2 });
   });
 
   it('reaches a position exactly where the next event lies at or before it', () => {
-    const kernel = scripted(byName({ GO: [armA(10), arm('b', 10, { type: 'B' })] }));
-    const reaches = (timeUs: number, n: number) => kernel.reaches({ timeUs, n });
+    const kernel = createScriptedKernel(
+      respondByType({ GO: [armTimerA(10), arm('b', 10, { type: 'B' })] }),
+    );
+    const reaches = (timeUs: number, n: number) => kernel.hasEventBy({ timeUs, n });
     expect([reaches(0, 0), reaches(0, 1)]).toEqual([false, true]);
-    played(kernel, 1);
+    runEvents(kernel, 1);
     expect([reaches(9, 9), reaches(10, 0), reaches(10, 1)]).toEqual([false, false, true]);
-    kernel.settle(10);
+    kernel.advanceClock(10);
     expect([reaches(10, 0), reaches(10, 1)]).toEqual([false, true]);
-    played(kernel, 1);
+    runEvents(kernel, 1);
     expect([reaches(10, 1), reaches(10, 2), reaches(11, 0)]).toEqual([false, true, true]);
-    played(kernel, 1);
+    runEvents(kernel, 1);
     expect(reaches(99, 99)).toBe(false);
   });
 });
 
 describe('a keyframe', () => {
   it('brings back everything, and stays good after the run went on', () => {
-    const kernel = world(busy);
+    const kernel = createToyKernel(FAULT_SCHEDULE);
     const moments = Array.from({ length: 12 }, () => {
-      played(kernel, 97);
-      return { saved: kernel.save(), was: digest(kernel) };
+      runEvents(kernel, 97);
+      return { saved: kernel.save(), was: kernelDigest(kernel) };
     });
     for (const [i, { saved, was }] of [...moments.entries()].toReversed()) {
       kernel.restore(saved);
-      expect(digest(kernel)).toBe(was);
-      played(kernel, 97);
-      expect(digest(kernel)).toBe(moments[i + 1]?.was ?? digest(kernel));
-      played(kernel, 60);
+      expect(kernelDigest(kernel)).toBe(was);
+      runEvents(kernel, 97);
+      expect(kernelDigest(kernel)).toBe(moments[i + 1]?.was ?? kernelDigest(kernel));
+      runEvents(kernel, 60);
     }
   });
 });

@@ -1,32 +1,32 @@
 import { setup } from 'xstate';
-import { protocolActions, step } from '../charts/step.ts';
-import { arm, type Delivery, type Effect, type Outcome } from '../effect.ts';
+import { protocolActions, ruleAction } from '../charts/step.ts';
+import { arm, type Delivery, type Effect, type RuleResult } from '../effect.ts';
 import type { SimEvent } from '../happening.ts';
-import type { Model, System } from '../model.ts';
-import { type Act, frozen, type Toy, toyModel } from '../toy.testkit.ts';
+import type { SystemModel, SystemTypes } from '../model.ts';
+import { freezingDriver, type ToyAct, type ToySystem, toyModel } from '../toy.testkit.ts';
 import { Kernel } from './kernel.ts';
 
-type World = Kernel<Toy>;
+type ToyKernel = Kernel<ToySystem>;
 
 /** A world of one actor: its network counts the acts. */
-export interface Scripted extends System {
+export interface ScriptedSystem extends SystemTypes {
   readonly network: number;
-  readonly intervention: Act;
+  readonly intervention: ToyAct;
 }
 
 /** Something done to a toy world, after `n` events of a microsecond. */
-export const act = (timeUs: number, n: number, does: Act['does'], to = 'S1'): Act => ({
+export const toyAct = (timeUs: number, n: number, does: ToyAct['does'], to = 'S1'): ToyAct => ({
   at: { timeUs, n },
   does,
   to,
 });
 
 /** The toy world, which fails loudly when a context is changed in place. */
-export const world = (acts: readonly Act[] = [], seed = 1): World =>
-  new Kernel(toyModel(), seed, acts, frozen());
+export const createToyKernel = (acts: readonly ToyAct[] = [], seed = 1): ToyKernel =>
+  new Kernel(toyModel(), seed, acts, freezingDriver());
 
 /** At most so many events, one by one as they happen. */
-export function* steps<S extends System>(
+export function* iterateEvents<S extends SystemTypes>(
   kernel: Kernel<S>,
   events: number,
 ): Generator<SimEvent<S>> {
@@ -38,32 +38,32 @@ export function* steps<S extends System>(
 }
 
 /** So many events, once they have happened. */
-export const played = <S extends System>(
+export const runEvents = <S extends SystemTypes>(
   kernel: Kernel<S>,
   events: number,
-): readonly SimEvent<S>[] => [...steps(kernel, events)];
+): readonly SimEvent<S>[] => [...iterateEvents(kernel, events)];
 
 /** Acts that keep a toy world busy: slow, killed, choked and flooded actors. */
-export const busy: readonly Act[] = [
-  act(90, 0, 'CHOKE', 'S2'),
-  act(200, 1, 'KILL', 'S1'),
-  act(200, 1, 'slow', 'S3'),
-  act(200, 2, 'CHOKE', 'S4'),
-  act(650, 0, 'KILL', 'W'),
-  act(700, 3, 'REVIVE', 'S1'),
-  act(900, 0, 'storm'),
+export const FAULT_SCHEDULE: readonly ToyAct[] = [
+  toyAct(90, 0, 'CHOKE', 'S2'),
+  toyAct(200, 1, 'KILL', 'S1'),
+  toyAct(200, 1, 'slow', 'S3'),
+  toyAct(200, 2, 'CHOKE', 'S4'),
+  toyAct(650, 0, 'KILL', 'W'),
+  toyAct(700, 3, 'REVIVE', 'S1'),
+  toyAct(900, 0, 'storm'),
 ];
 
 /** A world of one actor that answers each event by its name. */
-export function scripted(
+export function createScriptedKernel(
   respond: (type: string) => readonly Effect[],
-  acts: readonly Act[] = [],
+  acts: readonly ToyAct[] = [],
   delayUs = 1,
-): Kernel<Scripted> {
+): Kernel<ScriptedSystem> {
   const rule = (
     received: readonly string[],
     { type, atUs }: Delivery,
-  ): Outcome<readonly string[]> => [[...received, `${type} ${atUs}`], respond(type)];
+  ): RuleResult<readonly string[]> => [[...received, `${type} ${atUs}`], respond(type)];
   const machine = setup({
     types: {} as { context: { received: readonly string[] }; events: Delivery },
     actions: protocolActions,
@@ -73,7 +73,7 @@ export function scripted(
       ['GO', 'A', 'B', 'C', 'KILL'].map((type) => [
         type,
         {
-          actions: step((c: { received: readonly string[] }, d: Delivery) => {
+          actions: ruleAction((c: { received: readonly string[] }, d: Delivery) => {
             const [received, effects] = rule(c.received, d);
             return [{ received }, effects];
           }),
@@ -81,15 +81,15 @@ export function scripted(
       ]),
     ),
   });
-  const model: Model<Scripted> = {
+  const model: SystemModel<ScriptedSystem> = {
     network: 0,
-    start: [{ to: 'it', message: { type: 'GO' } }],
-    birth: () => ({ machine, input: undefined }),
-    transmit: (network) => ({ network, delayUs, lost: null, againUs: null }),
-    sample: (table) => (table === 'disk' ? 7 : 3),
-    react: (network, { does, to }) => ({
+    initialMessages: [{ to: 'it', message: { type: 'GO' } }],
+    actorSpec: () => ({ machine, input: undefined }),
+    transmit: (network) => ({ network, delayUs, lost: null, duplicateUs: null }),
+    sampleLatency: (table) => (table === 'disk' ? 7 : 3),
+    applyIntervention: (network, { does, to }) => ({
       network: network + 1,
-      posts: [{ to, message: { type: does } }],
+      messages: [{ to, message: { type: does } }],
       notes: [],
     }),
   };
@@ -97,15 +97,17 @@ export function scripted(
 }
 
 /** What that actor has heard by the end, each with its time. */
-export const runAndListReceived = (kernel: Kernel<Scripted>): readonly string[] => {
-  played(kernel, 100);
+export const runAndListReceived = (kernel: Kernel<ScriptedSystem>): readonly string[] => {
+  runEvents(kernel, 100);
   const context = kernel.actor('it')?.context as { received: readonly string[] } | undefined;
   return context?.received ?? [];
 };
 
 /** Arms timer `a`, which is heard as `A`. */
-export const armA = (delay: Parameters<typeof arm>[1]): Effect => arm('a', delay, { type: 'A' });
+export const armTimerA = (delay: Parameters<typeof arm>[1]): Effect =>
+  arm('a', delay, { type: 'A' });
 
 /** Answers by the name of what was heard. */
-export const byName = (script: Readonly<Record<string, readonly Effect[]>>) => (type: string) =>
-  script[type] ?? [];
+export const respondByType =
+  (script: Readonly<Record<string, readonly Effect[]>>) => (type: string) =>
+    script[type] ?? [];

@@ -1,37 +1,37 @@
 import { assert } from '../assert.ts';
-import { begin, compiled, type Driver } from '../charts/driver.ts';
+import { type ChartDriver, createCompiledDriver, startMachine } from '../charts/driver.ts';
 import { CowArray } from '../containers/cow-array.ts';
-import type { ActorId, Delay, Effect, Message, Note } from '../effect.ts';
+import type { ActorId, Effect, Message, Note, TimerDelay } from '../effect.ts';
 import type { Envelope, SimEvent } from '../happening.ts';
-import type { Model, Reaction, System } from '../model.ts';
-import { below, draw, mix, redraw } from '../random/chance.ts';
-import { Directory, type Entry, type Link } from '../random/directory.ts';
+import type { InterventionResult, SystemModel, SystemTypes } from '../model.ts';
+import { deriveRandom, mixHash, randomAt, randomIntBelow } from '../random/chance.ts';
+import { ActorDirectory, type ActorEntry, type ActorLink } from '../random/directory.ts';
 import { LoopLimitError, MAX_EVENTS_PER_INSTANT, StallError } from '../stall.ts';
 import type { Micros, Position } from '../time.ts';
-import { type Armed, NO_TIMERS, without, withTimer } from './armed.ts';
-import { Gathered } from './gathered.ts';
+import { type ArmedTimer, NO_TIMERS, withoutTimer, withTimer } from './armed.ts';
+import { ReusableBuffer } from './gathered.ts';
 import type { Actor, Keyframe } from './keyframe.ts';
-import { mixNote } from './note-hash.ts';
-import { EnvelopeQueue, type Queued } from './queue.ts';
+import { mixNoteIntoHash } from './note-hash.ts';
+import { EnvelopeQueue, type QueuedEnvelope } from './queue.ts';
 
-const OUTSIDE: ActorId = 'outside';
+const EXTERNAL_SENDER: ActorId = 'outside';
 
 /** Purposes of redrawing one luck, so that delay, loss and choice are independent. */
-const DELAY = 1;
-const LOSS = 2;
-const CHOICE = 3;
+const DELAY_SALT = 1;
+const LOSS_SALT = 2;
+const CHOICE_SALT = 3;
 
 /**
  * The only loop of the simulation: takes the earliest event, lets the receiver's chart and rule
  * answer, and carries out what the rule asked for. Owns time, chance and messages.
  */
-export class Kernel<S extends System> {
-  readonly #model: Model<S>;
-  readonly #driver: Driver;
+export class Kernel<S extends SystemTypes> {
+  readonly #model: SystemModel<S>;
+  readonly #driver: ChartDriver;
   readonly #seed: number;
-  readonly #directory: Directory;
-  readonly #outside: Entry;
-  readonly #queue = new EnvelopeQueue<Queued>();
+  readonly #directory: ActorDirectory;
+  readonly #externalSender: ActorEntry;
+  readonly #queue = new EnvelopeQueue<QueuedEnvelope>();
   readonly #actors = new CowArray<Actor>();
   readonly #ordinals = new CowArray<number>();
   #interventions: readonly S['intervention'][];
@@ -44,30 +44,30 @@ export class Kernel<S extends System> {
   #hashA = 0x9747b28c | 0;
   #hashB = 0x3c6ef372 | 0;
   /** The next flight; undefined when it has to be looked up anew, null when there is none. */
-  #next: Queued | null | undefined;
+  #next: QueuedEnvelope | null | undefined;
   /** Of the event being carried out: what it sent and told so far, the timers of its actor. */
-  readonly #sent = new Gathered<Envelope<Message>>();
-  readonly #notes = new Gathered<Note>();
-  #timers: readonly Armed[] = NO_TIMERS;
+  readonly #sent = new ReusableBuffer<Envelope<Message>>();
+  readonly #notes = new ReusableBuffer<Note>();
+  #timers: readonly ArmedTimer[] = NO_TIMERS;
   /** Who had the last event: whoever looks on asks for it by name, several times. */
   #lastId: ActorId | null = null;
   #lastIndex = 0;
 
   constructor(
-    model: Model<S>,
+    model: SystemModel<S>,
     seed: number,
     interventions: readonly S['intervention'][],
-    driver: Driver = compiled(),
-    directory: Directory = new Directory(seed),
+    driver: ChartDriver = createCompiledDriver(),
+    directory: ActorDirectory = new ActorDirectory(seed),
   ) {
     this.#model = model;
     this.#driver = driver;
     this.#seed = seed;
     this.#directory = directory;
-    this.#outside = this.#directory.entry(OUTSIDE);
+    this.#externalSender = this.#directory.entry(EXTERNAL_SENDER);
     this.#interventions = interventions;
     this.#network = model.network;
-    for (const { to, message } of model.start) this.#post(to, message);
+    for (const { to, message } of model.initialMessages) this.#sendExternal(to, message);
   }
 
   get position(): Position {
@@ -81,7 +81,7 @@ export class Kernel<S extends System> {
     return this.#network;
   }
   /** Everything under way: messages and armed timers, in no particular order. */
-  get waiting(): readonly Envelope<S['message']>[] {
+  get pending(): readonly Envelope<S['message']>[] {
     const live = this.#queue.all.filter((queued) => this.#isLive(queued));
     return live.map(({ envelope }) => envelope as Envelope<S['message']>);
   }
@@ -113,14 +113,14 @@ export class Kernel<S extends System> {
   }
 
   /** Whether the next event lies at or before a position. */
-  reaches(to: Position): boolean {
+  hasEventBy(to: Position): boolean {
     const next = this.nextUs();
     if (next === null || next > to.timeUs) return false;
     return next < to.timeUs || (next > this.#nowUs ? 0 : this.#n) < to.n;
   }
 
   /** Lets time pass to `timeUs` when no event is due before or at it. */
-  settle(timeUs: Micros): void {
+  advanceClock(timeUs: Micros): void {
     if (timeUs <= this.#nowUs) return;
     this.#nowUs = timeUs;
     this.#n = 0;
@@ -154,7 +154,7 @@ export class Kernel<S extends System> {
     }
   }
 
-  #isDue({ at }: S['intervention'], envelope: Queued | null): boolean {
+  #isDue({ at }: S['intervention'], envelope: QueuedEnvelope | null): boolean {
     if (envelope === null || at.timeUs < envelope.atUs) return true;
     if (at.timeUs > envelope.atUs) return false;
     return (this.#nowUs === at.timeUs ? this.#n : 0) >= at.n;
@@ -174,52 +174,60 @@ export class Kernel<S extends System> {
     this.#applied++;
     this.#tick(Math.max(intervention.at.timeUs, this.#nowUs));
     const actorExists = (id: ActorId): boolean => this.actor(id) !== undefined;
-    this.#react(this.#model.react(this.#network, intervention, actorExists));
+    this.#applyResult(this.#model.applyIntervention(this.#network, intervention, actorExists));
     const message = { type: 'INTERVENTION', intervention };
-    const envelope = this.#createEnvelope(OUTSIDE, OUTSIDE, message, this.#nowUs, 0, null, null);
-    return this.#happened(
+    const envelope = this.#createEnvelope(
+      EXTERNAL_SENDER,
+      EXTERNAL_SENDER,
+      message,
+      this.#nowUs,
+      0,
+      null,
+      null,
+    );
+    return this.#recordEvent(
       envelope,
-      mix(this.#directory.hash(envelope.type), this.#outside.hash),
+      mixHash(this.#directory.hash(envelope.type), this.#externalSender.hash),
       true,
     );
   }
 
-  #react({ network, posts, notes }: Reaction<S>): void {
+  #applyResult({ network, messages, notes }: InterventionResult<S>): void {
     this.#network = network;
-    for (const { to, message } of posts) this.#post(to, message);
+    for (const { to, message } of messages) this.#sendExternal(to, message);
     for (const note of notes) this.#notes.add(note);
   }
 
-  #deliver({ envelope, link }: Queued): SimEvent<S> {
+  #deliver({ envelope, link }: QueuedEnvelope): SimEvent<S> {
     this.#tick(envelope.atUs);
     const self = this.#directory.receiver(link, envelope.to);
     this.#lastId = envelope.to;
     this.#lastIndex = self.index;
-    const what = this.#directory.arrival(link, envelope.type, self);
-    if (envelope.lost !== null) return this.#happened(envelope, what, false);
-    const actor = this.#actors.get(self.index) ?? this.#bear(envelope.to, self);
+    const eventHash = this.#directory.arrivalHash(link, envelope.type, self);
+    if (envelope.lost !== null) return this.#recordEvent(envelope, eventHash, false);
+    const actor = this.#actors.get(self.index) ?? this.#spawnActor(envelope.to, self);
     const { machine, timers } = actor;
-    this.#timers = envelope.timer === null ? timers : without(timers, envelope.timer);
+    this.#timers = envelope.timer === null ? timers : withoutTimer(timers, envelope.timer);
     const { snapshot, context, effects, accepted } = this.#driver(
       machine,
       actor.snapshot,
       actor.context,
       envelope,
     );
-    this.#carryOut(envelope.to, self, effects);
+    this.#executeEffects(envelope.to, self, effects);
     this.#actors.set(self.index, { machine, snapshot, context, timers: this.#timers });
-    return this.#happened(envelope, what, accepted);
+    return this.#recordEvent(envelope, eventHash, accepted);
   }
 
-  #bear(id: ActorId, self: Entry): Actor {
-    const { machine, input } = this.#model.birth(id);
-    const { snapshot, context, effects } = begin(machine, input);
+  #spawnActor(id: ActorId, self: ActorEntry): Actor {
+    const { machine, input } = this.#model.actorSpec(id);
+    const { snapshot, context, effects } = startMachine(machine, input);
     this.#timers = NO_TIMERS;
-    this.#carryOut(id, self, effects);
+    this.#executeEffects(id, self, effects);
     return { machine, snapshot, context, timers: this.#timers };
   }
 
-  #carryOut(id: ActorId, self: Entry, effects: readonly Effect[]): void {
+  #executeEffects(id: ActorId, self: ActorEntry, effects: readonly Effect[]): void {
     for (const effect of effects) {
       switch (effect.kind) {
         case 'send':
@@ -229,11 +237,12 @@ export class Kernel<S extends System> {
           this.#arm(id, self, effect.timer, effect.delay, effect.message);
           break;
         case 'disarm':
-          this.#timers = effect.timer === '*' ? NO_TIMERS : without(this.#timers, effect.timer);
+          this.#timers =
+            effect.timer === '*' ? NO_TIMERS : withoutTimer(this.#timers, effect.timer);
           break;
         case 'affect':
           assert(this.#model.affect !== undefined, 'this network takes no orders');
-          this.#react(this.#model.affect(this.#network, effect.message));
+          this.#applyResult(this.#model.affect(this.#network, effect.message));
           break;
         case 'note':
           this.#notes.add(effect.note);
@@ -241,25 +250,25 @@ export class Kernel<S extends System> {
     }
   }
 
-  #enqueue(envelope: Envelope<Message>, link: Link): void {
+  #enqueue(envelope: Envelope<Message>, link: ActorLink): void {
     this.#queue.push({ atUs: envelope.atUs, order: envelope.order, envelope, link });
   }
 
-  #nextRandom(link: Link): number {
+  #nextRandom(link: ActorLink): number {
     const ordinal = this.#ordinals.get(link.index) ?? 0;
     this.#ordinals.set(link.index, ordinal + 1);
-    return draw(link.key, ordinal);
+    return randomAt(link.key, ordinal);
   }
 
-  #send(from: ActorId, self: Entry, to: ActorId, message: Message): void {
+  #send(from: ActorId, self: ActorEntry, to: ActorId, message: Message): void {
     const link = this.#directory.link(self, to, message.type);
     const random = this.#nextRandom(link);
-    const { network, delayUs, lost, againUs } = this.#model.transmit(this.#network, {
+    const { network, delayUs, lost, duplicateUs } = this.#model.transmit(this.#network, {
       from,
       to,
       message,
-      delayRandom: redraw(random, DELAY),
-      lossRandom: redraw(random, LOSS),
+      delayRandom: deriveRandom(random, DELAY_SALT),
+      lossRandom: deriveRandom(random, LOSS_SALT),
     });
     this.#network = network;
     const envelope = this.#createEnvelope(
@@ -273,30 +282,30 @@ export class Kernel<S extends System> {
     );
     this.#enqueue(envelope, link);
     this.#sent.add(envelope);
-    if (againUs === null) return;
-    const again = this.#createEnvelope(
+    if (duplicateUs === null) return;
+    const duplicate = this.#createEnvelope(
       from,
       to,
       message,
-      this.#nowUs + againUs,
+      this.#nowUs + duplicateUs,
       random,
       null,
       lost,
     );
-    this.#enqueue(again, link);
-    this.#sent.add(again);
+    this.#enqueue(duplicate, link);
+    this.#sent.add(duplicate);
   }
 
-  #post(to: ActorId, message: Message): void {
-    const link = this.#directory.link(this.#outside, to, message.type);
+  #sendExternal(to: ActorId, message: Message): void {
+    const link = this.#directory.link(this.#externalSender, to, message.type);
     const random = this.#nextRandom(link);
     this.#enqueue(
-      this.#createEnvelope(OUTSIDE, to, message, this.#nowUs, random, null, null),
+      this.#createEnvelope(EXTERNAL_SENDER, to, message, this.#nowUs, random, null, null),
       link,
     );
   }
 
-  #arm(id: ActorId, self: Entry, timer: string, delay: Delay, message: Message): void {
+  #arm(id: ActorId, self: ActorEntry, timer: string, delay: TimerDelay, message: Message): void {
     const link = this.#directory.timerLink(self, id, timer);
     const random = this.#nextRandom(link);
     const atUs = this.#nowUs + this.#delayUs(delay, id, random);
@@ -305,14 +314,14 @@ export class Kernel<S extends System> {
     this.#timers = withTimer(this.#timers, { name: timer, order: envelope.order });
   }
 
-  #delayUs(delay: Delay, id: ActorId, random: number): Micros {
+  #delayUs(delay: TimerDelay, id: ActorId, random: number): Micros {
     if (typeof delay === 'number') return delay;
-    const delayRandom = redraw(random, DELAY);
+    const delayRandom = deriveRandom(random, DELAY_SALT);
     if ('table' in delay) {
-      const drawn = this.#model.sample(delay.table, id, this.#network, delayRandom);
+      const drawn = this.#model.sampleLatency(delay.table, id, this.#network, delayRandom);
       return Math.floor((drawn * (delay.permille ?? 1000)) / 1000) + (delay.extraUs ?? 0);
     }
-    return delay.fromUs + below(delayRandom, delay.toUs - delay.fromUs);
+    return delay.fromUs + randomIntBelow(delayRandom, delay.toUs - delay.fromUs);
   }
 
   #createEnvelope(
@@ -333,14 +342,14 @@ export class Kernel<S extends System> {
       to,
       sentUs: this.#nowUs,
       atUs,
-      random: redraw(random, CHOICE),
+      random: deriveRandom(random, CHOICE_SALT),
       timer,
       lost,
     };
   }
 
   /** The next live flight; forgets timers that were disarmed or armed anew since. */
-  #peek(): Queued | null {
+  #peek(): QueuedEnvelope | null {
     if (this.#next !== undefined) return this.#next;
     let first = this.#queue.first;
     while (first !== undefined && !this.#isLive(first)) {
@@ -351,7 +360,7 @@ export class Kernel<S extends System> {
     return this.#next;
   }
 
-  #isLive({ envelope, link, order }: Queued): boolean {
+  #isLive({ envelope, link, order }: QueuedEnvelope): boolean {
     if (envelope.timer === null) return true;
     const { index } = this.#directory.receiver(link, envelope.to);
     const timers = this.#actors.get(index)?.timers ?? NO_TIMERS;
@@ -359,13 +368,14 @@ export class Kernel<S extends System> {
     return false;
   }
 
-  #happened(envelope: Envelope<Message>, what: number, accepted: boolean): SimEvent<S> {
+  #recordEvent(envelope: Envelope<Message>, eventHash: number, accepted: boolean): SimEvent<S> {
     const notes = this.#notes.take();
     const sent = this.#sent.take();
-    let a = mix(mix(mix(this.#hashA, this.#nowUs), what), accepted ? 1 : 0);
-    for (const note of notes) a = mixNote(mix(a, this.#directory.hash(note.type)), note);
+    let a = mixHash(mixHash(mixHash(this.#hashA, this.#nowUs), eventHash), accepted ? 1 : 0);
+    for (const note of notes)
+      a = mixNoteIntoHash(mixHash(a, this.#directory.hash(note.type)), note);
     this.#hashA = a;
-    this.#hashB = mix(mix(this.#hashB, envelope.order), sent.length ^ envelope.random);
+    this.#hashB = mixHash(mixHash(this.#hashB, envelope.order), sent.length ^ envelope.random);
     // Charts are untyped to the engine: that they send and tell what their system says is taken on trust here.
     return {
       count: this.#count,
@@ -412,9 +422,9 @@ export class Kernel<S extends System> {
    * Another run that has the same past and from here on only what is given: nothing it does is felt here.
    * Chance is keyed by identity, so that what the two still have in common happens to both alike.
    */
-  fork(later: readonly S['intervention'][]): Kernel<S> {
+  fork(futureInterventions: readonly S['intervention'][]): Kernel<S> {
     const applied = this.#interventions.slice(0, this.#applied);
-    const all = [...applied, ...later];
+    const all = [...applied, ...futureInterventions];
     const fork = new Kernel(this.#model, this.#seed, all, this.#driver, this.#directory);
     fork.restore(this.save());
     return fork;

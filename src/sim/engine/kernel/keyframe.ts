@@ -1,15 +1,15 @@
 import type { AnyMachineSnapshot, AnyStateMachine } from 'xstate';
-import type { Saved } from '../containers/cow-array.ts';
+import type { CowArraySnapshot } from '../containers/cow-array.ts';
 import type { Position } from '../time.ts';
-import type { Armed } from './armed.ts';
-import type { Queued } from './queue.ts';
+import type { ArmedTimer } from './armed.ts';
+import type { QueuedEnvelope } from './queue.ts';
 
 /** A running actor: where its chart is, what it knows, and which of its timers are armed. */
 export interface Actor {
   readonly machine: AnyStateMachine;
   readonly snapshot: AnyMachineSnapshot;
   readonly context: unknown;
-  readonly timers: readonly Armed[];
+  readonly timers: readonly ArmedTimer[];
 }
 
 /** A moment of a run that can be returned to. References only: nothing is cloned. */
@@ -21,7 +21,7 @@ export interface Keyframe<N> {
   readonly network: N;
   readonly hashA: number;
   readonly hashB: number;
-  readonly queue: readonly Queued[];
-  readonly actors: Saved<Actor>;
-  readonly ordinals: Saved<number>;
+  readonly queue: readonly QueuedEnvelope[];
+  readonly actors: CowArraySnapshot<Actor>;
+  readonly ordinals: CowArraySnapshot<number>;
 }

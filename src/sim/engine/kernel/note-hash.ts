@@ -1,13 +1,13 @@
 import type { Note } from '../effect.ts';
-import { mix } from '../random/chance.ts';
+import { mixHash } from '../random/chance.ts';
 
 /** Folds a note's numbers into a hash: LSNs, counts and times, whatever the note has. */
-export function mixNote(hash: number, note: Note): number {
+export function mixNoteIntoHash(hash: number, note: Note): number {
   let h = hash;
   const fields = note as unknown as Readonly<Record<string, unknown>>;
   for (const name in fields) {
     const value = fields[name];
-    if (typeof value === 'number') h = mix(h, value);
+    if (typeof value === 'number') h = mixHash(h, value);
   }
   return h;
 }

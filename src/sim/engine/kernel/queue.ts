@@ -1,6 +1,6 @@
 import type { Message } from '../effect.ts';
 import type { Envelope } from '../happening.ts';
-import type { Link } from '../random/directory.ts';
+import type { ActorLink } from '../random/directory.ts';
 import type { Micros } from '../time.ts';
 
 /** What a queue orders by. */
@@ -10,9 +10,9 @@ interface Timed {
 }
 
 /** A flight as it waits, with the link that it travels. */
-export interface Queued extends Timed {
+export interface QueuedEnvelope extends Timed {
   readonly envelope: Envelope<Message>;
-  readonly link: Link;
+  readonly link: ActorLink;
 }
 
 /** A binary heap of flights, earliest first, ties in order of scheduling. */
@@ -39,7 +39,7 @@ export class EnvelopeQueue<T extends Timed> {
     while (hole > 0) {
       const parent = (hole - 1) >> 1;
       const above = items[parent];
-      if (above === undefined || before(above, item)) break;
+      if (above === undefined || isEarlier(above, item)) break;
       items[hole] = above;
       hole = parent;
     }
@@ -50,11 +50,11 @@ export class EnvelopeQueue<T extends Timed> {
     const items = this.#items;
     const top = items[0];
     const last = items.pop();
-    if (last !== undefined && items.length > 0) this.#sink(last);
+    if (last !== undefined && items.length > 0) this.#siftDown(last);
     return top;
   }
 
-  #sink(item: T): void {
+  #siftDown(item: T): void {
     const items = this.#items;
     const size = items.length;
     let hole = 0;
@@ -63,11 +63,11 @@ export class EnvelopeQueue<T extends Timed> {
       let earliest = items[child];
       if (earliest === undefined) break;
       const right = child + 1 < size ? items[child + 1] : undefined;
-      if (right !== undefined && before(right, earliest)) {
+      if (right !== undefined && isEarlier(right, earliest)) {
         earliest = right;
         child++;
       }
-      if (before(item, earliest)) break;
+      if (isEarlier(item, earliest)) break;
       items[hole] = earliest;
       hole = child;
     }
@@ -84,5 +84,5 @@ export class EnvelopeQueue<T extends Timed> {
   }
 }
 
-const before = (a: Timed, b: Timed): boolean =>
+const isEarlier = (a: Timed, b: Timed): boolean =>
   a.atUs < b.atUs || (a.atUs === b.atUs && a.order < b.order);

@@ -1,25 +1,25 @@
 import type { ActorId } from '../effect.ts';
-import { hashText, mix } from './chance.ts';
+import { hashText, mixHash } from './chance.ts';
 
 /** A directed pair of actors and a kind of message: the identity that chance is keyed by. */
-export interface Link {
+export interface ActorLink {
   readonly index: number;
   readonly key: number;
   /** Its receiver, from the first arrival on: no event has to find it by name. */
-  to: Entry | null;
+  to: ActorEntry | null;
   /** The type of the message that arrived last, and its hash with the receiver's. */
   type: string;
   hash: number;
 }
 
 /** An actor's number, its name's hash, and the links that start at it. */
-export interface Entry {
+export interface ActorEntry {
   readonly index: number;
   readonly hash: number;
   /** By receiver, then by kind. */
-  readonly links: Map<ActorId, Map<string, Link>>;
+  readonly links: Map<ActorId, Map<string, ActorLink>>;
   /** Those that lead back to it, as its timers' do. */
-  readonly selfLinks: Map<string, Link>;
+  readonly selfLinks: Map<string, ActorLink>;
 }
 
 /**
@@ -27,7 +27,7 @@ export interface Entry {
  * those draw from one sequence, in the order they are armed, or a run would need more memory the longer it
  * lasts.
  */
-function familyOf(kind: string): string {
+function stripSerialSuffix(kind: string): string {
   const at = kind.indexOf(' #');
   return at < 0 ? kind : kind.slice(0, at);
 }
@@ -36,21 +36,21 @@ function familyOf(kind: string): string {
  * Small numbers for actors and links. Only ever grows and holds nothing that depends on time, so it
  * needs no place in keyframes; which number a thing gets never reaches a result.
  */
-export class Directory {
+export class ActorDirectory {
   readonly #seed: number;
-  readonly #entries = new Map<ActorId, Entry>();
+  readonly #entries = new Map<ActorId, ActorEntry>();
   readonly #names: ActorId[] = [];
   readonly #hashes = new Map<string, number>();
-  #links = 0;
+  #linkCount = 0;
 
   constructor(seed: number) {
     this.#seed = seed;
   }
 
-  entry(id: ActorId): Entry {
+  entry(id: ActorId): ActorEntry {
     let entry = this.#entries.get(id);
     if (entry === undefined) {
-      const selfLinks = new Map<string, Link>();
+      const selfLinks = new Map<string, ActorLink>();
       entry = {
         index: this.#names.length,
         hash: hashText(id),
@@ -73,41 +73,49 @@ export class Directory {
     return this.#names;
   }
 
-  link(from: Entry, to: ActorId, kind: string): Link {
+  link(from: ActorEntry, to: ActorId, kind: string): ActorLink {
     let kinds = from.links.get(to);
     if (kinds === undefined) {
       kinds = new Map();
       from.links.set(to, kinds);
     }
-    return kinds.get(kind) ?? this.#linkOf(kinds, from, to, familyOf(kind));
+    return kinds.get(kind) ?? this.#getOrCreateLink(kinds, from, to, stripSerialSuffix(kind));
   }
 
-  timerLink(self: Entry, id: ActorId, timer: string): Link {
-    return self.selfLinks.get(timer) ?? this.#linkOf(self.selfLinks, self, id, familyOf(timer));
+  timerLink(self: ActorEntry, id: ActorId, timer: string): ActorLink {
+    return (
+      self.selfLinks.get(timer) ??
+      this.#getOrCreateLink(self.selfLinks, self, id, stripSerialSuffix(timer))
+    );
   }
 
   /** Who is at the end of a link. */
-  receiver(link: Link, id: ActorId): Entry {
+  receiver(link: ActorLink, id: ActorId): ActorEntry {
     link.to ??= this.entry(id);
     return link.to;
   }
 
   /** The hash of what arrives over a link, and where. */
-  arrival(link: Link, type: string, to: Entry): number {
+  arrivalHash(link: ActorLink, type: string, to: ActorEntry): number {
     if (link.type !== type) {
       link.type = type;
-      link.hash = mix(this.hash(type), to.hash);
+      link.hash = mixHash(this.hash(type), to.hash);
     }
     return link.hash;
   }
 
-  #linkOf(kinds: Map<string, Link>, from: Entry, to: ActorId, family: string): Link {
+  #getOrCreateLink(
+    kinds: Map<string, ActorLink>,
+    from: ActorEntry,
+    to: ActorId,
+    family: string,
+  ): ActorLink {
     let link = kinds.get(family);
     if (link === undefined) {
-      const pair = mix(mix(this.#seed, from.hash), hashText(to));
+      const pair = mixHash(mixHash(this.#seed, from.hash), hashText(to));
       link = {
-        index: this.#links++,
-        key: mix(pair, hashText(family)),
+        index: this.#linkCount++,
+        key: mixHash(pair, hashText(family)),
         to: null,
         type: '',
         hash: 0,

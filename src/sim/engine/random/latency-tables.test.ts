@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { deviationsAt, HOPS, tableOf } from '../../../../scripts/tables/latency-tables.ts';
-import { draw, hashText } from './chance.ts';
+import { hashText, randomAt } from './chance.ts';
 import { LATENCY_TABLES, type LatencyTableName } from './latency-tables.ts';
-import { QUANTILE_COUNT, quantileAt } from './quantiles.ts';
+import { QUANTILE_COUNT, sampleDurationUs } from './quantiles.ts';
 
 const randomAtQuantile = (rank: number): number => Math.floor(rank * 2 ** 32);
 const names = Object.keys(LATENCY_TABLES) as readonly LatencyTableName[];
@@ -11,8 +11,8 @@ describe('the latency tables', () => {
   it.each(names)('%s has the median and the 99th percentile it is made from', (name) => {
     const { medianUs, p99Us } = HOPS[name];
     const within = (us: number) => Math.max(1, us / 100);
-    const median = quantileAt(LATENCY_TABLES[name], randomAtQuantile(0.5));
-    const p99 = quantileAt(LATENCY_TABLES[name], randomAtQuantile(0.99));
+    const median = sampleDurationUs(LATENCY_TABLES[name], randomAtQuantile(0.5));
+    const p99 = sampleDurationUs(LATENCY_TABLES[name], randomAtQuantile(0.99));
     expect(Math.abs(median - medianUs)).toBeLessThanOrEqual(within(medianUs));
     expect(Math.abs(p99 - p99Us)).toBeLessThanOrEqual(within(p99Us));
   });
@@ -54,8 +54,8 @@ describe('the latency tables', () => {
 function commitLatency(zones: number, tailPermille: number): readonly [number, number] {
   const samples = 20_000;
   let ordinal = 0;
-  const random = () => draw(hashText('commit'), ordinal++);
-  const took = (name: LatencyTableName) => quantileAt(LATENCY_TABLES[name], random());
+  const random = () => randomAt(hashText('commit'), ordinal++);
+  const took = (name: LatencyTableName) => sampleDurationUs(LATENCY_TABLES[name], random());
   const commit = () => {
     const build = took('build');
     const acks = Array.from({ length: zones * 2 }, (_, segment) => {

@@ -1,4 +1,4 @@
-import { type Quantiles, rising } from './quantiles.ts';
+import { type QuantileTable, quantilesFromDeltas } from './quantiles.ts';
 
 export type LatencyTableName =
   | 'build'
@@ -11,8 +11,8 @@ export type LatencyTableName =
   | 'ebs';
 
 /** How long each kind of hop takes. Made by `scripts/tables/latency-tables.ts`: change that instead. */
-export const LATENCY_TABLES: Readonly<Record<LatencyTableName, Quantiles>> = {
-  build: rising([
+export const LATENCY_TABLES: Readonly<Record<LatencyTableName, QuantileTable>> = {
+  build: quantilesFromDeltas([
     14, 7, 3, 3, 2, 2, 2, 2, 1, 2, 2, 1, 2, 2, 1, 2, 2, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 2, 1, 1, 2, 1,
     2, 1, 0, 1, 1, 1, 1, 1, 1, 1, 1, 1, 2, 1, 1, 2, 1, 1, 1, 1, 0, 1, 1, 1, 1, 1, 1, 1, 2, 1, 1, 2,
     1, 1, 1, 1, 0, 1, 1, 1, 1, 1, 2, 1, 1, 1, 2, 1, 2, 0, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 2, 1, 2,
@@ -23,7 +23,7 @@ export const LATENCY_TABLES: Readonly<Record<LatencyTableName, Quantiles>> = {
     2, 1, 1, 1, 2, 1, 1, 2, 1, 2, 1, 2, 2, 2, 2, 2, 2, 2, 3, 3, 3, 3, 4, 4, 4, 5, 6, 8, 8, 12, 17,
     29, 31,
   ]),
-  sameAz: rising([
+  sameAz: quantilesFromDeltas([
     35, 16, 8, 6, 6, 4, 5, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 2, 2, 3, 2, 2, 3, 2, 3, 3, 2, 3, 3, 3, 4,
     3, 4, 2, 1, 2, 3, 2, 2, 2, 2, 3, 3, 2, 3, 3, 3, 3, 4, 2, 1, 2, 2, 2, 3, 2, 2, 2, 3, 3, 2, 3, 3,
     4, 3, 2, 2, 2, 2, 2, 2, 2, 2, 3, 2, 3, 3, 3, 3, 3, 4, 2, 1, 2, 2, 3, 2, 2, 2, 3, 3, 2, 3, 3, 3,
@@ -34,7 +34,7 @@ export const LATENCY_TABLES: Readonly<Record<LatencyTableName, Quantiles>> = {
     4, 5, 2, 3, 3, 3, 3, 3, 3, 3, 3, 4, 4, 4, 4, 4, 5, 5, 5, 6, 6, 7, 7, 8, 9, 10, 12, 13, 16, 20,
     26, 37, 65, 68,
   ]),
-  crossAz: rising([
+  crossAz: quantilesFromDeltas([
     147, 58, 31, 22, 19, 17, 16, 14, 15, 14, 13, 14, 13, 14, 14, 14, 15, 7, 8, 8, 8, 8, 8, 9, 9, 9,
     9, 10, 10, 10, 11, 12, 12, 6, 7, 6, 7, 7, 8, 7, 8, 8, 9, 9, 9, 10, 10, 11, 11, 6, 6, 6, 7, 7, 7,
     7, 7, 8, 9, 8, 9, 10, 10, 10, 11, 6, 6, 6, 7, 7, 6, 8, 7, 8, 8, 9, 9, 9, 10, 11, 11, 6, 6, 6, 7,
@@ -46,7 +46,7 @@ export const LATENCY_TABLES: Readonly<Record<LatencyTableName, Quantiles>> = {
     8, 8, 9, 9, 9, 10, 10, 10, 12, 11, 13, 13, 13, 15, 16, 17, 18, 20, 21, 24, 26, 29, 34, 39, 46,
     58, 75, 107, 189, 194,
   ]),
-  persist: rising([
+  persist: quantilesFromDeltas([
     8, 8, 5, 5, 4, 3, 4, 4, 4, 3, 4, 4, 5, 4, 5, 5, 5, 3, 3, 3, 3, 3, 3, 4, 3, 4, 4, 5, 4, 5, 5, 6,
     5, 4, 3, 3, 4, 3, 4, 4, 5, 4, 5, 5, 5, 5, 6, 7, 7, 3, 4, 4, 4, 4, 5, 5, 5, 5, 5, 6, 6, 7, 7, 7,
     8, 4, 5, 4, 5, 5, 5, 6, 6, 6, 6, 7, 7, 8, 8, 8, 10, 4, 6, 5, 5, 6, 6, 7, 6, 7, 8, 8, 8, 9, 9,
@@ -58,7 +58,7 @@ export const LATENCY_TABLES: Readonly<Record<LatencyTableName, Quantiles>> = {
     25, 27, 29, 15, 15, 17, 17, 17, 19, 19, 20, 21, 22, 24, 25, 26, 28, 30, 31, 34, 37, 40, 44, 48,
     54, 60, 68, 79, 93, 113, 142, 190, 281, 520, 572,
   ]),
-  pageRead: rising([
+  pageRead: quantilesFromDeltas([
     17, 16, 10, 8, 8, 7, 7, 7, 7, 7, 7, 7, 8, 8, 8, 9, 9, 5, 5, 5, 6, 5, 6, 6, 7, 6, 7, 8, 7, 9, 9,
     9, 10, 5, 6, 6, 6, 6, 6, 7, 7, 8, 8, 8, 9, 9, 10, 11, 11, 6, 7, 6, 7, 7, 7, 8, 8, 9, 9, 10, 10,
     10, 12, 12, 13, 7, 7, 8, 7, 9, 8, 9, 9, 10, 11, 10, 12, 12, 13, 14, 15, 8, 8, 9, 9, 9, 10, 10,
@@ -71,7 +71,7 @@ export const LATENCY_TABLES: Readonly<Record<LatencyTableName, Quantiles>> = {
     29, 31, 32, 34, 35, 38, 41, 42, 46, 49, 54, 57, 63, 69, 77, 86, 98, 112, 133, 160, 202, 269,
     397, 729, 796,
   ]),
-  applyRecord: rising([
+  applyRecord: quantilesFromDeltas([
     1, 1, 0, 0, 1, 0, 0, 0, 0, 1, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0,
     0, 1, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0,
     0, 1, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 1, 0,
@@ -82,7 +82,7 @@ export const LATENCY_TABLES: Readonly<Record<LatencyTableName, Quantiles>> = {
     0, 1, 0, 0, 0, 1, 0, 0, 0, 1, 0, 0, 1, 0, 1, 0, 1, 0, 1, 0, 1, 0, 1, 1, 1, 1, 1, 2, 2, 2, 4, 7,
     6,
   ]),
-  client: rising([
+  client: quantilesFromDeltas([
     66, 33, 17, 13, 12, 10, 9, 10, 8, 9, 9, 8, 9, 9, 9, 9, 10, 5, 5, 5, 5, 6, 5, 6, 6, 6, 7, 6, 7,
     7, 8, 8, 8, 5, 4, 5, 5, 5, 5, 5, 6, 5, 6, 7, 6, 7, 7, 8, 8, 5, 4, 5, 4, 5, 5, 6, 5, 6, 6, 6, 7,
     7, 7, 8, 8, 5, 4, 5, 5, 5, 5, 5, 6, 6, 6, 6, 7, 7, 8, 8, 8, 5, 5, 4, 5, 6, 5, 5, 6, 6, 7, 6, 7,
@@ -93,7 +93,7 @@ export const LATENCY_TABLES: Readonly<Record<LatencyTableName, Quantiles>> = {
     8, 9, 9, 9, 10, 11, 11, 12, 13, 6, 7, 8, 7, 8, 8, 8, 9, 9, 9, 10, 11, 11, 12, 12, 13, 14, 16,
     16, 18, 19, 22, 24, 27, 30, 36, 43, 53, 70, 100, 177, 185,
   ]),
-  ebs: rising([
+  ebs: quantilesFromDeltas([
     117, 74, 43, 33, 29, 27, 25, 25, 24, 24, 24, 24, 24, 26, 26, 27, 28, 15, 15, 15, 16, 16, 17, 17,
     19, 18, 20, 20, 22, 22, 24, 25, 27, 13, 15, 15, 15, 16, 17, 17, 18, 19, 19, 21, 22, 23, 24, 26,
     27, 15, 14, 16, 16, 17, 17, 18, 19, 20, 20, 22, 23, 24, 26, 27, 29, 15, 16, 16, 17, 18, 18, 19,

@@ -1,8 +1,8 @@
 import { setup } from 'xstate';
 import type { RunSession } from '../../database/turn.ts';
-import { protocolActions, step } from '../../engine/charts/step.ts';
-import { type Delivery, disarm, type Outcome } from '../../engine/effect.ts';
-import type { Signal, Signals } from '../../engine/signal.ts';
+import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
+import { type Delivery, disarm, type RuleResult } from '../../engine/effect.ts';
+import type { Signal, SignalDelivery } from '../../engine/signal.ts';
 import type {
   AllRead,
   Hello,
@@ -52,16 +52,19 @@ import {
 import { flushDue, giveUp, staged, written } from './mysql-writes.ts';
 
 /** Power is back: who is active now? */
-const startRoleRequests = (mysql: Mysql): Outcome<Mysql> => [mysql, greeting(mysql)];
+const startRoleRequests = (mysql: Mysql): RuleResult<Mysql> => [mysql, greeting(mysql)];
 
 /** Nobody took over. */
-const resume = (mysql: Mysql, delivery: Delivery<Role>): Outcome<Mysql> => {
+const resume = (mysql: Mysql, delivery: Delivery<Role>): RuleResult<Mysql> => {
   const [next, effects] = beginRecovery(mysql, delivery);
   return [next, [disarm('hello'), ...effects]];
 };
 
 /** The other one is active: wait for what it has to say. */
-const follow = (mysql: Mysql): Outcome<Mysql> => [{ ...mysql, role: 'standby' }, [disarm('hello')]];
+const follow = (mysql: Mysql): RuleResult<Mysql> => [
+  { ...mysql, role: 'standby' },
+  [disarm('hello')],
+];
 
 type MysqlEvent =
   | Delivery<Query>
@@ -77,7 +80,7 @@ type MysqlEvent =
   | Delivery<Role>
   | Delivery<Sync>
   | Delivery<Omit<Sync, 'type'> & Signal<'COPIED'>>
-  | Signals<
+  | SignalDelivery<
       | 'FLUSH'
       | 'PURGE'
       | 'GIVE_UP'
@@ -110,10 +113,10 @@ const chart = setup({
 /** Nothing runs. */
 const down = chart.createStateConfig({
   on: {
-    QUERY: { actions: step(refuse) },
+    QUERY: { actions: ruleAction(refuse) },
     RESTORE: [
-      { guard: 'alone', target: 'recovering', actions: step(beginRecovery) },
-      { target: 'starting', actions: step(startRoleRequests) },
+      { guard: 'alone', target: 'recovering', actions: ruleAction(beginRecovery) },
+      { target: 'starting', actions: ruleAction(startRoleRequests) },
     ],
   },
 });
@@ -127,76 +130,79 @@ const instance = (initial: 'open' | 'standing by') =>
     states: {
       open: {
         on: {
-          QUERY: { actions: step(startStatement) },
-          RUN: { actions: step(runStatement) },
-          RAW: { actions: step(writeRaw) },
-          WRITTEN: { actions: step(written) },
-          STAGED: [{ guard: 'awaited', actions: step(confirmed) }, { actions: step(staged) }],
-          PAGE_READ: { actions: step(pageRead) },
-          FLUSH: { actions: step(flushDue) },
-          PURGE: { actions: step(purge) },
-          GIVE_UP: { actions: step(giveUp) },
-          BEAT: { actions: step(beat) },
-          HELLO: { actions: step(readmit) },
-          READY: { actions: step(startSync) },
-          ALL_READ: { actions: step(copyOver) },
-          SYNCED: { actions: step(inSync) },
-          VOLUME_UP: { actions: step(repeatWrites) },
-          CRASH: { target: 'down', actions: step(crash) },
+          QUERY: { actions: ruleAction(startStatement) },
+          RUN: { actions: ruleAction(runStatement) },
+          RAW: { actions: ruleAction(writeRaw) },
+          WRITTEN: { actions: ruleAction(written) },
+          STAGED: [
+            { guard: 'awaited', actions: ruleAction(confirmed) },
+            { actions: ruleAction(staged) },
+          ],
+          PAGE_READ: { actions: ruleAction(pageRead) },
+          FLUSH: { actions: ruleAction(flushDue) },
+          PURGE: { actions: ruleAction(purge) },
+          GIVE_UP: { actions: ruleAction(giveUp) },
+          BEAT: { actions: ruleAction(beat) },
+          HELLO: { actions: ruleAction(readmit) },
+          READY: { actions: ruleAction(startSync) },
+          ALL_READ: { actions: ruleAction(copyOver) },
+          SYNCED: { actions: ruleAction(inSync) },
+          VOLUME_UP: { actions: ruleAction(repeatWrites) },
+          CRASH: { target: 'down', actions: ruleAction(crash) },
         },
       },
       recovering: {
         on: {
-          QUERY: { actions: step(refuse) },
-          LOG_READ: { actions: step(logRead) },
-          PAGE_READ: { actions: step(pageForReplay) },
-          REPLAY: { actions: step(replay) },
-          WRITTEN: { actions: step(writtenInRecovery) },
-          OPEN: { target: 'open', actions: step(open) },
-          BEAT: { actions: step(beat) },
-          HELLO: { actions: step(greet) },
-          VOLUME_UP: { actions: step(retryRecoveryIo) },
-          CRASH: { target: 'down', actions: step(crash) },
+          QUERY: { actions: ruleAction(refuse) },
+          LOG_READ: { actions: ruleAction(logRead) },
+          PAGE_READ: { actions: ruleAction(pageForReplay) },
+          REPLAY: { actions: ruleAction(replay) },
+          WRITTEN: { actions: ruleAction(writtenInRecovery) },
+          OPEN: { target: 'open', actions: ruleAction(open) },
+          BEAT: { actions: ruleAction(beat) },
+          HELLO: { actions: ruleAction(greet) },
+          VOLUME_UP: { actions: ruleAction(retryRecoveryIo) },
+          CRASH: { target: 'down', actions: ruleAction(crash) },
         },
       },
       'standing by': {
         on: {
-          QUERY: { actions: step(refuse) },
-          STAGE: { actions: step(stage) },
-          WRITTEN: { actions: step(stored) },
-          HEARTBEAT: { actions: step(resetFailoverTimer) },
-          HELLO: { actions: step(greet) },
-          VOLUME_UP: { actions: step(repeatWrites) },
-          SILENCE: { target: 'recovering', actions: step(takeOver) },
-          PREPARE: { target: 'resyncing', actions: step(prepare) },
-          CRASH: { target: 'down', actions: step(crash) },
+          QUERY: { actions: ruleAction(refuse) },
+          STAGE: { actions: ruleAction(stage) },
+          WRITTEN: { actions: ruleAction(stored) },
+          HEARTBEAT: { actions: ruleAction(resetFailoverTimer) },
+          HELLO: { actions: ruleAction(greet) },
+          VOLUME_UP: { actions: ruleAction(repeatWrites) },
+          SILENCE: { target: 'recovering', actions: ruleAction(takeOver) },
+          PREPARE: { target: 'resyncing', actions: ruleAction(prepare) },
+          CRASH: { target: 'down', actions: ruleAction(crash) },
         },
       },
       resyncing: {
         on: {
-          QUERY: { actions: step(refuse) },
-          PREPARE: { actions: step(prepare) },
-          STAGE: { actions: step(stage) },
-          WRITTEN: { actions: step(stored) },
-          SYNC: { actions: step(receiveCopy) },
-          COPIED: { actions: step(writeCopy) },
-          HELLO: { actions: step(greet) },
-          VOLUME_UP: { actions: step(repeatWrites) },
-          IN_SYNC: { target: 'standing by', actions: step(resetFailoverTimer) },
-          CRASH: { target: 'down', actions: step(crash) },
+          QUERY: { actions: ruleAction(refuse) },
+          PREPARE: { actions: ruleAction(prepare) },
+          STAGE: { actions: ruleAction(stage) },
+          WRITTEN: { actions: ruleAction(stored) },
+          SYNC: { actions: ruleAction(receiveCopy) },
+          COPIED: { actions: ruleAction(writeCopy) },
+          HELLO: { actions: ruleAction(greet) },
+          VOLUME_UP: { actions: ruleAction(repeatWrites) },
+          IN_SYNC: { target: 'standing by', actions: ruleAction(resetFailoverTimer) },
+          CRASH: { target: 'down', actions: ruleAction(crash) },
         },
       },
       starting: {
         on: {
-          QUERY: { actions: step(refuse) },
-          SAY_HELLO: { actions: step(retryRoleRequest) },
-          HELLO: { actions: step(greet) },
+          QUERY: { actions: ruleAction(refuse) },
+          SAY_HELLO: { actions: ruleAction(retryRoleRequest) },
+          HELLO: { actions: ruleAction(greet) },
           ROLE: [
-            { guard: 'isActive', target: 'recovering', actions: step(resume) },
-            { target: 'resyncing', actions: step(follow) },
+            { guard: 'isActive', target: 'recovering', actions: ruleAction(resume) },
+            { target: 'resyncing', actions: ruleAction(follow) },
           ],
-          PREPARE: { target: 'resyncing', actions: step(prepare) },
-          CRASH: { target: 'down', actions: step(crash) },
+          PREPARE: { target: 'resyncing', actions: ruleAction(prepare) },
+          CRASH: { target: 'down', actions: ruleAction(crash) },
         },
       },
       down,

@@ -2,7 +2,7 @@ import type { PageNo, SessionId } from '../../database/ids.ts';
 import { admit } from '../../database/install.ts';
 import { cached } from '../../database/pages/page-cache.ts';
 import { runSoon } from '../../database/turn.ts';
-import { type Delivery, type Effect, type Outcome, send } from '../../engine/effect.ts';
+import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
 import type { PageRead, Reading, ReadVolume } from '../messages.ts';
@@ -35,7 +35,7 @@ export function fetchPage(
 }
 
 /** The page is here. It may only push out pages that are on the volumes: page LSN at or below the checkpoint. */
-export function pageRead(mysql: Mysql, { message }: Delivery<PageRead>): Outcome<Mysql> {
+export function pageRead(mysql: Mysql, { message }: Delivery<PageRead>): RuleResult<Mysql> {
   const { page } = message;
   const pending = mysql.reads.find((each) => each.page === page.no);
   if (pending === undefined) return [mysql, []];

@@ -11,7 +11,7 @@ import {
   type Delivery,
   disarm,
   type Effect,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
@@ -41,7 +41,7 @@ const LOST =
 const REFUSED = 'Cannot connect: this instance is down or still recovering.';
 
 /** What an instance knows only in memory is gone; clients that waited see their connections end. */
-export function crash(mysql: Mysql): Outcome<Mysql> {
+export function crash(mysql: Mysql): RuleResult<Mysql> {
   const effects: Effect[] = [disarm('*')];
   const waiting = new Set([...mysql.commits, ...(mysql.group?.commits ?? [])].map(sessionOf));
   each(mysql.db.sessions, (session, { work }) => {
@@ -67,7 +67,7 @@ const emptyDatabase = ({ setup }: Mysql, lsn: number, pages: readonly Page[] = [
 };
 
 /** Nobody is open here. */
-export const refuse = (mysql: Mysql, { message }: Delivery<Query>): Outcome<Mysql> => [
+export const refuse = (mysql: Mysql, { message }: Delivery<Query>): RuleResult<Mysql> => [
   mysql,
   [unanswered(message.session, REFUSED, true)],
 ];
@@ -76,7 +76,7 @@ export const refuse = (mysql: Mysql, { message }: Delivery<Query>): Outcome<Mysq
  * Recovery begins: read the redo log from the last checkpoint on. Unlike in Aurora, nothing is served
  * before it has been replayed (SIGMOD'17 §4.3).
  */
-export function beginRecovery(mysql: Mysql, { atUs }: Delivery): Outcome<Mysql> {
+export function beginRecovery(mysql: Mysql, { atUs }: Delivery): RuleResult<Mysql> {
   const next = cloneInstance(mysql);
   next.standby = 'lost';
   next.recovery = {
@@ -91,7 +91,7 @@ export function beginRecovery(mysql: Mysql, { atUs }: Delivery): Outcome<Mysql> 
 }
 
 /** The standby has heard nothing for too long: it becomes the active instance, with its own volumes. */
-export function takeOver(mysql: Mysql, delivery: Delivery<Signal<'SILENCE'>>): Outcome<Mysql> {
+export function takeOver(mysql: Mysql, delivery: Delivery<Signal<'SILENCE'>>): RuleResult<Mysql> {
   const next = cloneInstance(mysql);
   next.role = 'active';
   next.term = mysql.term + 1;
@@ -100,7 +100,7 @@ export function takeOver(mysql: Mysql, delivery: Delivery<Signal<'SILENCE'>>): O
 }
 
 /** The log is here: its pages are read and its records applied, in runs. */
-export function logRead(mysql: Mysql, { message }: Delivery<LogRead>): Outcome<Mysql> {
+export function logRead(mysql: Mysql, { message }: Delivery<LogRead>): RuleResult<Mysql> {
   const { checkpoint, records } = message;
   const { recovery } = mysql;
   if (recovery === null || recovery.checkpoint > 0) return [mysql, []];
@@ -135,7 +135,7 @@ function undoPages({ setup }: Mysql, { pages }: Recovery): readonly PageNo[] {
 }
 
 /** One page of a run is here. */
-export function pageForReplay(mysql: Mysql, { message }: Delivery<PageRead>): Outcome<Mysql> {
+export function pageForReplay(mysql: Mysql, { message }: Delivery<PageRead>): RuleResult<Mysql> {
   const { recovery } = mysql;
   const { page } = message;
   if (recovery === null || !recovery.awaited.includes(page.no)) return [mysql, []];
@@ -148,7 +148,7 @@ export function pageForReplay(mysql: Mysql, { message }: Delivery<PageRead>): Ou
 }
 
 /** A run is applied: each record to its page, unless the page has it already. */
-export function replay(mysql: Mysql, { atUs }: Delivery<Signal<'REPLAY'>>): Outcome<Mysql> {
+export function replay(mysql: Mysql, { atUs }: Delivery<Signal<'REPLAY'>>): RuleResult<Mysql> {
   const { recovery } = mysql;
   if (recovery === null) return [mysql, []];
   const run = runOf(recovery);
@@ -199,7 +199,7 @@ const lastLsn = ({ records, checkpoint }: Recovery): number =>
 export function writtenInRecovery(
   mysql: Mysql,
   { message, atUs }: Delivery<Written>,
-): Outcome<Mysql> {
+): RuleResult<Mysql> {
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
   const io = writtenHere(next, message, atUs, effects);
@@ -213,7 +213,7 @@ export function writtenInRecovery(
 }
 
 /** Open again. Transactions that the crash cut off are rolled back beside new work. */
-export function open(mysql: Mysql, { atUs }: Delivery<Signal<'OPEN'>>): Outcome<Mysql> {
+export function open(mysql: Mysql, { atUs }: Delivery<Signal<'OPEN'>>): RuleResult<Mysql> {
   const { recovery, setup } = mysql;
   const effects: Effect[] = [];
   if (recovery === null) return [mysql, effects];
@@ -245,7 +245,7 @@ export function open(mysql: Mysql, { atUs }: Delivery<Signal<'OPEN'>>): Outcome<
 }
 
 /** The volume is back while recovery needs it: everything that is missing is asked for again. */
-export function retryRecoveryIo(mysql: Mysql): Outcome<Mysql> {
+export function retryRecoveryIo(mysql: Mysql): RuleResult<Mysql> {
   const { recovery } = mysql;
   const [, writes] = repeatWrites(mysql);
   if (recovery === null) return [mysql, writes];

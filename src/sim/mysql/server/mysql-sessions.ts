@@ -7,7 +7,7 @@ import { oldestReadPoint, purgeStep } from '../../database/purge.ts';
 import { get } from '../../database/sorted-map.ts';
 import type { Progress } from '../../database/transactions/mini-transaction.ts';
 import { type RunSession, runSoon } from '../../database/turn.ts';
-import { arm, type Delivery, type Effect, type Outcome } from '../../engine/effect.ts';
+import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -25,7 +25,10 @@ type Part<K extends Progress['kind']> = Extract<Progress, { readonly kind: K }>;
 const PURGE_PAUSE_US = 500;
 
 /** A statement arrives on a connection; the connection is opened with the first one. */
-export function startStatement(mysql: Mysql, { message, atUs }: Delivery<Query>): Outcome<Mysql> {
+export function startStatement(
+  mysql: Mysql,
+  { message, atUs }: Delivery<Query>,
+): RuleResult<Mysql> {
   const { session, statement, text } = message;
   const { id, firstDatabase } = mysql.setup;
   if (hasWork(mysql.db, session)) return [mysql, []];
@@ -42,7 +45,7 @@ export function startStatement(mysql: Mysql, { message, atUs }: Delivery<Query>)
 export function runStatement(
   mysql: Mysql,
   { message, atUs }: Delivery<RunSession>,
-): Outcome<Mysql> {
+): RuleResult<Mysql> {
   if (!hasWork(mysql.db, message.session)) return [mysql, []];
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
@@ -127,7 +130,7 @@ function done(
 }
 
 /** A transaction of one log record, without statements: for measuring the five steps alone. */
-export function writeRaw(mysql: Mysql, { message, atUs }: Delivery<Raw>): Outcome<Mysql> {
+export function writeRaw(mysql: Mysql, { message, atUs }: Delivery<Raw>): RuleResult<Mysql> {
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
   if (cached(mysql.db.cache, message.page) === undefined) {
@@ -153,7 +156,7 @@ export function purgeSoon(mysql: Mutable<Mysql>, effects: Effect[]): void {
 }
 
 /** One step of purge: undo that no read view needs. It writes redo and dirties pages like any change. */
-export function purge(mysql: Mysql): Outcome<Mysql> {
+export function purge(mysql: Mysql): RuleResult<Mysql> {
   const oldest = Math.min(oldestReadPoint(mysql.db) ?? mysql.committed, mysql.committed);
   const step = purgeStep(mysql.db, oldest, mysql.committed);
   const effects: Effect[] = [];

@@ -5,7 +5,7 @@ import {
   disarm,
   type Effect,
   NO_EFFECTS,
-  type Outcome,
+  type RuleResult,
   send,
 } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
@@ -23,7 +23,7 @@ const HELLO_US = 1_000_000;
 const COPY_PAGE_US = 500;
 
 /** Step 4: a block from the active instance is written to the standby's own volume, which mirrors it (5). */
-export function stage(mysql: Mysql, { message, atUs }: Delivery<Stage>): Outcome<Mysql> {
+export function stage(mysql: Mysql, { message, atUs }: Delivery<Stage>): RuleResult<Mysql> {
   const { io, block } = message;
   const effects = [...listening(mysql)];
   const next = cloneInstance(mysql);
@@ -32,7 +32,7 @@ export function stage(mysql: Mysql, { message, atUs }: Delivery<Stage>): Outcome
 }
 
 /** Steps 4 and 5 are done: the active instance is told, and only then is the write complete. */
-export function stored(mysql: Mysql, { message }: Delivery<Written>): Outcome<Mysql> {
+export function stored(mysql: Mysql, { message }: Delivery<Written>): RuleResult<Mysql> {
   const io = get(mysql.ios, message.io);
   if (io === undefined) return [mysql, NO_EFFECTS];
   const next = cloneInstance(mysql);
@@ -50,14 +50,14 @@ function standbyAckFor(
 }
 
 /** The active instance lives: the moment at which this one takes over is put off. */
-export const resetFailoverTimer = (mysql: Mysql): Outcome<Mysql> => [mysql, listening(mysql)];
+export const resetFailoverTimer = (mysql: Mysql): RuleResult<Mysql> => [mysql, listening(mysql)];
 
 const listening = ({ setup }: Mysql): readonly Effect[] => [
   arm('watch', setup.takeOverUs, signal('SILENCE')),
 ];
 
 /** A sign of life, so that nobody takes over from an instance that has nothing to write. */
-export const beat = (mysql: Mysql): Outcome<Mysql> => [mysql, beating(mysql)];
+export const beat = (mysql: Mysql): RuleResult<Mysql> => [mysql, beating(mysql)];
 
 /** The sign of life, and the timer of the next. */
 export const beating = ({ setup }: Mysql): readonly Effect[] => [
@@ -66,7 +66,7 @@ export const beating = ({ setup }: Mysql): readonly Effect[] => [
 ];
 
 /** Power is back, but the other one may have taken over since: it is asked, again and again. */
-export const retryRoleRequest = (mysql: Mysql): Outcome<Mysql> => [mysql, greeting(mysql)];
+export const retryRoleRequest = (mysql: Mysql): RuleResult<Mysql> => [mysql, greeting(mysql)];
 
 /** Who one is and in which term, said to the other instance, again and again until that answers. */
 export function greeting({ setup, role, term }: Mysql): readonly Effect[] {
@@ -75,7 +75,7 @@ export function greeting({ setup, role, term }: Mysql): readonly Effect[] {
 }
 
 /** Asked by the other one who has just come back. */
-export function greet(mysql: Mysql, { message }: Delivery<Hello>): Outcome<Mysql> {
+export function greet(mysql: Mysql, { message }: Delivery<Hello>): RuleResult<Mysql> {
   const mine = message.role === 'standby' || message.term < mysql.term;
   const active = mysql.role === 'active' && mine;
   const role: Role = { type: 'ROLE', role: active ? 'standby' : 'active' };
@@ -83,7 +83,7 @@ export function greet(mysql: Mysql, { message }: Delivery<Hello>): Outcome<Mysql
 }
 
 /** The same, while open: the standby has missed something, so it gets everything anew. */
-export function readmit(mysql: Mysql, delivery: Delivery<Hello>): Outcome<Mysql> {
+export function readmit(mysql: Mysql, delivery: Delivery<Hello>): RuleResult<Mysql> {
   const [, effects] = greet(mysql, delivery);
   const next = cloneInstance(mysql);
   const more: Effect[] = [...effects, send(mysql.setup.peer, signal('PREPARE'))];
@@ -92,7 +92,7 @@ export function readmit(mysql: Mysql, delivery: Delivery<Hello>): Outcome<Mysql>
 }
 
 /** What is on the standby's volumes is out of date: it says so there before anything newer arrives. */
-export function prepare(mysql: Mysql, { atUs }: Delivery<Signal<'PREPARE'>>): Outcome<Mysql> {
+export function prepare(mysql: Mysql, { atUs }: Delivery<Signal<'PREPARE'>>): RuleResult<Mysql> {
   const effects: Effect[] = [disarm('*')];
   const next = cloneInstance(mysql);
   next.role = 'standby';
@@ -102,7 +102,7 @@ export function prepare(mysql: Mysql, { atUs }: Delivery<Signal<'PREPARE'>>): Ou
 }
 
 /** The standby is ready: every new block goes to it as well, and the volume as it is now follows. */
-export function startSync(mysql: Mysql, { atUs }: Delivery<Signal<'READY'>>): Outcome<Mysql> {
+export function startSync(mysql: Mysql, { atUs }: Delivery<Signal<'READY'>>): RuleResult<Mysql> {
   const effects: Effect[] = [requestVolumeRead(mysql, { kind: 'all' })];
   const next = cloneInstance(mysql);
   letGo(next, 'resyncing', atUs, effects);
@@ -111,13 +111,13 @@ export function startSync(mysql: Mysql, { atUs }: Delivery<Signal<'READY'>>): Ou
 }
 
 /** The volume's content goes to the standby, which takes its time to write it all. */
-export function copyOver(mysql: Mysql, { message }: Delivery<AllRead>): Outcome<Mysql> {
+export function copyOver(mysql: Mysql, { message }: Delivery<AllRead>): RuleResult<Mysql> {
   const sync: Sync = { type: 'SYNC', store: message.store };
   return [mysql, [send(mysql.setup.peer, sync)]];
 }
 
 /** The whole content of the other's volume, which takes its time to carry over. */
-export function receiveCopy(mysql: Mysql, { message }: Delivery<Sync>): Outcome<Mysql> {
+export function receiveCopy(mysql: Mysql, { message }: Delivery<Sync>): RuleResult<Mysql> {
   const delayUs = Math.max(1, sizeOf(message.store)) * COPY_PAGE_US;
   return [mysql, [arm('copy', delayUs, { ...message, type: 'COPIED' })]];
 }
@@ -126,7 +126,7 @@ export function receiveCopy(mysql: Mysql, { message }: Delivery<Sync>): Outcome<
 export function writeCopy(
   mysql: Mysql,
   { message, atUs }: Delivery<Omit<Sync, 'type'> & Signal<'COPIED'>>,
-): Outcome<Mysql> {
+): RuleResult<Mysql> {
   const { store } = message;
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
@@ -135,7 +135,7 @@ export function writeCopy(
 }
 
 /** From now on a write is complete only when the standby has it, too. */
-export function inSync(mysql: Mysql): Outcome<Mysql> {
+export function inSync(mysql: Mysql): RuleResult<Mysql> {
   if (mysql.standby !== 'resyncing') return [mysql, NO_EFFECTS];
   const next = cloneInstance(mysql);
   next.standby = 'in sync';
@@ -148,7 +148,7 @@ export function inSync(mysql: Mysql): Outcome<Mysql> {
  * A block is confirmed that nobody waited for: it was written while the standby was given everything. With
  * the last of them the standby has all that any client was told of, and may take over from now on.
  */
-export function confirmed(mysql: Mysql, { message }: Delivery<Staged>): Outcome<Mysql> {
+export function confirmed(mysql: Mysql, { message }: Delivery<Staged>): RuleResult<Mysql> {
   const left = mysql.unconfirmed.filter((io) => io !== message.io);
   if (left.length === mysql.unconfirmed.length) return [mysql, NO_EFFECTS];
   const next = cloneInstance(mysql);
@@ -158,7 +158,7 @@ export function confirmed(mysql: Mysql, { message }: Delivery<Staged>): Outcome<
 }
 
 /** The volume is back: what it has not answered is sent again. */
-export function repeatWrites(mysql: Mysql): Outcome<Mysql> {
+export function repeatWrites(mysql: Mysql): RuleResult<Mysql> {
   const effects: Effect[] = [];
   each(mysql.ios, (id, { block, local }) => {
     if (local === null) effects.push(toVolume(mysql, id, block));

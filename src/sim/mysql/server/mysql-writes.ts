@@ -1,4 +1,10 @@
-import { type Delivery, type Effect, NO_EFFECTS, type Outcome, send } from '../../engine/effect.ts';
+import {
+  type Delivery,
+  type Effect,
+  NO_EFFECTS,
+  type RuleResult,
+  send,
+} from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -17,7 +23,7 @@ import { purgeSoon } from './mysql-sessions.ts';
 import { wake } from './mysql-wake.ts';
 
 /** Steps 1 and 2 of a write are done at the active instance. */
-export function written(mysql: Mysql, { message, atUs }: Delivery<Written>): Outcome<Mysql> {
+export function written(mysql: Mysql, { message, atUs }: Delivery<Written>): RuleResult<Mysql> {
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
   const io = writtenHere(next, message, atUs, effects);
@@ -26,7 +32,7 @@ export function written(mysql: Mysql, { message, atUs }: Delivery<Written>): Out
 }
 
 /** All five are. */
-export function staged(mysql: Mysql, { message, atUs }: Delivery<Staged>): Outcome<Mysql> {
+export function staged(mysql: Mysql, { message, atUs }: Delivery<Staged>): RuleResult<Mysql> {
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
   const io = completeStandbyWrite(next, message, atUs, effects);
@@ -36,7 +42,7 @@ export function staged(mysql: Mysql, { message, atUs }: Delivery<Staged>): Outco
 }
 
 /** The standby has kept silent too long: from now on this instance's zone has to be enough. */
-export function giveUp(mysql: Mysql, { atUs }: Delivery<Signal<'GIVE_UP'>>): Outcome<Mysql> {
+export function giveUp(mysql: Mysql, { atUs }: Delivery<Signal<'GIVE_UP'>>): RuleResult<Mysql> {
   const effects: Effect[] = [
     // If it lives after all it must not take over without what is written from here on.
     send(mysql.setup.peer, signal('PREPARE')),
@@ -83,7 +89,7 @@ function completed(mysql: Mutable<Mysql>, { block }: Io, atUs: Micros, effects: 
 }
 
 /** A look at dirty pages is due. */
-export function flushDue(mysql: Mysql, { atUs }: Delivery<Signal<'FLUSH'>>): Outcome<Mysql> {
+export function flushDue(mysql: Mysql, { atUs }: Delivery<Signal<'FLUSH'>>): RuleResult<Mysql> {
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
   startFlush(next, atUs, effects);

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
-import { afterAll } from '../../../sim/engine/time.ts';
+import { endOfInstant } from '../../../sim/engine/time.ts';
 import { capitalize, formatCount } from '../../../text/format.ts';
 import { usePage, useSummary } from '../hooks/page.ts';
 import { Dialog } from '../kit/dialog.tsx';
@@ -141,7 +141,7 @@ function Moments() {
             key={key}
             what={capitalize(text)}
             when={clockText(atUs)}
-            onChoose={() => player.seek(afterAll(atUs))}
+            onChoose={() => player.seek(endOfInstant(atUs))}
           />
         ))}
     </Section>

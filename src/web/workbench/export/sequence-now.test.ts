@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { testApp } from '../../../app/app.testkit.ts';
-import { afterAll, millis } from '../../../sim/engine/time.ts';
+import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import { sequenceNow } from './sequence-now.ts';
 
 const LINK = 'https://example.test/#v1';
@@ -42,7 +42,7 @@ describe('the sequence diagram at hand', () => {
 
   it('is of a part, and says which, where all would have the run computed once more', async () => {
     const { player, store, drawn } = await desk();
-    player.seek(afterAll(LONG_US));
+    player.seek(endOfInstant(LONG_US));
     player.setLoop({ fromUs: 0, toUs: LONG_US });
     expect(drawn().description).toMatch(
       /^The diagram shows all messages from 0\.000 ms to [1-5]\.\d+ s\./,

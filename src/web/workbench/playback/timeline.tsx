@@ -3,7 +3,7 @@ import type { Track } from '../../../analysis/history/track/track-history.ts';
 import { forkOf } from '../../../app/reading/track.ts';
 import { palette } from '../../../graphics/scene/theme/palettes.ts';
 import { clockText, spokenClock } from '../../../sim/aurora/narration/clock-text.ts';
-import { afterAll, type Micros } from '../../../sim/engine/time.ts';
+import { endOfInstant, type Micros } from '../../../sim/engine/time.ts';
 import { useApp, usePage, useSummary } from '../hooks/page.ts';
 import { useElementSize } from '../hooks/use-element-size.ts';
 import { useTheme } from '../hooks/use-theme.ts';
@@ -185,7 +185,7 @@ function useScrub(track: React.RefObject<HTMLElement | null>, scale: TimeScale, 
   const shareAt = (x: number): number => inside((x - box().left) / box().width);
   const seek = (share: number): void => {
     const us = Math.round(Math.min(edgeUs, scale.toUs(share)));
-    player.seek(us >= edgeUs ? player.edge() : afterAll(us));
+    player.seek(us >= edgeUs ? player.edge() : endOfInstant(us));
   };
 
   const onPointerDown = (event: PointerEvent): void => {

@@ -8,7 +8,7 @@ import { faces } from '../../../graphics/scene/theme/fonts.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { shades } from '../../../graphics/scene/theme/shades.ts';
 import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
-import { afterAll, type Micros } from '../../../sim/engine/time.ts';
+import { endOfInstant, type Micros } from '../../../sim/engine/time.ts';
 import type { Size } from '../hooks/use-element-size.ts';
 import { Captions, type Cue } from './captions.ts';
 import { clusterShots, type WorkbenchDisplayOptions } from './cluster-shots.ts';
@@ -87,7 +87,7 @@ export class Film {
   async #at(frame: number) {
     const timeS = frame / FRAMES_A_SECOND;
     const shownUs = this.#plan.fromUs + timeS * this.#plan.rateUs;
-    this.#player.seek(afterAll(Math.floor(shownUs)));
+    this.#player.seek(endOfInstant(Math.floor(shownUs)));
     await this.#player.settled();
     const fault = this.#player.fault();
     if (fault) throw fault;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { PRESETS } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
-import { afterAll, millis } from '../../../sim/engine/time.ts';
+import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import { stretchIn, writtenMoment } from './asked.ts';
 import { secondPlayer } from './second-player.ts';
 import { worthWatching } from './stretch.ts';
@@ -12,7 +12,7 @@ function played(id: string, atMs: number) {
   const run: Run = { scenario, seed: 41, interventions: [] };
   const player = secondPlayer(run);
   player.setRate(millis(1));
-  player.seek(afterAll(millis(atMs)));
+  player.seek(endOfInstant(millis(atMs)));
   return { player, second: secondPlayer(run) };
 }
 
@@ -20,8 +20,8 @@ it('is the write under way, from before its statement to after its commit', asyn
   const { player, second } = played('first-write', 4.2);
   const { fromUs, toUs } = await worthWatching(player, second);
   const commit = (await import('../../../sim/aurora/narration/beats.ts')).isCommit;
-  second.seek(afterAll(toUs));
-  const within = second.events({ timeUs: fromUs, n: 0 }, afterAll(toUs));
+  second.seek(endOfInstant(toUs));
+  const within = second.events({ timeUs: fromUs, n: 0 }, endOfInstant(toUs));
   expect(within.some(({ envelope }) => envelope.type === 'QUERY')).toBe(true);
   expect(within.some((event) => event.timeUs > millis(4.2) && commit(event))).toBe(true);
   expect(player.position().timeUs).toBe(millis(4.2));
@@ -29,9 +29,9 @@ it('is the write under way, from before its statement to after its commit', asyn
 
 it('begins with what was done shortly before', async () => {
   const { player, second } = played('first-write', 4.2);
-  player.seek(afterAll(millis(1)));
+  player.seek(endOfInstant(millis(1)));
   player.intervene({ op: 'crash', target: 'B1' });
-  player.seek(afterAll(millis(4.2)));
+  player.seek(endOfInstant(millis(4.2)));
   second.open(player.run());
   expect((await worthWatching(player, second)).fromUs).toBeLessThan(millis(1));
 });

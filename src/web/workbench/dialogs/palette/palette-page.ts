@@ -3,7 +3,7 @@ import { turnTo } from '../../../../app/experiments/turn-to.ts';
 import { sessionNumber } from '../../../../app/store/sql-sessions.ts';
 import { openingOf } from '../../../../scenario/openings.ts';
 import { CLUSTER } from '../../../../sim/aurora/volume/topology.ts';
-import { START } from '../../../../sim/engine/time.ts';
+import { START_POSITION } from '../../../../sim/engine/time.ts';
 import { isUp } from '../../../../status/components/machines.ts';
 import { openFile, saveFile } from '../../header/scenario-files.ts';
 import type { PageParts } from '../../hooks/page.ts';
@@ -297,6 +297,9 @@ function beginAnew({ player, store }: Pick<PageParts, 'player' | 'store'>): void
   const opening = openingOf(scenario.id);
   const interventions = opening?.run.interventions ?? [];
   // Another object is another world: the run is shown from there on, and not at the present moment.
-  player.beginAnew({ scenario: { ...scenario }, seed, interventions }, opening?.at ?? START);
+  player.beginAnew(
+    { scenario: { ...scenario }, seed, interventions },
+    opening?.at ?? START_POSITION,
+  );
   store.getState().toast('The run started over', { action: 'undo' });
 }

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import { type Sender, sendersOf } from '../../../../sim/aurora/view/chart-senders.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
-import { type ChartView, statesOf } from '../../../../sim/aurora/view/view-chart.ts';
+import { type ChartView, flattenChartStates } from '../../../../sim/aurora/view/view-chart.ts';
 import { messageName } from '../../../../text/message-names.ts';
 import { actionsFor } from '../../actions/actions.ts';
 import { usePage } from '../../hooks/page.ts';
@@ -78,9 +78,9 @@ function useSendableEvents(
 
 const acceptedIn = ({ chart, active }: ChartView): readonly string[] => [
   ...new Set(
-    statesOf(chart)
+    flattenChartStates(chart)
       .filter(({ path }) => active.includes(path))
-      .flatMap(({ moves }) => moves.map(({ event }) => event)),
+      .flatMap(({ transitions }) => transitions.map(({ event }) => event)),
   ),
 ];
 

@@ -2,7 +2,7 @@ import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import type { TakenTransition } from '../../../../graphics/scene/chart/tree.ts';
 import type { AuroraEvent } from '../../../../sim/aurora/aurora-happening.ts';
 import type { ChartView } from '../../../../sim/aurora/view/view-chart.ts';
-import { statesOf } from '../../../../sim/aurora/view/view-chart.ts';
+import { flattenChartStates } from '../../../../sim/aurora/view/view-chart.ts';
 import type { ActorId } from '../../../../sim/engine/effect.ts';
 
 /** Events looked back at for the last one that came to an actor. */
@@ -29,12 +29,12 @@ export function lastOf(player: RunPlayer, actor: ActorId, view: ChartView): Last
 /** It moved if an arrow of its name leads to a state that the actor is in, from one that it is not in. */
 function inferTransition(simEvent: AuroraEvent, { chart, active }: ChartView): Last {
   const { type } = simEvent.envelope;
-  const isHandledInPlace = statesOf(chart).some(
-    ({ path, moves }) =>
-      active.includes(path) && moves.some(({ event, to }) => event === type && to === null),
+  const isHandledInPlace = flattenChartStates(chart).some(
+    ({ path, transitions }) =>
+      active.includes(path) && transitions.some(({ event, to }) => event === type && to === null),
   );
-  for (const { path, moves } of isHandledInPlace ? [] : statesOf(chart)) {
-    const move = moves.find(
+  for (const { path, transitions } of isHandledInPlace ? [] : flattenChartStates(chart)) {
+    const move = transitions.find(
       ({ event, to }) => event === type && to !== null && active.includes(to),
     );
     if (move?.to != null && !active.includes(path))

@@ -5,7 +5,7 @@ import type { Sender } from '../../../../sim/aurora/view/chart-senders.ts';
 import {
   type ChartState,
   type ChartView,
-  statesOf,
+  flattenChartStates,
 } from '../../../../sim/aurora/view/view-chart.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { messageName } from '../../../../text/message-names.ts';
@@ -36,22 +36,22 @@ export function statePaths({ active }: ChartView): readonly (readonly string[])[
 
 /** One state, whether it is lit, and where each event leads from there. */
 export function stateSentence({ chart, active }: ChartView, path: string): string {
-  const state = statesOf(chart).find((each) => each.path === path);
+  const state = flattenChartStates(chart).find((each) => each.path === path);
   if (!state) return '';
   const lit = active.includes(path) ? ' (current state)' : '';
   return `${stateLabel(state.name)}${lit}: ${movesText(state)}.`;
 }
 
-function movesText({ moves, states }: ChartState): string {
-  const leads = moves.flatMap(({ event, to, guarded }) =>
+function movesText({ transitions, states }: ChartState): string {
+  const leads = transitions.flatMap(({ event, to, guarded }) =>
     to === null ? [] : [`${messageName(event)} ${guarded ? 'may lead' : 'leads'} to ${nameOf(to)}`],
   );
-  const stays = new Set(moves.filter(({ to }) => to === null).map(({ event }) => event)).size;
+  const stays = new Set(transitions.filter(({ to }) => to === null).map(({ event }) => event)).size;
   return [
     ...leads,
     ...(stays > 0 ? [`${formatCount(stays, 'event')} handled without a state change`] : []),
     ...(states.length > 0 ? [formatCount(states.length, 'substate')] : []),
-    ...(moves.length === 0 && states.length === 0 ? ['accepts no events'] : []),
+    ...(transitions.length === 0 && states.length === 0 ? ['accepts no events'] : []),
   ].join('; ');
 }
 

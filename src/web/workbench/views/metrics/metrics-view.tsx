@@ -13,7 +13,7 @@ import type { Plot } from '../../../../graphics/scene/metrics/plot.ts';
 import { plotsOf } from '../../../../graphics/scene/metrics/plots.ts';
 import type { RangeLength } from '../../../../graphics/scene/metrics/range.ts';
 import { withSeeds } from '../../../../graphics/scene/metrics/seeds.ts';
-import { afterAll, comparePositions } from '../../../../sim/engine/time.ts';
+import { comparePositions, endOfInstant } from '../../../../sim/engine/time.ts';
 import { useApp, usePage } from '../../hooks/page.ts';
 import { useIntervene } from '../../hooks/use-perform.ts';
 import { PublishCaption } from '../frame/says.ts';
@@ -119,7 +119,7 @@ function useReading(plot: Plot | undefined, nowUs: number) {
   const [reading, setReading] = useState<ChartReading | null>(null);
   const go = ({ point: { at, txn, timeUs: pointUs }, timeUs }: ChartReading): void => {
     player.pause();
-    player.seek(timeUs > pointUs ? afterAll(timeUs) : at);
+    player.seek(timeUs > pointUs ? endOfInstant(timeUs) : at);
     if (txn !== null) store.getState().select({ kind: 'transaction', id: String(txn) });
   };
   const onKey = ({ key, ctrlKey, metaKey, altKey, shiftKey }: KeyboardEvent): boolean => {

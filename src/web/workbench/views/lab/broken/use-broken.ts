@@ -15,7 +15,7 @@ import {
 import type { StudyState } from '../../../../../analysis/experiments/study.ts';
 import { RATES } from '../../../../../app/player/playback.ts';
 import type { Mutation } from '../../../../../sim/aurora/settings/mutation-list.ts';
-import { type Position, START } from '../../../../../sim/engine/time.ts';
+import { type Position, START_POSITION } from '../../../../../sim/engine/time.ts';
 import { usePage } from '../../../hooks/page.ts';
 import { useStudy, whenOver } from '../../../hooks/use-study.ts';
 import { useExperimentSettings } from '../use-asked.ts';
@@ -81,7 +81,7 @@ export function useBroken(): UsedBroken {
     play: () => {
       if (story === null) return;
       const { at, count } = story.violation;
-      const from = story.broken.interventions[0]?.at ?? START;
+      const from = story.broken.interventions[0]?.at ?? START_POSITION;
       open('broken', from);
       // Some show only after seconds in which little happens.
       const minRateUs = Math.max(SLOWEST_US, (at.timeUs - from.timeUs) / PLAYED_S);

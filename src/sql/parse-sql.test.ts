@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { ColumnType } from '../sim/database/statements/column-type.ts';
 import type { ColumnDefinition } from '../sim/database/statements/definition.ts';
 import { printStatement } from '../sim/database/statements/print-statement.ts';
-import type { Condition, Output } from '../sim/database/statements/select.ts';
+import type { SelectItem, WhereCondition } from '../sim/database/statements/select.ts';
 import type { Assignment, Statement } from '../sim/database/statements/statement.ts';
 import { parseSql } from './parse-sql.ts';
 
@@ -269,7 +269,7 @@ const letter = fc.constantFrom(
 const text = fc.string({ maxLength: 12, unit: letter });
 const value = fc.oneof(whole, text, fc.constant(null));
 const table = fc.record({ database: fc.option(name), table: name });
-const single: fc.Arbitrary<Condition> = fc.oneof(
+const single: fc.Arbitrary<WhereCondition> = fc.oneof(
   fc.record({
     column: name,
     is: fc.constantFrom('=' as const, '!=' as const, '<' as const, '<=' as const, '>=' as const),
@@ -283,17 +283,17 @@ const single: fc.Arbitrary<Condition> = fc.oneof(
   }),
 );
 /** An alternative that is one of several alternatives, and no more, would be those. */
-const anyOf = (inner: fc.Arbitrary<Condition>): fc.Arbitrary<Condition> =>
+const anyOf = (inner: fc.Arbitrary<WhereCondition>): fc.Arbitrary<WhereCondition> =>
   fc.record({
     is: fc.constant('any' as const),
     of: fc.array(
       fc
         .tuple(single, fc.array(inner, { maxLength: 2 }))
-        .map(([first, others]): readonly Condition[] => [first, ...others]),
+        .map(([first, others]): readonly WhereCondition[] => [first, ...others]),
       { minLength: 2, maxLength: 3 },
     ),
   });
-const where: fc.Arbitrary<readonly Condition[]> = fc.array(
+const where: fc.Arbitrary<readonly WhereCondition[]> = fc.array(
   fc.oneof(single, anyOf(fc.oneof(single, anyOf(single)))),
   { maxLength: 3 },
 );
@@ -314,7 +314,7 @@ const column: fc.Arbitrary<ColumnDefinition> = fc
   .filter((each) => !each.notNull || each.default !== null);
 /** Something selected that is no plain column, with an alias that is nobody else's name. */
 const as = fc.stringMatching(/^[a-z]{1,8} y$/);
-const output: fc.Arbitrary<Output> = fc.oneof(
+const output: fc.Arbitrary<SelectItem> = fc.oneof(
   fc.record({ column: name, as }),
   fc.record({ value, as }, { requiredKeys: ['value'] }),
   fc.record(

@@ -1,5 +1,9 @@
 import type { RowSelection } from '../sim/database/statements/select.ts';
-import type { Assignment, Statement, Term } from '../sim/database/statements/statement.ts';
+import type {
+  ArithmeticExpr,
+  Assignment,
+  Statement,
+} from '../sim/database/statements/statement.ts';
 import type { TableName } from '../sim/database/statements/table.ts';
 import { MAX_TABLE_COLUMNS } from '../sim/database/statements/table.ts';
 import {
@@ -124,7 +128,7 @@ function readAssignment(node: Node, table: TableName): Assignment {
   if (isLiteral(value)) return { column, value: parseValueExpr(value) };
   if (value['type'] === 'column_ref' && value['column'] !== DEFAULT_VALUE)
     return { column, of: readColumn(value, table), plus: 0 };
-  const operand = (each: Node): Term => {
+  const operand = (each: Node): ArithmeticExpr => {
     if (each['type'] === 'column_ref') return { of: readColumn(each, table) };
     if (functionOf(each) !== 'VALUES') return readValue(each);
     const [inserted] = childrenIn(childIn(each, 'args'), 'value');
@@ -137,11 +141,11 @@ function readAssignment(node: Node, table: TableName): Assignment {
     : { column, value: parseValueExpr(value) };
 }
 
-const isNumber = (term: Term): term is number | string =>
+const isNumber = (term: ArithmeticExpr): term is number | string =>
   typeof term === 'number' || (typeof term === 'string' && /^-?\d{1,19}\.\d{1,19}$/.test(term));
 
 /** VALUES(…) alone and `column ± number`, which are most of what is asked, have forms of their own. */
-function plainest(column: string, term: Term): Assignment {
+function plainest(column: string, term: ArithmeticExpr): Assignment {
   if (typeof term !== 'object' || term === null) return { column, value: term };
   if ('inserted' in term) return { column, ...term };
   if (!('op' in term) || (term.op !== '+' && term.op !== '-')) return { column, term };

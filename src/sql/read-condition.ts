@@ -1,11 +1,11 @@
-import type { Comparison, Condition } from '../sim/database/statements/select.ts';
+import type { ComparisonOperator, WhereCondition } from '../sim/database/statements/select.ts';
 import type { TableName } from '../sim/database/statements/table.ts';
 import { childIn, childrenIn, isNode, type Node, refuseSql, textIn, unsupported } from './ast.ts';
 import { isColumn, isLiteral, nodeTitle, readColumn, readValue } from './read-value.ts';
 import { SAME_AS } from './rewrite.ts';
 
 /** What is true when a comparison is false. */
-const OPPOSITE: Readonly<Record<Comparison, Comparison>> = {
+const OPPOSITE: Readonly<Record<ComparisonOperator, ComparisonOperator>> = {
   '=': '!=',
   '!=': '=',
   '<': '>=',
@@ -15,7 +15,7 @@ const OPPOSITE: Readonly<Record<Comparison, Comparison>> = {
 };
 
 /** The same comparison with its sides exchanged. */
-const MIRRORED: Readonly<Record<Comparison, Comparison>> = {
+const MIRRORED: Readonly<Record<ComparisonOperator, ComparisonOperator>> = {
   '=': '=',
   '!=': '!=',
   '<': '>',
@@ -24,7 +24,7 @@ const MIRRORED: Readonly<Record<Comparison, Comparison>> = {
   '>=': '<=',
 };
 
-const isComparison = (operator: string): operator is Comparison => operator in OPPOSITE;
+const isComparison = (operator: string): operator is ComparisonOperator => operator in OPPOSITE;
 
 const INSTEAD: Readonly<Record<string, string>> = {
   '||': 'write OR',
@@ -35,7 +35,9 @@ const INSTEAD: Readonly<Record<string, string>> = {
 };
 
 /** At least one of the alternatives holds. Where one has no conditions there is nothing to check. */
-export function anyOf(alternatives: readonly (readonly Condition[])[]): readonly Condition[] {
+export function anyOf(
+  alternatives: readonly (readonly WhereCondition[])[],
+): readonly WhereCondition[] {
   const of = alternatives
     .flatMap((all) => (all.length === 1 && all[0]?.is === 'any' ? all[0].of : [all]))
     .filter((all) => !all.some((each) => each.is === 'any' && each.of.length === 0));
@@ -44,7 +46,7 @@ export function anyOf(alternatives: readonly (readonly Condition[])[]): readonly
   return only !== undefined && another === undefined ? only : [{ is: 'any', of }];
 }
 
-const always = (isSo: boolean): readonly Condition[] => (isSo ? [] : anyOf([]));
+const always = (isSo: boolean): readonly WhereCondition[] => (isSo ? [] : anyOf([]));
 
 export const operatorOf = (node: Node): string =>
   ['binary_expr', 'unary_expr'].includes(String(node['type']))
@@ -56,7 +58,7 @@ export function parsePredicate(
   node: Node,
   scope: TableName,
   isTrue: boolean,
-): readonly Condition[] {
+): readonly WhereCondition[] {
   if (isColumn(node)) return readTruth(readColumn(node, scope), isTrue);
   if (isLiteral(node)) return readConstant(node, isTrue);
   const operator = operatorOf(node);
@@ -79,18 +81,18 @@ export function parsePredicate(
 }
 
 /** A number alone is true unless it is 0. */
-const readTruth = (column: string, isTrue: boolean): readonly Condition[] => [
+const readTruth = (column: string, isTrue: boolean): readonly WhereCondition[] => [
   { column, is: isTrue ? '!=' : '=', value: 0 },
 ];
 
-function readConstant(node: Node, isTrue: boolean): readonly Condition[] {
+function readConstant(node: Node, isTrue: boolean): readonly WhereCondition[] {
   const value = readValue(node);
   if (typeof value === 'string')
     return refuseSql(`'${value}' is not a condition: compare it with a column.`);
   return always(value !== null && (value !== 0) === isTrue);
 }
 
-function readBetween(node: Node, scope: TableName, holds: boolean): readonly Condition[] {
+function readBetween(node: Node, scope: TableName, holds: boolean): readonly WhereCondition[] {
   const column = readColumn(childIn(node, 'left'), scope);
   const [low, high] = childrenIn(childIn(node, 'right'), 'value');
   if (low === undefined || high === undefined)
@@ -104,15 +106,19 @@ function readBetween(node: Node, scope: TableName, holds: boolean): readonly Con
   ];
 }
 
-function readIn(node: Node, scope: TableName, holds: boolean): readonly Condition[] {
+function readIn(node: Node, scope: TableName, holds: boolean): readonly WhereCondition[] {
   const column = readColumn(childIn(node, 'left'), scope);
   const conditions = childrenIn(childIn(node, 'right'), 'value').map(
-    (value): Condition => ({ column, is: holds ? '=' : '!=', value: comparable(value, column) }),
+    (value): WhereCondition => ({
+      column,
+      is: holds ? '=' : '!=',
+      value: comparable(value, column),
+    }),
   );
   return holds ? anyOf(conditions.map((condition) => [condition])) : conditions;
 }
 
-function readLike(node: Node, scope: TableName, holds: boolean): Condition {
+function readLike(node: Node, scope: TableName, holds: boolean): WhereCondition {
   const column = readColumn(childIn(node, 'left'), scope);
   const { escape: escapeChar, ...right } = childIn(node, 'right');
   const pattern = comparable(right, column);
@@ -140,7 +146,7 @@ function withBackslashes(pattern: string, escapeChar: unknown): string {
   return isNext ? `${text}\\${escapeChar}` : text;
 }
 
-function readIs(node: Node, scope: TableName, holds: boolean): readonly Condition[] {
+function readIs(node: Node, scope: TableName, holds: boolean): readonly WhereCondition[] {
   const column = readColumn(childIn(node, 'left'), scope);
   const right = childIn(node, 'right');
   if (right['type'] === 'null') return [{ column, is: holds ? 'null' : 'not-null' }];
@@ -160,7 +166,7 @@ function sidesOf(node: Node): readonly [column: Node, value: Node, isMirrored: b
 }
 
 /** `<=>`, which also holds between NULL and NULL. */
-function readSame(node: Node, scope: TableName, holds: boolean): readonly Condition[] {
+function readSame(node: Node, scope: TableName, holds: boolean): readonly WhereCondition[] {
   const [side, other] = sidesOf(node);
   const column = readColumn(side, scope);
   const value = readValue(other);
@@ -174,7 +180,7 @@ function readComparison(
   scope: TableName,
   operator: string,
   holds: boolean,
-): readonly Condition[] {
+): readonly WhereCondition[] {
   if (!isComparison(operator)) return refused(node, operator);
   const is = holds ? operator : OPPOSITE[operator];
   const [side, other, isMirrored] = sidesOf(node);
@@ -184,7 +190,7 @@ function readComparison(
 }
 
 /** `1 = 1`, which programs put where a condition may follow. */
-function readConstants(left: Node, right: Node, is: Comparison): readonly Condition[] {
+function readConstants(left: Node, right: Node, is: ComparisonOperator): readonly WhereCondition[] {
   const [a, b] = [readValue(left), readValue(right)];
   if (a === null || b === null) return always(false);
   if (a !== b && (typeof a === 'string' || typeof b === 'string')) {

@@ -1,10 +1,14 @@
-import type { Order, Output, Select } from '../sim/database/statements/select.ts';
-import { sameName, type TableName } from '../sim/database/statements/table.ts';
+import type { OrderByItem, Select, SelectItem } from '../sim/database/statements/select.ts';
+import { isSameName, type TableName } from '../sim/database/statements/table.ts';
 import { childIn, childrenIn, isNode, type Node, onlyFields, refuseSql } from './ast.ts';
 import { ownerOf, readColumn, readValue } from './read-value.ts';
 
 /** One part of an ORDER BY, which may mean a column by its alias or by its place in SELECT. */
-export function readOrder(part: Node, columns: readonly Output[], scope: TableName): Order {
+export function readOrder(
+  part: Node,
+  columns: readonly SelectItem[],
+  scope: TableName,
+): OrderByItem {
   onlyFields(part, ['expr', 'type']);
   const expression = childIn(part, 'expr');
   const descending = part['type'] === 'DESC';
@@ -26,13 +30,13 @@ export function readOrder(part: Node, columns: readonly Output[], scope: TableNa
 }
 
 /** The column of the table that is shown; null where it is none, or all of them. */
-export function columnOf(output: Output): string | null {
+export function columnOf(output: SelectItem): string | null {
   if (typeof output === 'string') return output;
   return 'column' in output && !('of' in output) ? output.column : null;
 }
 
-const isCalled = (output: Output, name: string): boolean =>
-  typeof output === 'object' && 'as' in output && sameName(output.as ?? '', name);
+const isCalled = (output: SelectItem, name: string): boolean =>
+  typeof output === 'object' && 'as' in output && isSameName(output.as ?? '', name);
 
 /** `LIMIT n`, `LIMIT n OFFSET m` or `LIMIT m, n`. */
 export function readLimit(node: Node): Pick<Select, 'limit' | 'offset'> {

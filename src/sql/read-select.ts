@@ -1,7 +1,7 @@
 import { MAX_COLUMNS } from '../scenario/statements/value-schema.ts';
-import type { AggregateName, Output, Select } from '../sim/database/statements/select.ts';
+import type { AggregateName, Select, SelectItem } from '../sim/database/statements/select.ts';
 import type { Statement } from '../sim/database/statements/statement.ts';
-import { sameName, type TableName } from '../sim/database/statements/table.ts';
+import { isSameName, type TableName } from '../sim/database/statements/table.ts';
 import { formatList } from '../text/format.ts';
 import {
   childIn,
@@ -93,7 +93,7 @@ function readLock(node: Node): Pick<Select, 'lock'> {
 }
 
 /** `*` and `COUNT(*)` alone, which are most of what is asked, have a word each. That for counting knows no LIMIT 0. */
-function plainest(columns: readonly Output[], isEmpty: boolean): Select['columns'] {
+function plainest(columns: readonly SelectItem[], isEmpty: boolean): Select['columns'] {
   const [only, another] = columns;
   if (typeof only !== 'object' || another !== undefined) return columns;
   if ('all' in only) return 'all';
@@ -102,7 +102,7 @@ function plainest(columns: readonly Output[], isEmpty: boolean): Select['columns
 }
 
 /** One part of what is selected: a column, `*`, an aggregate or a value, with its alias. */
-function readOutput(part: Node, scope: TableName): Output {
+function readOutput(part: Node, scope: TableName): SelectItem {
   onlyFields(part, ['expr', 'type', 'as']);
   const expression = childIn(part, 'expr');
   const as = part['as'] ? { as: readName(part['as'], 'column') } : {};
@@ -122,7 +122,7 @@ function readOutput(part: Node, scope: TableName): Output {
 
 const AGGREGATES: readonly string[] = ['COUNT', 'MIN', 'MAX', 'SUM', 'AVG'];
 
-function readAggregate(node: Node, scope: TableName): Exclude<Output, string> {
+function readAggregate(node: Node, scope: TableName): Exclude<SelectItem, string> {
   onlyFields(node, ['type', 'name', 'args']);
   const name = functionOf(node) ?? '';
   if (!AGGREGATES.includes(name))
@@ -137,7 +137,7 @@ function readAggregate(node: Node, scope: TableName): Exclude<Output, string> {
   return args['distinct'] && !countsRows ? { of, column, distinct: true } : { of, column };
 }
 
-const isAmong = (columns: readonly Output[], name: string): boolean =>
+const isAmong = (columns: readonly SelectItem[], name: string): boolean =>
   columns.some((output) =>
-    typeof output === 'object' && 'all' in output ? true : sameName(columnOf(output) ?? '', name),
+    typeof output === 'object' && 'all' in output ? true : isSameName(columnOf(output) ?? '', name),
   );

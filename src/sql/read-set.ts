@@ -1,7 +1,7 @@
 import { LONGEST_LOCK_WAIT_S } from '../scenario/statements/value-schema.ts';
 import { DEFAULT_ISOLATION } from '../sim/database/database.ts';
 import type { IsolationLevel, Statement } from '../sim/database/statements/statement.ts';
-import { LOCK_WAIT_S } from '../sim/database/transactions/lock-wait.ts';
+import { DEFAULT_LOCK_WAIT_TIMEOUT_S } from '../sim/database/transactions/lock-wait.ts';
 import { refuseSql, unsupported } from './ast.ts';
 
 const LEVEL_HINT =
@@ -32,7 +32,7 @@ export function readSet(sql: string): Statement {
 /** What DEFAULT stands for. */
 const DEFAULTS: Readonly<Record<string, string>> = {
   transaction_isolation: DEFAULT_ISOLATION,
-  innodb_lock_wait_timeout: String(LOCK_WAIT_S),
+  innodb_lock_wait_timeout: String(DEFAULT_LOCK_WAIT_TIMEOUT_S),
   aurora_read_replica_read_committed: 'off',
 };
 

@@ -1,6 +1,6 @@
 import { LONGEST_DELAY_MS, LONGEST_FAULT_S } from '../scenario/statements/system-schema.ts';
 import type { Statement } from '../sim/database/statements/statement.ts';
-import type { Disks, Simulated } from '../sim/database/statements/system.ts';
+import type { DiskFaultTarget, FaultInjection } from '../sim/database/statements/system.ts';
 import { refuseSql } from './ast.ts';
 import { readName } from './read-value.ts';
 
@@ -42,16 +42,18 @@ export function readAlterSystem(sql: string): Statement {
   return { kind: 'system', does: 'simulate', fault, ppm, seconds };
 }
 
-function readFault(sql: string): Simulated | null {
+function readFault(sql: string): FaultInjection | null {
   const replica = REPLICA.exec(sql);
   if (replica)
     return { is: 'replica-failure', replica: replica[2] ? readName(replica[2], 'replica') : null };
   return readDiskFault(sql);
 }
 
-function readDiskFault(sql: string): Simulated | null {
+function readDiskFault(sql: string): FaultInjection | null {
   const [where = '', of, index] = IN.exec(sql) ?? [];
-  const disks: Disks = of ? { of: /disk/i.test(of) ? 'disk' : 'node', index: Number(index) } : null;
+  const disks: DiskFaultTarget = of
+    ? { of: /disk/i.test(of) ? 'disk' : 'node', index: Number(index) }
+    : null;
   const rest = sql.replace(where, '');
   if (/^disk failure$/i.test(rest)) return { is: 'disk-failure', in: disks };
   const [fromMs, toMs] = CONGESTION.exec(rest)?.slice(1).map(Number) ?? [];

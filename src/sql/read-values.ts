@@ -1,6 +1,6 @@
-import { termText } from '../sim/database/statements/print-select.ts';
-import type { Statement, Values } from '../sim/database/statements/statement.ts';
-import type { Variable } from '../sim/database/statements/system.ts';
+import { printArithmetic } from '../sim/database/statements/print-select.ts';
+import type { SelectValues, Statement } from '../sim/database/statements/statement.ts';
+import type { SystemVariable } from '../sim/database/statements/system.ts';
 import {
   childIn,
   childrenIn,
@@ -15,9 +15,9 @@ import { readLimit } from './read-order.ts';
 import { constantOf, readTerm } from './read-term.ts';
 import { functionOf, isLiteral, nodeTitle, readName, readValue } from './read-value.ts';
 
-type ValueColumn = Values['columns'][number];
+type ValueColumn = SelectValues['columns'][number];
 interface Column {
-  readonly value: ValueColumn['value'] | Variable;
+  readonly value: ValueColumn['value'] | SystemVariable;
   readonly as: string;
 }
 
@@ -48,7 +48,7 @@ function readColumn(node: Node): Column {
   if (node['type'] === 'var' && node['prefix'] === '@@') return readVariable(node);
   if (node['type'] === 'binary_expr' || node['type'] === 'unary_expr') {
     const term = readTerm(node, readValue);
-    return { value: constantOf(term, 'shown'), as: termText(term).replaceAll("'", '') };
+    return { value: constantOf(term, 'shown'), as: printArithmetic(term).replaceAll("'", '') };
   }
   if (isLiteral(node)) return readLiteral(node);
   const called = functionOf(node);

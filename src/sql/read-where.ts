@@ -1,12 +1,12 @@
 import { MAX_CONDITION_DEPTH, MAX_CONDITIONS } from '../scenario/statements/value-schema.ts';
-import type { Condition } from '../sim/database/statements/select.ts';
+import type { WhereCondition } from '../sim/database/statements/select.ts';
 import type { TableName } from '../sim/database/statements/table.ts';
 import { childIn, childrenIn, isNode, type Node, refuseSql } from './ast.ts';
 import { anyOf, operatorOf, parsePredicate } from './read-condition.ts';
 import { functionOf } from './read-value.ts';
 
 /** A WHERE as a list of conditions that must all hold; none when there is no WHERE. */
-export function readWhere(statement: Node, scope: TableName): readonly Condition[] {
+export function readWhere(statement: Node, scope: TableName): readonly WhereCondition[] {
   const where = statement['where'];
   const conditions = isNode(where) ? readLogic(where, scope, true) : [];
   if (countOf(conditions) > MAX_CONDITIONS) {
@@ -16,18 +16,18 @@ export function readWhere(statement: Node, scope: TableName): readonly Condition
   return refuseSql(`OR is nested too deeply: the limit is ${MAX_CONDITION_DEPTH} levels.`);
 }
 
-const countOf = (conditions: readonly Condition[]): number =>
+const countOf = (conditions: readonly WhereCondition[]): number =>
   conditions.reduce((sum, each) => sum + (each.is === 'any' ? countOf(each.of.flat()) : 1), 0);
 
-const depthOf = (conditions: readonly Condition[]): number =>
+const depthOf = (conditions: readonly WhereCondition[]): number =>
   Math.max(0, ...conditions.map((each) => (each.is === 'any' ? 1 + depthOf(each.of.flat()) : 0)));
 
 /**
  * What has to hold so that a condition is true, or false. NOT is carried inwards to the comparisons, which
  * changes nothing where values are NULL: a comparison with NULL is neither true nor false.
  */
-function readLogic(node: Node, scope: TableName, isTrue: boolean): readonly Condition[] {
-  const read = ({ node: each, isNot }: Operand): readonly Condition[] =>
+function readLogic(node: Node, scope: TableName, isTrue: boolean): readonly WhereCondition[] {
+  const read = ({ node: each, isNot }: Operand): readonly WhereCondition[] =>
     isJoined(each) || negatedIn(each) !== null
       ? readLogic(each, scope, isNot !== isTrue)
       : parsePredicate(each, scope, isNot !== isTrue);

@@ -1,6 +1,6 @@
 import type { ClientView, ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { CLUSTER } from '../../sim/aurora/volume/topology.ts';
-import { clientOf, sessionOfClient } from '../../sim/database/statements/connections.ts';
+import { clientOfSession, sessionOfClient } from '../../sim/database/statements/connections.ts';
 import { servesReads } from '../../status/components/behind.ts';
 import { worstGroup } from '../../status/components/groups.ts';
 import {
@@ -20,7 +20,7 @@ export const isWaiting = ({ waitingSinceUs, queued }: ClientView): boolean =>
 
 /** Whether a session asks whoever writes, and has not found anybody who does. */
 export function seeksWriter(session: SqlSession, view: ClusterView): boolean {
-  const client = view.clients.find(({ id }) => id === clientOf(session.id));
+  const client = view.clients.find(({ id }) => id === clientOfSession(session.id));
   const writer = writerOf(view);
   // Who has asked nothing yet finds whoever writes at once.
   const knows = client === undefined || client.endpoint === writer?.id;
@@ -36,7 +36,7 @@ export function hindranceOf(client: ClientView, view: ClusterView): string | nul
   const session = sessionAt(instance, client);
   const heldBy = session?.heldBy ?? null;
   if (heldBy !== null) {
-    const holder = view.clients.find(({ id }) => id === clientOf(heldBy));
+    const holder = view.clients.find(({ id }) => id === clientOfSession(heldBy));
     if (!holder) return null;
     // Who holds the row may wait as well; an application always goes on.
     if (isWaiting(holder)) return hindranceOf(holder, view);

@@ -3,8 +3,8 @@ import { writerIn } from '../../sim/aurora/view/view-actors.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import { CATALOG_PAGE } from '../../sim/database/pages/layout.ts';
 import { catalogBodyOf, type Page } from '../../sim/database/pages/page.ts';
-import { cached } from '../../sim/database/pages/page-cache.ts';
-import type { Survey, VisitedPage } from '../../sim/database/reads/explain.ts';
+import { peekPage } from '../../sim/database/pages/page-cache.ts';
+import type { ExplainScan, VisitedPage } from '../../sim/database/reads/explain.ts';
 import { lazyQueries } from '../../sim/database/reads/read.ts';
 import { get } from '../../sim/database/sorted-map.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
@@ -23,10 +23,10 @@ export function listPagesVisited(
   return player.see((world) => {
     const { cache, sessions } = writerIn(world).context.db;
     const getPage = (no: number): Page | undefined =>
-      cached(cache, no) ?? newestPage({ view: player.view() }, world, no);
+      peekPage(cache, no) ?? newestPage({ view: player.view() }, world, no);
     const catalog = getPage(CATALOG_PAGE);
     if (!catalog) return [];
-    const begun = lazyQueries.module.startSurvey(
+    const begun = lazyQueries.module.startExplainScan(
       { kind: 'explain', of: statement },
       catalogBodyOf(catalog),
       get(sessions, session)?.database ?? null,
@@ -36,14 +36,14 @@ export function listPagesVisited(
 }
 
 function surveyed(
-  begun: Survey,
+  begun: ExplainScan,
   getPage: (no: number) => Page | undefined,
 ): readonly VisitedPage[] {
   let survey = begun;
   while (survey.rest !== null) {
-    const next = lazyQueries.module.surveyOn(survey, survey.rest, getPage);
+    const next = lazyQueries.module.stepExplainScan(survey, survey.rest, getPage);
     if (next.stop) return [];
-    survey = next.survey;
+    survey = next.scan;
   }
   return survey.pages;
 }

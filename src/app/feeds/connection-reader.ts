@@ -4,7 +4,7 @@ import { isStaleConnection, isToRetry } from '../../sim/aurora/client/client-rec
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { Reply } from '../../sim/aurora/messages/messages.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
-import { clientOf } from '../../sim/database/statements/connections.ts';
+import { clientOfSession } from '../../sim/database/statements/connections.ts';
 import type { QueryResult, Statement } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros } from '../../sim/engine/time.ts';
@@ -66,7 +66,7 @@ export class ConnectionReader {
 
   #submitted(act: Act, submittedUs: Micros): void {
     if (act.op !== 'sql') return;
-    const client = clientOf(act.session);
+    const client = clientOfSession(act.session);
     const existing = this.#connections.get(client);
     const connection = existing ?? {
       queue: [],
@@ -82,13 +82,13 @@ export class ConnectionReader {
   /** Before engine 7, the reply to a deadlock victim does not have `endsTransaction`. */
   #rolledBack(note: AuroraNote): void {
     if (note.type !== 'deadlock') return;
-    const connection = this.#connections.get(clientOf(note.victim));
+    const connection = this.#connections.get(clientOfSession(note.victim));
     if (connection) connection.open = null;
   }
 
   #waited(note: AuroraNote): void {
     if (note.type !== 'forward-answered' && note.type !== 'read-admitted') return;
-    const submission = this.#connections.get(clientOf(note.session))?.queue[0];
+    const submission = this.#connections.get(clientOfSession(note.session))?.queue[0];
     const statement = submission?.act.statements[submission.replies.length];
     if (statement) submission.waits.push({ ...note, kind: statement.kind });
   }

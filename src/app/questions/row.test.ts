@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { foundRow } from '../../lessons/questions/row/found.ts';
 import { segmentContentsView } from '../../sim/aurora/view/view-copy.ts';
-import { rowIn } from '../../sim/database/reads/tree.ts';
+import { findRowInLeaf } from '../../sim/database/reads/tree.ts';
 import { openTestQuestion } from './asking.testkit.ts';
 
 /** Asks the question, and types into its field as somebody does who reads it. */
@@ -51,7 +51,7 @@ it('keeps whatever was typed as it was', async () => {
   for (const word of words) {
     await type(word);
     const row = found();
-    expect(row && rowIn(row.leaf, row.key)?.values[1]).toBe(word);
+    expect(row && findRowInLeaf(row.leaf, row.key)?.values[1]).toBe(word);
     expect(caption().isAnswered).toBe(true);
   }
 });

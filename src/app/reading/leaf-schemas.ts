@@ -4,9 +4,9 @@ import { type World, writerIn } from '../../sim/aurora/view/view-actors.ts';
 import type { PageNo } from '../../sim/database/ids.ts';
 import { CATALOG_PAGE } from '../../sim/database/pages/layout.ts';
 import { catalogBodyOf, type LeafBody } from '../../sim/database/pages/page.ts';
-import { cached } from '../../sim/database/pages/page-cache.ts';
+import { peekPage } from '../../sim/database/pages/page-cache.ts';
 import type { GetPage } from '../../sim/database/reads/read-view.ts';
-import { versionOf } from '../../sim/database/statements/schema.ts';
+import { schemaVersionOf } from '../../sim/database/statements/schema.ts';
 import type { Table } from '../../sim/database/statements/table.ts';
 
 /** How far a leaf has followed its table's ALTERs. */
@@ -21,7 +21,7 @@ export interface LeafSchema {
 /** The leaves of all tables that were ever altered, as the writer has them, or else storage. */
 export function leafSchemas(view: ClusterView, world: World): readonly LeafSchema[] {
   const { cache } = writerIn(world).context.db;
-  const getPage: GetPage = (no) => cached(cache, no) ?? newestPage({ view }, world, no);
+  const getPage: GetPage = (no) => peekPage(cache, no) ?? newestPage({ view }, world, no);
   const catalog = getPage(CATALOG_PAGE);
   if (catalog === undefined) return [];
   const tables = catalogBodyOf(catalog).databases.flatMap((database) => database.tables);
@@ -36,7 +36,12 @@ function leavesOf(table: Table, getPage: GetPage): readonly LeafSchema[] {
     const body = getPage(page)?.body;
     if (body?.kind === 'branch') for (const child of body.children) pages.add(child.page);
     if (body?.kind === 'leaf')
-      leaves.push({ page, table, version: versionOf(body.schema), lacks: lackedBy(body, table) });
+      leaves.push({
+        page,
+        table,
+        version: schemaVersionOf(body.schema),
+        lacks: lackedBy(body, table),
+      });
   }
   return leaves;
 }

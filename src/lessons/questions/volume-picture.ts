@@ -10,7 +10,7 @@ import {
 } from '../../graphics/scene/world/volume.ts';
 import { VOLUME_LIMITS, type VolumeLimit } from '../../sim/aurora/settings/volume-limits.ts';
 import type { GroupView } from '../../sim/aurora/view/view.ts';
-import { freeIn } from '../../sim/database/pages/layout.ts';
+import { countFreePages } from '../../sim/database/pages/layout.ts';
 import { formatCount, formatNumber } from '../../text/format.ts';
 import { groupHitTargets } from './group-spots.ts';
 import { layered } from './layered.ts';
@@ -31,7 +31,7 @@ const looksOf = (moment: Moment): readonly GroupAppearance[] =>
     const layout = run.scenario.config;
     return view.groups.map(({ id, firstPage }) => {
       const body = newestPage(moment, world, firstPage)?.body;
-      if (body?.kind === 'space' && freeIn(layout, body.used) === 0) return 'full';
+      if (body?.kind === 'space' && countFreePages(layout, body.used) === 0) return 'full';
       // The one that was added last is being filled.
       return id >= layout.groups && id === view.groups.length - 1 ? 'change' : 'rest';
     });

@@ -8,7 +8,7 @@ import {
   you,
 } from '../../scenario/demonstrations/demonstration.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import type { Condition } from '../../sim/database/statements/select.ts';
+import type { WhereCondition } from '../../sim/database/statements/select.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 
 /** The reader's own connection: the first console. */
@@ -52,7 +52,7 @@ const orders = (from: number, to: number): Statement =>
     { column: 'id', is: '<=', value: to },
   ]);
 
-const select = (where: readonly Condition[]): Statement => ({
+const select = (where: readonly WhereCondition[]): Statement => ({
   kind: 'select',
   table: { database: 'shop', table: 'orders' },
   columns: 'all',

@@ -20,14 +20,14 @@ import * as writerRules from '../../sim/aurora/writer/writer-growth.ts';
 import { lazyCatalogEffects } from '../../sim/database/install.ts';
 import * as catalog from '../../sim/database/pages/catalogue-delta.ts';
 import { lazyCatalogDeltas } from '../../sim/database/pages/delta.ts';
-import { afterRemoval } from '../../sim/database/writes/after-removal.ts';
+import { onDropOrTruncate } from '../../sim/database/writes/after-removal.ts';
 import { lazyPageSplit } from '../../sim/database/writes/insert.ts';
-import { regained } from '../../sim/database/writes/space.ts';
+import { onPagesFreed } from '../../sim/database/writes/space.ts';
 import { splitForInsert } from '../../sim/database/writes/split.ts';
 
 lazyPageSplit.load({ splitForInsert });
 lazyCatalogDeltas.load(catalog);
-lazyCatalogEffects.load({ afterRemoval, regained });
+lazyCatalogEffects.load({ onDropOrTruncate, onPagesFreed });
 lazyHostPatching.load(patch);
 lazyChecksums.load(crc);
 lazyControlGrowth.load(growth);

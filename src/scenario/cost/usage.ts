@@ -4,7 +4,7 @@ import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import { recordBytes } from '../../sim/aurora/volume/record-bytes.ts';
 import type { PageNo } from '../../sim/database/ids.ts';
-import { pagesIn } from '../../sim/database/pages/layout.ts';
+import { pageIndexesInBitmap } from '../../sim/database/pages/layout.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
 /** Log is billed in units of this size, as one write I/O each. */
@@ -59,7 +59,7 @@ export class Usage {
     for (const { page, delta } of fresh) {
       if (delta.kind === 'use-page') this.#freed.delete(page + delta.index);
       if (delta.kind === 'free-pages')
-        for (const i of pagesIn(delta.freed)) this.#freed.add(page + i);
+        for (const i of pageIndexesInBitmap(delta.freed)) this.#freed.add(page + i);
     }
     const bytes = bytesOf(fresh);
     this.#logBytes += bytes;

@@ -1,5 +1,5 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { itemFor, type VolumeSpec } from '../../sim/database/volume.ts';
+import { orderItemName, type VolumeSpec } from '../../sim/database/volume.ts';
 import { seconds } from '../../sim/engine/time.ts';
 import { BY_HAND, insert, load, type Script, selectAll, sql, you } from './demonstration.ts';
 
@@ -14,7 +14,7 @@ const tableOf = (database: string, table: string, rows: number) => ({
     primaryKey: 'id',
     ifMissing: false,
   } as const,
-  rows: Array.from({ length: rows }, (_, i) => [1000 + 10 * i, itemFor(i)] as const),
+  rows: Array.from({ length: rows }, (_, i) => [1000 + 10 * i, orderItemName(i)] as const),
 });
 
 /** Three databases whose pages share the groups of one volume. */
@@ -39,7 +39,7 @@ export const rowsFor = (
     'cluster',
     ...Array.from({ length: count }, (_, i) => ({
       ...({ kind: 'insert', table: { database, table }, columns: null } as const),
-      rows: [[from + i, itemFor(i)]],
+      rows: [[from + i, orderItemName(i)]],
       onDuplicate: [],
     })),
   );

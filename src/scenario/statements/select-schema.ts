@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Condition } from '../../sim/database/statements/select.ts';
+import type { WhereCondition } from '../../sim/database/statements/select.ts';
 import {
   integerSchema,
   MAX_COLUMNS,
@@ -21,11 +21,11 @@ const simple = [
   v.strictObject({ column: nameSchema, is: v.picklist(['like', 'not-like']), value: text }),
 ] as const;
 
-const all = (condition: v.GenericSchema<unknown, Condition>) =>
+const all = (condition: v.GenericSchema<unknown, WhereCondition>) =>
   v.pipe(v.array(condition), v.maxLength(MAX_CONDITIONS));
 
 /** Conditions with alternatives in them up to a depth, which bounds what a hostile tree makes of the reader. */
-function conditionWithin(depth: number): v.GenericSchema<unknown, Condition> {
+function conditionWithin(depth: number): v.GenericSchema<unknown, WhereCondition> {
   if (depth === 0) return v.variant('is', simple);
   const of = v.pipe(v.array(all(conditionWithin(depth - 1))), v.maxLength(MAX_CONDITIONS));
   return v.variant('is', [...simple, v.strictObject({ is: v.literal('any'), of })]);

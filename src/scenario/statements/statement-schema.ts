@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Statement, Term } from '../../sim/database/statements/statement.ts';
+import type { ArithmeticExpr, Statement } from '../../sim/database/statements/statement.ts';
 import {
   alterTableSchema,
   createDatabaseSchema,
@@ -31,7 +31,7 @@ const operands = [
   v.strictObject({ inserted: nameSchema }),
 ];
 
-function termWithin(depth: number): v.GenericSchema<unknown, Term> {
+function termWithin(depth: number): v.GenericSchema<unknown, ArithmeticExpr> {
   if (depth === 0) return v.union(operands);
   const side = termWithin(depth - 1);
   const op = v.picklist(['+', '-', '*', '/']);

@@ -1,5 +1,5 @@
 import { undoPageOf } from '../database/pages/layout.ts';
-import { clientOf } from '../database/statements/connections.ts';
+import { clientOfSession } from '../database/statements/connections.ts';
 import type { ActorId } from '../engine/effect.ts';
 import type { ExternalMessage, InterventionResult } from '../engine/model.ts';
 import { signal } from '../engine/signal.ts';
@@ -204,7 +204,7 @@ function request(act: Request): ExternalMessage {
     case 'sql': {
       const { endpoint, statements, text } = act;
       const submit: Submit = { type: 'SUBMIT', endpoint, statements, text };
-      return { to: clientOf(act.session), message: submit };
+      return { to: clientOfSession(act.session), message: submit };
     }
     case 'write': {
       const burst: Burst = { type: 'BURST', count: act.count };

@@ -1,4 +1,4 @@
-import { isApplication, sessionOfClient } from '../database/statements/connections.ts';
+import { isApplicationClient, sessionOfClient } from '../database/statements/connections.ts';
 import type { ActorId } from '../engine/effect.ts';
 import type { ActorSpec, ExternalMessage, SystemModel } from '../engine/model.ts';
 import { signal } from '../engine/signal.ts';
@@ -165,7 +165,7 @@ function clientInput({ config: { detection, engine } }: Cluster, id: ActorId): C
   return {
     id,
     session: sessionOfClient(id),
-    application: isApplication(id),
+    application: isApplicationClient(id),
     engine,
     replyTimeoutUs,
   };

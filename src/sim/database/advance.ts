@@ -6,23 +6,35 @@ import {
   cloneDatabase,
   type Database,
   databaseWith,
-  inPhase,
   sessionOf,
+  withPhase,
   withSession,
 } from './database.ts';
 import type { Lsn, PageNo, SessionId } from './ids.ts';
-import { goesByManual } from './manual.ts';
-import { allTouched, cached, evictToFit } from './pages/page-cache.ts';
-import { type ReadWork, stepSelect } from './reads/read.ts';
-import { type GetPage, miss, type ReadView } from './reads/read-view.ts';
-import { type Phase, type Session, sessionWith, type Wait, type Work } from './session.ts';
+import { usesMysqlSemantics } from './manual.ts';
+import { evictToFit, peekPage, touchPages } from './pages/page-cache.ts';
+import { type ReadState, stepRead } from './reads/read.ts';
+import { type GetPage, pageMiss, type ReadView } from './reads/read-view.ts';
+import {
+  type ActiveStatement,
+  type Session,
+  type SessionWait,
+  type StatementPhase,
+  sessionWith,
+} from './session.ts';
 import { get, remove } from './sorted-map.ts';
-import { lazyWriteStatements, runStart } from './start.ts';
+import { lazyWriteStatements, runStartPhase } from './start.ts';
 import { runCommit, runUndo } from './transactions/end-transaction.ts';
-import { awake, released } from './transactions/locks.ts';
-import { missed, on, type Progress, type Step, sleeps } from './transactions/mini-transaction.ts';
-import { failed, finished } from './transactions/outcome.ts';
-import { runChange } from './writes/change.ts';
+import { releaseLocks, wakeSession } from './transactions/locks.ts';
+import {
+  continueStep,
+  pageMissStep,
+  type StatementProgress,
+  type StatementStep,
+  waitStep,
+} from './transactions/mini-transaction.ts';
+import { failStatement, finishStatement } from './transactions/outcome.ts';
+import { runUpdateOrDelete } from './writes/change.ts';
 import { runInsert } from './writes/insert.ts';
 
 /** The point at which an instance reads: its VDL, or the replica's copy of it. */
@@ -40,17 +52,23 @@ export interface ReadPoint {
  * same answer, and a statement that was stopped goes on by calling again. Nothing is ever half done:
  * every change is one mini-transaction, and the statement's place moves only with it.
  */
-export function advance(start: Database, id: SessionId, view: ReadPoint): Progress {
-  const still = stillWaiting(start, id);
-  if (still !== null && !isOverdue(start, id, view))
-    return { kind: 'wait', db: start, reason: still.reason, on: still };
-  const current = knowing(start, view);
+export function advanceStatement(
+  start: Database,
+  id: SessionId,
+  readPoint: ReadPoint,
+): StatementProgress {
+  const wait = activeWait(start, id);
+  if (wait !== null && !hasWaitTimedOut(start, id, readPoint))
+    return { kind: 'wait', db: start, reason: wait.reason, on: wait };
+  const current = applyReadPoint(start, readPoint);
   let db =
-    still === null ? awake(current, id) : lazyWriteStatements.module.timedOut(current, id, still);
+    wait === null
+      ? wakeSession(current, id)
+      : lazyWriteStatements.module.onLockWaitTimeout(current, id, wait);
   const used: PageNo[] = [];
   let needed: PageNo[] = [];
   const getPage: GetPage = (no) => {
-    const page = cached(start.cache, no);
+    const page = peekPage(start.cache, no);
     if (page === undefined) return undefined;
     if (!used.includes(no)) used.push(no);
     needed.push(no);
@@ -61,21 +79,27 @@ export function advance(start: Database, id: SessionId, view: ReadPoint): Progre
     needed = [];
     const session = sessionOf(db, id);
     if (session.work === null) throw new InvariantError(`session ${id} is idle`);
-    const step = run(db, session, session.work, getPage, view.atUs ?? 0);
-    if (step.kind !== 'on') return settled(step, id, used, needed);
+    const step = runPhase(db, session, session.work, getPage, readPoint.atUs ?? 0);
+    if (step.kind !== 'on') return finalizeProgress(step, id, used, needed);
     db = step.db;
   }
 }
 
 /** To be called when a session has come to wait: where a person takes part, a wait for a row has an end. */
-export function minded(db: Database, id: SessionId, atUs: Micros, effects: Effect[]): Database {
+export function armLockWaitTimeout(
+  db: Database,
+  id: SessionId,
+  atUs: Micros,
+  effects: Effect[],
+): Database {
   const { waiting, lockWaitS } = sessionOf(db, id);
   if (waiting?.wait.reason !== 'row-lock') return db;
-  const hasEnd = lockWaitS !== null || goesByManual(db, Math.max(id, waiting.wait.holder));
-  return hasEnd ? lazyWriteStatements.module.withDeadline(db, id, atUs, effects) : db;
+  const hasTimeout =
+    lockWaitS !== null || usesMysqlSemantics(db, Math.max(id, waiting.wait.holder));
+  return hasTimeout ? lazyWriteStatements.module.armLockWaitTimeout(db, id, atUs, effects) : db;
 }
 
-function knowing(db: Database, { vdl, readable = vdl }: ReadPoint): Database {
+function applyReadPoint(db: Database, { vdl, readable = vdl }: ReadPoint): Database {
   if (vdl <= db.vdl && readable <= db.readable) return db;
   return databaseWith(db, {
     vdl: Math.max(vdl, db.vdl),
@@ -84,40 +108,51 @@ function knowing(db: Database, { vdl, readable = vdl }: ReadPoint): Database {
 }
 
 /** What a session still waits for; a full cache is looked at again each time. */
-function stillWaiting(db: Database, id: SessionId): Wait | null {
+function activeWait(db: Database, id: SessionId): SessionWait | null {
   const { waiting } = sessionOf(db, id);
   if (waiting === null || waiting.over || waiting.wait.reason === 'cache-full') return null;
   return waiting.wait;
 }
 
-const isOverdue = (db: Database, id: SessionId, { atUs = 0 }: ReadPoint): boolean =>
+const hasWaitTimedOut = (db: Database, id: SessionId, { atUs = 0 }: ReadPoint): boolean =>
   atUs >= (sessionOf(db, id).waiting?.untilUs ?? Number.POSITIVE_INFINITY);
 
-function run(db: Database, session: Session, work: Work, getPage: GetPage, atUs: number): Step {
+function runPhase(
+  db: Database,
+  session: Session,
+  work: ActiveStatement,
+  getPage: GetPage,
+  atUs: number,
+): StatementStep {
   const { phase } = work;
   switch (phase.kind) {
     case 'start':
-      return runStart(db, session, work, getPage, atUs);
+      return runStartPhase(db, session, work, getPage, atUs);
     case 'read':
       return runRead(db, session, phase, getPage);
     case 'insert':
       return runInsert(db, session, phase, getPage);
     case 'change':
-      return runChange(db, session, phase, getPage);
+      return runUpdateOrDelete(db, session, phase, getPage);
     case 'pick':
-      return lazyWriteStatements.module.runPick(db, session, phase, getPage);
+      return lazyWriteStatements.module.pickRowsToChange(db, session, phase, getPage);
     case 'lock':
-      return lazyWriteStatements.module.runLock(db, session, phase, getPage);
+      return lazyWriteStatements.module.runLockingRead(db, session, phase, getPage);
     case 'commit':
       return runCommit(db, session, phase, getPage);
     case 'undo':
       return runUndo(db, session, phase, getPage);
     case 'reply':
-      return { kind: 'done', db: ended(db, session), result: phase.result, commit: work.commit };
+      return {
+        kind: 'done',
+        db: endStatement(db, session),
+        result: phase.result,
+        commit: work.commit,
+      };
     case 'fail':
       return {
         kind: 'failed',
-        db: ended(db, session),
+        db: endStatement(db, session),
         problem: phase.problem,
         commit: work.commit,
       };
@@ -127,30 +162,33 @@ function run(db: Database, session: Session, work: Work, getPage: GetPage, atUs:
 function runRead(
   db: Database,
   session: Session,
-  phase: Extract<Phase, { readonly kind: 'read' }>,
+  phase: Extract<StatementPhase, { readonly kind: 'read' }>,
   getPage: GetPage,
-): Step {
-  const view: ReadView = { lsn: phase.lsn, own: session.txn?.id ?? null, history: db.history };
-  const progress = stepSelect(phase.read, getPage, view);
+): StatementStep {
+  const view: ReadView = { lsn: phase.lsn, ownTxn: session.txn?.id ?? null, history: db.history };
+  const progress = stepRead(phase.read, getPage, view);
   switch (progress.kind) {
     case 'on':
-      return on(readOn(db, session, phase.lsn, progress.work));
+      return continueStep(withReadPhase(db, session, phase.lsn, progress.work));
     case 'miss':
-      return missed(readOn(db, session, phase.lsn, progress.work), miss(progress.page));
+      return pageMissStep(
+        withReadPhase(db, session, phase.lsn, progress.work),
+        pageMiss(progress.page),
+      );
     case 'failed':
-      return failed(db, session, progress.problem);
+      return failStatement(db, session, progress.problem);
     case 'done': {
       const { statement } = phase.read;
       const database = statement.kind === 'use' ? statement.database : session.database;
-      return finished(db, sessionWith(session, { database }), progress.result);
+      return finishStatement(db, sessionWith(session, { database }), progress.result);
     }
   }
 }
 
-const readOn = (db: Database, session: Session, lsn: Lsn, read: ReadWork): Database =>
-  withSession(db, inPhase(session, { kind: 'read', lsn, read }));
+const withReadPhase = (db: Database, session: Session, lsn: Lsn, read: ReadState): Database =>
+  withSession(db, withPhase(session, { kind: 'read', lsn, read }));
 
-const ended = (db: Database, session: Session): Database =>
+const endStatement = (db: Database, session: Session): Database =>
   session.closing
     ? databaseWith(db, { sessions: remove(db.sessions, session.id) })
     : withSession(db, sessionWith(session, { work: null }));
@@ -159,23 +197,23 @@ const ended = (db: Database, session: Session): Database =>
  * The progress with the pages it used marked as such. A page is asked for only if there is room for it
  * next to those the step needs, or two of them would take turns in driving each other out.
  */
-function settled(
-  progress: Progress,
+function finalizeProgress(
+  progress: StatementProgress,
   id: SessionId,
   used: readonly PageNo[],
   needed: readonly PageNo[],
-): Progress {
-  const cache = allTouched(progress.db.cache, used);
+): StatementProgress {
+  const cache = touchPages(progress.db.cache, used);
   const db = cloneDatabase(progress.db);
   db.cache = cache;
   if (progress.kind === 'miss' && evictToFit(cache, 1, db.vdl, needed) === null) {
-    return sleeps(db, id, { reason: 'cache-full', pages: 1, keep: needed });
+    return waitStep(db, id, { reason: 'cache-full', pages: 1, keep: needed });
   }
-  return onto(progress, db);
+  return progressWithDb(progress, db);
 }
 
 /** The same progress on another database. */
-function onto(progress: Progress, db: Database): Progress {
+function progressWithDb(progress: StatementProgress, db: Database): StatementProgress {
   switch (progress.kind) {
     case 'mtr':
       return { kind: 'mtr', db, drafts: progress.drafts };
@@ -190,27 +228,32 @@ function onto(progress: Progress, db: Database): Progress {
 }
 
 /**
- * Ends a connection. An open transaction is rolled back: while `hasWork` says so, advance the session
+ * Ends a connection. An open transaction is rolled back: while `hasActiveStatement` says so, advance the session
  * until it is done, upon which it is gone.
  */
 export function closeSession(db: Database, id: SessionId): Database {
-  const next = awake(db, id);
+  const next = wakeSession(db, id);
   const session = sessionOf(next, id);
   if (session.txn === null || session.txn.home === null) {
-    const left = released(next, id);
-    return databaseWith(left, { sessions: remove(left.sessions, id) });
+    const unlocked = releaseLocks(next, id);
+    return databaseWith(unlocked, { sessions: remove(unlocked.sessions, id) });
   }
-  const onward: Phase = {
+  const onward: StatementPhase = {
     kind: 'reply',
     result: { kind: 'done', changed: 0, says: 'Connection closed.' },
   };
-  const phase: Phase = { kind: 'undo', to: null, whole: true, onward };
-  const work: Work = { statement: { kind: 'rollback' }, phase, savepoint: null, commit: null };
+  const phase: StatementPhase = { kind: 'undo', to: null, whole: true, onward };
+  const work: ActiveStatement = {
+    statement: { kind: 'rollback' },
+    phase,
+    savepoint: null,
+    commit: null,
+  };
   return withSession(next, sessionWith(session, { work, closing: true }));
 }
 
-/** The sessions whose wait is over, in the order they began to wait; call `advance` for each. */
-export function woken(db: Database, vdl: Lsn): readonly SessionId[] {
+/** The sessions whose wait is over, in the order they began to wait; call `advanceStatement` for each. */
+export function runnableSessions(db: Database, vdl: Lsn): readonly SessionId[] {
   return db.waiting.filter((id) => {
     const waiting = get(db.sessions, id)?.waiting ?? null;
     if (waiting === null || waiting.over) return true;

@@ -1,64 +1,68 @@
 import { assert, InvariantError } from '../engine/assert.ts';
-import { advance } from './advance.ts';
+import { advanceStatement } from './advance.ts';
 import {
   type Database,
-  hasWork,
+  hasActiveStatement,
   MIN_CACHE_PAGES,
   openDatabase,
   openSession,
-  submit,
+  submitStatement,
 } from './database.ts';
 import type { Lsn, SessionId, TxnId } from './ids.ts';
-import { admit, install } from './install.ts';
-import type { Draft } from './pages/delta.ts';
-import { CATALOG_PAGE, type Layout } from './pages/layout.ts';
-import { catalogBodyOf, emptyUndo, freePage, type Page } from './pages/page.ts';
-import { pagesOf } from './pages/page-cache.ts';
+import { admitToCache, applyMtr } from './install.ts';
+import type { DraftRecord } from './pages/delta.ts';
+import { CATALOG_PAGE, type VolumeLayout } from './pages/layout.ts';
+import { catalogBodyOf, EMPTY_UNDO_BODY, emptyPage, type Page } from './pages/page.ts';
+import { cachedPages } from './pages/page-cache.ts';
 import { purgeStep } from './purge.ts';
 import type { Statement } from './statements/statement.ts';
 
-const BUILDER: SessionId = 1;
+const BUILDER_SESSION: SessionId = 1;
 
 /** The catalogue before there is anything, of a volume that converts values. */
-const CONVERTING: Page = {
+const EMPTY_COLLATED_CATALOG: Page = {
   no: CATALOG_PAGE,
   lsn: 0,
-  body: { ...catalogBodyOf(freePage(CATALOG_PAGE)), collated: true },
+  body: { ...catalogBodyOf(emptyPage(CATALOG_PAGE)), collated: true },
 };
 
 /**
  * The pages that statements leave, all as of one LSN. Values are converted whatever the engine of the run: a
  * volume's specification is no statement of its people.
  */
-export function build(
+export function buildVolumePages(
   statements: Iterable<Statement>,
-  layout: Layout,
+  layout: VolumeLayout,
   lsn: Lsn,
 ): { readonly pages: readonly Page[]; readonly nextTxn: TxnId } {
   const cacheCapacityPages = Math.max(MIN_CACHE_PAGES, layout.groups * layout.pagesPerGroup);
   const options = { ...layout, cacheCapacityPages };
-  let db = openSession(openDatabase(options, { nextTxn: 1, vdl: 0 }), BUILDER);
-  for (const statement of statements) db = runAlone(db, statement);
+  let db = openSession(openDatabase(options, { nextTxn: 1, vdl: 0 }), BUILDER_SESSION);
+  for (const statement of statements) db = runToCompletion(db, statement);
   assert(db.nextTxn <= lsn + 1, 'a volume may not begin with more transactions than LSNs');
-  const pages = pagesOf(db.cache)
+  const pages = cachedPages(db.cache)
     .filter(({ body }) => body.kind !== 'free')
-    .map((page) => restored(page, lsn));
+    .map((page) => toSnapshotPage(page, lsn));
   return { pages, nextTxn: db.nextTxn };
 }
 
 /** Runs one statement, and the purge after it, on a database that has storage to itself. */
-function runAlone(start: Database, statement: Statement): Database {
-  let db = submit(start, BUILDER, statement);
+function runToCompletion(start: Database, statement: Statement): Database {
+  let db = submitStatement(start, BUILDER_SESSION, statement);
   for (;;) {
-    const step = hasWork(db, BUILDER)
-      ? advance(db, BUILDER, { vdl: db.vdl })
+    const step = hasActiveStatement(db, BUILDER_SESSION)
+      ? advanceStatement(db, BUILDER_SESSION, { vdl: db.vdl })
       : purgeStep(db, db.vdl, db.vdl);
     switch (step.kind) {
       case 'miss':
-        db = admit(step.db, step.page === CATALOG_PAGE ? CONVERTING : freePage(step.page), db.vdl);
+        db = admitToCache(
+          step.db,
+          step.page === CATALOG_PAGE ? EMPTY_COLLATED_CATALOG : emptyPage(step.page),
+          db.vdl,
+        );
         break;
       case 'mtr':
-        db = installAtOnce(step.db, step.drafts);
+        db = applyAsDurable(step.db, step.drafts);
         break;
       case 'done':
         db = step.db;
@@ -67,23 +71,24 @@ function runAlone(start: Database, statement: Statement): Database {
         return step.db;
       default:
         throw new InvariantError(
-          `Cannot build the initial volume: ${JSON.stringify(step, refusal)}`,
+          `Cannot build the initial volume: ${JSON.stringify(step, omitDbReplacer)}`,
         );
     }
   }
 }
 
-const refusal = (name: string, value: unknown): unknown => (name === 'db' ? undefined : value);
+const omitDbReplacer = (name: string, value: unknown): unknown =>
+  name === 'db' ? undefined : value;
 
 /** Stamps records with the next LSNs and counts them as durable. */
-function installAtOnce(db: Database, drafts: readonly Draft[]): Database {
+function applyAsDurable(db: Database, drafts: readonly DraftRecord[]): Database {
   const stamped = drafts.map((draft, i) => ({ ...draft, lsn: db.vdl + 1 + i }));
-  return { ...install(db, stamped), vdl: db.vdl + stamped.length };
+  return { ...applyMtr(db, stamped), vdl: db.vdl + stamped.length };
 }
 
 /** A page as a restored backup has it: nothing to undo, and all of it as of one LSN. */
-function restored({ no, body }: Page, lsn: Lsn): Page {
-  if (body.kind === 'undo') return { no, lsn, body: emptyUndo };
+function toSnapshotPage({ no, body }: Page, lsn: Lsn): Page {
+  if (body.kind === 'undo') return { no, lsn, body: EMPTY_UNDO_BODY };
   if (body.kind === 'catalogue') {
     const { kind, databases, openGroups } = body;
     return { no, lsn, body: { kind, databases, openGroups } };

@@ -1,17 +1,17 @@
 import { assert, InvariantError } from '../engine/assert.ts';
 import type { Mutable } from '../engine/mutable.ts';
 import type { Key, Lsn, PageNo, SessionId, TxnId } from './ids.ts';
-import type { Layout } from './pages/layout.ts';
-import { type Page, UNDO_ENTRIES } from './pages/page.ts';
-import { emptyCache, held, type PageCache } from './pages/page-cache.ts';
-import { type CommitHistory, emptyHistory } from './reads/commit-history.ts';
-import { type Phase, type Session, sessionWith, type Transaction } from './session.ts';
+import type { VolumeLayout } from './pages/layout.ts';
+import { type Page, UNDO_ENTRIES_PER_PAGE } from './pages/page.ts';
+import { emptyCache, type PageCache, putPage } from './pages/page-cache.ts';
+import { type CommitHistory, EMPTY_COMMIT_HISTORY } from './reads/commit-history.ts';
+import { type Session, type StatementPhase, sessionWith, type Transaction } from './session.ts';
 import { get, put, type SortedMap } from './sorted-map.ts';
 import type { IsolationLevel, Statement } from './statements/statement.ts';
-import type { Dropped } from './statements/table.ts';
+import type { DroppedTree } from './statements/table.ts';
 
 /** An exclusive row lock and those who wait for it, first come first served. */
-export interface Lock {
+export interface RowLock {
   readonly table: string;
   readonly key: Key;
   readonly holder: SessionId;
@@ -19,7 +19,7 @@ export interface Lock {
 }
 
 /** An undo chain whose oldest page is full, and the transactions with entries on that page. */
-export interface FullUndo {
+export interface FullUndoPage {
   readonly page: PageNo;
   readonly txns: readonly TxnId[];
 }
@@ -30,7 +30,7 @@ export interface FullUndo {
  */
 export interface Database {
   /** Groups that exist now: the volume grows by appending more. */
-  readonly layout: Layout;
+  readonly layout: VolumeLayout;
   /** How many groups the volume may grow to. */
   readonly maxGroups: number;
   /** So many fill an undo page. */
@@ -39,7 +39,7 @@ export interface Database {
   readonly undoLimit: number;
   /** Whether a page that may have been used before is read before it is taken: its log has to go on from its LSN. */
   readonly readsFreePages: boolean;
-  /** See `goesByManual`. */
+  /** See `usesMysqlSemantics`. */
   readonly byManual: boolean;
   /** Whether a rollback ends at an undo entry that is not older than the one before: such a chain may be a cycle. */
   readonly checksUndoOrder: boolean;
@@ -51,7 +51,7 @@ export interface Database {
   readonly sessions: SortedMap<SessionId, Session>;
   /** Sessions that wait, in the order they began to. */
   readonly waiting: readonly SessionId[];
-  readonly locks: SortedMap<string, Lock>;
+  readonly locks: SortedMap<string, RowLock>;
   readonly history: CommitHistory;
   readonly nextTxn: TxnId;
   readonly nextAge: number;
@@ -60,18 +60,18 @@ export interface Database {
   /** The undo page in use, by group. */
   readonly undoPages: SortedMap<number, PageNo>;
   /** Undo pages that purge has to empty, the oldest first. */
-  readonly fullUndo: readonly FullUndo[];
+  readonly fullUndo: readonly FullUndoPage[];
   /** Entries in overflow pages, in all groups together. */
   readonly undoOverflow: number;
   /** How far purge has come in the first of them it could empty. */
   readonly purging: { readonly page: PageNo; readonly slot: number } | null;
   /** Trees of dropped tables, whose pages purge has to give back. */
-  readonly dropped: readonly Dropped[];
+  readonly dropped: readonly DroppedTree[];
   /** Whose records are about to be stamped. */
   readonly issuing: SessionId | null;
 }
 
-export interface DatabaseOptions extends Layout {
+export interface DatabaseOptions extends VolumeLayout {
   /** Pages the buffer cache holds; at least 16, so that one mini-transaction always fits. */
   readonly cacheCapacityPages: number;
   /** See `PageCache`. */
@@ -86,7 +86,7 @@ export interface DatabaseOptions extends Layout {
 }
 
 /** What an instance starts with. */
-export interface Boot {
+export interface DatabaseBootState {
   /** A number above every transaction of the volume's past: after a crash, the next LSN is one. */
   readonly nextTxn: TxnId;
   /** The VDL it opens at. */
@@ -98,7 +98,7 @@ export interface Boot {
 export const MIN_CACHE_PAGES = 16;
 
 /** The memory of a writer that has just started. After a crash, call `recovered` before any session. */
-export function openDatabase(options: DatabaseOptions, boot: Boot): Database {
+export function openDatabase(options: DatabaseOptions, boot: DatabaseBootState): Database {
   const { groups, pagesPerGroup, cacheCapacityPages, evictsAsPrinted } = options;
   assert(cacheCapacityPages >= MIN_CACHE_PAGES, 'a buffer cache holds at least 16 pages');
   assert(pagesPerGroup > 5 && pagesPerGroup <= 32, 'a group has 6 to 32 pages');
@@ -106,18 +106,18 @@ export function openDatabase(options: DatabaseOptions, boot: Boot): Database {
   return {
     layout: { groups, pagesPerGroup },
     maxGroups: Math.max(groups, options.maxGroups ?? groups),
-    undoEntries: options.undoEntries ?? UNDO_ENTRIES,
+    undoEntries: options.undoEntries ?? UNDO_ENTRIES_PER_PAGE,
     undoLimit: options.undoLimit ?? 0,
     readsFreePages: options.readsFreePages ?? false,
     byManual: options.byManual ?? false,
-    cache: warm.reduce(held, emptyCache(cacheCapacityPages, evictsAsPrinted)),
+    cache: warm.reduce(putPage, emptyCache(cacheCapacityPages, evictsAsPrinted)),
     checksUndoOrder: options.checksUndoOrder ?? false,
     vdl: boot.vdl,
     readable: boot.vdl,
     sessions: null,
     waiting: [],
     locks: null,
-    history: emptyHistory,
+    history: EMPTY_COMMIT_HISTORY,
     nextTxn: boot.nextTxn,
     nextAge: 1,
     free: [],
@@ -177,8 +177,10 @@ export const cloneDatabase = (db: Database): Mutable<Database> => ({
 });
 
 /** The database with some of its parts replaced: shorter than `cloneDatabase`, where it does not run for every row. */
-export const databaseWith = (db: Database, parts: Partial<Omit<Database, 'maxGroups'>>): Database =>
-  Object.assign(cloneDatabase(db), parts);
+export const databaseWith = (
+  db: Database,
+  overrides: Partial<Omit<Database, 'maxGroups'>>,
+): Database => Object.assign(cloneDatabase(db), overrides);
 
 /** The database with one session changed. */
 export function withSession(db: Database, session: Session): Database {
@@ -195,11 +197,11 @@ export function sessionOf(db: Database, id: SessionId): Session {
 }
 
 /** Whether a session has a statement under way, so that `advance` may be called for it. */
-export const hasWork = (db: Database, id: SessionId): boolean =>
+export const hasActiveStatement = (db: Database, id: SessionId): boolean =>
   (get(db.sessions, id)?.work ?? null) !== null;
 
 /** Starts a session's work on one statement. It may have only one at a time. */
-export function submit(db: Database, id: SessionId, statement: Statement): Database {
+export function submitStatement(db: Database, id: SessionId, statement: Statement): Database {
   const session = sessionOf(db, id);
   if (session.work !== null) throw new InvariantError(`session ${id} is still busy`);
   const savepoint = session.txn?.last ?? null;
@@ -208,7 +210,7 @@ export function submit(db: Database, id: SessionId, statement: Statement): Datab
 }
 
 /** The session with its transaction, one that begins now if it has none. */
-export function withTransaction(
+export function ensureTransaction(
   db: Database,
   session: Session,
   explicit: boolean,
@@ -233,7 +235,7 @@ export function withTransaction(
 }
 
 /** The session with its statement in another phase. */
-export function inPhase(session: Session, phase: Phase): Session {
+export function withPhase(session: Session, phase: StatementPhase): Session {
   if (session.work === null) throw new InvariantError(`session ${session.id} is idle`);
   const { statement, savepoint, commit } = session.work;
   return sessionWith(session, { work: { statement, phase, savepoint, commit } });

@@ -38,12 +38,12 @@ export interface Row {
 }
 
 /** Total order of two keys of one table: numbers by size, text by UTF-16 code unit. */
-export function isBefore(a: Key, b: Key): boolean {
+export function isKeyBefore(a: Key, b: Key): boolean {
   return typeof a === 'number' && typeof b === 'number' ? a < b : String(a) < String(b);
 }
 
 /** Whether two pointers lead to the same undo entry, or both to none. */
-export function samePointer(a: UndoPointer | null, b: UndoPointer | null): boolean {
+export function isSameUndoPointer(a: UndoPointer | null, b: UndoPointer | null): boolean {
   if (a === null || b === null) return a === b;
   return a.page === b.page && a.slot === b.slot;
 }

@@ -3,61 +3,62 @@ import { Lazy } from '../engine/lazy.ts';
 import type { Mutable } from '../engine/mutable.ts';
 import { cloneDatabase, type Database, databaseWith, sessionOf, withSession } from './database.ts';
 import type { Lsn, SessionId } from './ids.ts';
-import { applyDelta, type Stamped } from './pages/delta.ts';
+import { applyDelta, type RecordWithLsn } from './pages/delta.ts';
 import { CATALOG_PAGE, groupOf } from './pages/layout.ts';
-import { type Page, undoOf } from './pages/page.ts';
-import { cached, evictToFit, held } from './pages/page-cache.ts';
-import { overflowEntries } from './pages/undo-chain.ts';
-import { observe } from './reads/commit-history.ts';
+import { type Page, undoBodyOf } from './pages/page.ts';
+import { evictToFit, peekPage, putPage } from './pages/page-cache.ts';
+import { overflowEntryCount } from './pages/undo-chain.ts';
+import { updateCommitHistory } from './reads/commit-history.ts';
 import { sessionWith } from './session.ts';
-import { released } from './transactions/locks.ts';
-import { isFullUndo, purgeWork } from './transactions/undo-space.ts';
+import { releaseLocks } from './transactions/locks.ts';
+import { isUndoPageFull, undoPagesToPurge } from './transactions/undo-space.ts';
 
 /** What follows from changes of the catalogue and of free space: the built-in workload makes none. */
 export const lazyCatalogEffects = new Lazy<
-  typeof import('./writes/after-removal.ts') & Pick<typeof import('./writes/space.ts'), 'regained'>
+  typeof import('./writes/after-removal.ts') &
+    Pick<typeof import('./writes/space.ts'), 'onPagesFreed'>
 >();
 
 /**
  * Applies a mini-transaction whose records now have LSNs to the pages in the cache. With the record that
  * ends a transaction its locks go: whoever takes them commits at a higher LSN, so never earlier.
  */
-export function install(start: Database, stamped: readonly Stamped[]): Database {
+export function applyMtr(start: Database, records: readonly RecordWithLsn[]): Database {
   let db = start;
-  for (const record of stamped) db = installOne(db, record, start.issuing);
+  for (const record of records) db = applyRecord(db, record, start.issuing);
   const next = cloneDatabase(db);
   next.issuing = null;
   return next;
 }
 
-function installOne(db: Database, record: Stamped, issuing: SessionId | null): Database {
+function applyRecord(db: Database, record: RecordWithLsn, issuing: SessionId | null): Database {
   const { page: no, lsn, delta, kind, txn } = record;
-  const before = cached(db.cache, no);
+  const before = peekPage(db.cache, no);
   if (before === undefined && !delta.kind.startsWith('format')) {
     throw new InvariantError(`page ${no} is changed but not in the cache`);
   }
   const page = applyDelta(before, no, lsn, delta);
-  const installed = cloneDatabase(db);
-  installed.history = observe(db.history, record);
-  installed.cache = held(db.cache, page);
-  let next: Database = installed;
-  if (delta.kind === 'append-undo') trackAppend(installed, page, delta.newPage === true);
-  else if (delta.kind === 'reset-undo') next = emptied(next, before ?? page, page);
-  else if (delta.kind === 'free-pages') next = lazyCatalogEffects.module.regained(next, page);
-  else if (no === CATALOG_PAGE) next = lazyCatalogEffects.module.afterRemoval(next, delta);
-  if (kind === 'commit' && issuing !== null) next = committed(next, issuing, { txn, lsn });
-  if (delta.kind === 'end' && issuing !== null) next = released(next, issuing);
+  const updated = cloneDatabase(db);
+  updated.history = updateCommitHistory(db.history, record);
+  updated.cache = putPage(db.cache, page);
+  let next: Database = updated;
+  if (delta.kind === 'append-undo') trackUndoAppend(updated, page, delta.newPage === true);
+  else if (delta.kind === 'reset-undo') next = onUndoPageEmptied(next, before ?? page, page);
+  else if (delta.kind === 'free-pages') next = lazyCatalogEffects.module.onPagesFreed(next, page);
+  else if (no === CATALOG_PAGE) next = lazyCatalogEffects.module.onDropOrTruncate(next, delta);
+  if (kind === 'commit' && issuing !== null) next = recordCommit(next, issuing, { txn, lsn });
+  if (delta.kind === 'end' && issuing !== null) next = releaseLocks(next, issuing);
   return next;
 }
 
 /** Counts a new overflow page, and puts a chain on purge's list when its only page has filled up. */
-function trackAppend(db: Mutable<Database>, undo: Page, hasGrown: boolean): void {
+function trackUndoAppend(db: Mutable<Database>, undo: Page, hasGrown: boolean): void {
   if (hasGrown) db.undoOverflow += db.undoEntries;
-  if (isFullUndo(db, undo) && overflowEntries(undoOf(undo)) === 0)
-    db.fullUndo = [...db.fullUndo, ...purgeWork(db, undo)];
+  if (isUndoPageFull(db, undo) && overflowEntryCount(undoBodyOf(undo)) === 0)
+    db.fullUndo = [...db.fullUndo, ...undoPagesToPurge(db, undo)];
 }
 
-function committed(
+function recordCommit(
   db: Database,
   id: SessionId,
   commit: { readonly txn: number; readonly lsn: Lsn },
@@ -69,12 +70,12 @@ function committed(
 }
 
 /** Forgets a full undo page that has been emptied, and wakes those who wait for room in its group. */
-function emptied(db: Database, before: Page, undo: Page): Database {
-  const freed = overflowEntries(undoOf(before)) - overflowEntries(undoOf(undo));
+function onUndoPageEmptied(db: Database, before: Page, undo: Page): Database {
+  const freed = overflowEntryCount(undoBodyOf(before)) - overflowEntryCount(undoBodyOf(undo));
   const { no } = undo;
   const group = groupOf(db.layout, no);
   let next: Database = databaseWith(db, {
-    fullUndo: [...db.fullUndo.filter(({ page }) => page !== no), ...purgeWork(db, undo)],
+    fullUndo: [...db.fullUndo.filter(({ page }) => page !== no), ...undoPagesToPurge(db, undo)],
     undoOverflow: db.undoOverflow - freed,
   });
   for (const id of db.waiting) {
@@ -92,9 +93,9 @@ function emptied(db: Database, before: Page, undo: Page): Database {
  * must be the page's newest: that is what "as of the VDL" gives for a page that is not cached (a cached
  * page is kept as it is).
  */
-export function admit(db: Database, page: Page, vdl: Lsn): Database {
+export function admitToCache(db: Database, page: Page, vdl: Lsn): Database {
   const current = vdl > db.vdl ? databaseWith(db, { vdl }) : db;
-  if (cached(db.cache, page.no) !== undefined) return current;
+  if (peekPage(db.cache, page.no) !== undefined) return current;
   const cache = evictToFit(current.cache, 1, vdl, []);
-  return cache === null ? current : databaseWith(current, { cache: held(cache, page) });
+  return cache === null ? current : databaseWith(current, { cache: putPage(cache, page) });
 }

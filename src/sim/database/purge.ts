@@ -1,20 +1,20 @@
 import { Lazy } from '../engine/lazy.ts';
-import { type Database, databaseWith, type FullUndo } from './database.ts';
-import { type Lsn, type PageNo, SYSTEM_TXN, samePointer, type TxnId } from './ids.ts';
-import type { Draft } from './pages/delta.ts';
-import { type UndoEntry, undoOf } from './pages/page.ts';
-import { cached } from './pages/page-cache.ts';
-import { oldestPage } from './pages/undo-chain.ts';
-import { forget, outcomeOf } from './reads/commit-history.ts';
-import { descend, rowIn } from './reads/tree.ts';
-import { each } from './sorted-map.ts';
+import { type Database, databaseWith, type FullUndoPage } from './database.ts';
+import { isSameUndoPointer, type Lsn, type PageNo, SYSTEM_TXN, type TxnId } from './ids.ts';
+import type { DraftRecord } from './pages/delta.ts';
+import { type UndoEntry, undoBodyOf } from './pages/page.ts';
+import { peekPage } from './pages/page-cache.ts';
+import { oldestUndoPage } from './pages/undo-chain.ts';
+import { commitLsnOf, pruneCommitHistory } from './reads/commit-history.ts';
+import { descendToLeaf, findRowInLeaf } from './reads/tree.ts';
+import { forEachEntry } from './sorted-map.ts';
 
 /** How pages of dropped tables are given back: the built-in workload drops none. */
 export const lazyPageReclaim = new Lazy<typeof import('./writes/reclaim.ts')>();
 
 export type PurgeProgress =
   /** As with a session's: stamp and install, or throw `db` away and try later. */
-  | { readonly kind: 'mtr'; readonly db: Database; readonly drafts: readonly Draft[] }
+  | { readonly kind: 'mtr'; readonly db: Database; readonly drafts: readonly DraftRecord[] }
   | { readonly kind: 'miss'; readonly db: Database; readonly page: PageNo }
   | { readonly kind: 'idle'; readonly db: Database };
 
@@ -25,34 +25,39 @@ export type PurgeProgress =
  */
 export function purgeStep(start: Database, oldestReadPoint: Lsn, vdl: Lsn): PurgeProgress {
   const limit = Math.min(oldestReadPoint, vdl);
-  const history = forget(start.history, limit);
+  const history = pruneCommitHistory(start.history, limit);
   const db = history === start.history ? start : databaseWith(start, { history });
-  const full = db.fullUndo.find((each) => each.txns.every((txn) => isSettled(db, txn)));
-  if (full !== undefined) return emptying(db, full);
-  const dropped = db.dropped.find(({ txn }) => isSettled(db, txn));
-  return dropped === undefined ? { kind: 'idle', db } : givingBack(db, dropped.root);
+  const full = db.fullUndo.find((each) => each.txns.every((txn) => isPurgeable(db, txn)));
+  if (full !== undefined) return purgeUndoPage(db, full);
+  const dropped = db.dropped.find(({ txn }) => isPurgeable(db, txn));
+  return dropped === undefined ? { kind: 'idle', db } : reclaimDroppedTree(db, dropped.root);
 }
 
 /** One step of giving back the pages of a dropped table. */
-function givingBack(db: Database, root: PageNo): PurgeProgress {
-  const step = lazyPageReclaim.module.reclaim(db.layout, (no) => cached(db.cache, no), root);
+function reclaimDroppedTree(db: Database, root: PageNo): PurgeProgress {
+  const step = lazyPageReclaim.module.reclaimDroppedTree(
+    db.layout,
+    (no) => peekPage(db.cache, no),
+    root,
+  );
   return step.kind === 'miss'
     ? { kind: 'miss', db, page: step.page }
     : { kind: 'mtr', db, drafts: step.drafts };
 }
 
-const isSettled = (db: Database, txn: TxnId): boolean => outcomeOf(db.history, txn) === undefined;
+const isPurgeable = (db: Database, txn: TxnId): boolean =>
+  commitLsnOf(db.history, txn) === undefined;
 
-function emptying(db: Database, { page: no }: FullUndo): PurgeProgress {
-  const page = cached(db.cache, no);
+function purgeUndoPage(db: Database, { page: no }: FullUndoPage): PurgeProgress {
+  const page = peekPage(db.cache, no);
   if (page === undefined) return { kind: 'miss', db, page: no };
-  const { entries, firstSlot } = oldestPage(undoOf(page));
+  const { entries, firstSlot } = oldestUndoPage(undoBodyOf(page));
   const from = db.purging?.page === no ? db.purging.slot : firstSlot;
   for (let slot = from; slot < firstSlot + entries.length; slot++) {
     const entry = entries[slot - firstSlot];
     const purging = { page: no, slot };
     if (entry?.deletes !== true) continue;
-    const found = deletedRow(db, entry, purging);
+    const found = planRowRemoval(db, entry, purging);
     if (found === null) continue;
     if (typeof found === 'number')
       return { kind: 'miss', db: databaseWith(db, { purging }), page: found };
@@ -67,15 +72,16 @@ function emptying(db: Database, { page: no }: FullUndo): PurgeProgress {
 }
 
 /** The record that removes the row an entry says was deleted, or a page to fetch, or nothing. */
-function deletedRow(
+function planRowRemoval(
   db: Database,
   { root, key, txn }: UndoEntry,
   pointer: { readonly page: PageNo; readonly slot: number },
-): Draft | PageNo | null {
-  const path = descend((no) => cached(db.cache, no), root, key);
+): DraftRecord | PageNo | null {
+  const path = descendToLeaf((no) => peekPage(db.cache, no), root, key);
   if (path.kind === 'miss') return path.page;
-  const row = path.kind === 'path' ? rowIn(path.leaf, key) : undefined;
-  if (path.kind === 'damage' || row === undefined || !samePointer(row.undo, pointer)) return null;
+  const row = path.kind === 'path' ? findRowInLeaf(path.leaf, key) : undefined;
+  if (path.kind === 'damage' || row === undefined || !isSameUndoPointer(row.undo, pointer))
+    return null;
   // Pages of a dropped table may be another's by now, with a row of this key and an old pointer.
   if (row.txn !== txn) return null;
   return {
@@ -92,7 +98,7 @@ export function oldestReadPoint(db: Database): Lsn | null {
   const consider = (lsn: Lsn | null): void => {
     if (lsn !== null && (oldest === null || lsn < oldest)) oldest = lsn;
   };
-  each(db.sessions, (_, { txn, work }) => {
+  forEachEntry(db.sessions, (_, { txn, work }) => {
     consider(txn?.view ?? null);
     consider(work?.phase.kind === 'read' ? work.phase.lsn : null);
   });

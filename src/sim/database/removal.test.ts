@@ -1,11 +1,20 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { submit } from './database.ts';
+import { submitStatement } from './database.ts';
 import type { PageNo } from './ids.ts';
-import { CATALOG_PAGE, pagesIn } from './pages/layout.ts';
-import { catalogBodyOf, freePage, type Page } from './pages/page.ts';
+import { CATALOG_PAGE, pageIndexesInBitmap } from './pages/layout.ts';
+import { catalogBodyOf, emptyPage, type Page } from './pages/page.ts';
 import type { Statement } from './statements/statement.ts';
-import { begin, commit, insert, rollback, saying, select, update, World } from './world.testkit.ts';
+import {
+  begin,
+  commit,
+  DatabaseHarness,
+  describeProgress,
+  insert,
+  rollback,
+  select,
+  update,
+} from './world.testkit.ts';
 
 const named = (table: string) => ({ database: 'shop', table });
 const drop = (...names: readonly string[]): Statement => ({
@@ -40,20 +49,20 @@ const allOf = (name: string) =>
   ({ kind: 'select', table: named(name), columns: 'all', where: [], limit: null }) as const;
 
 /** Pages that space maps call taken, but for those that every group has. */
-function taken(world: World): readonly PageNo[] {
-  const pages = [...world.allRebuilt().values()];
+function taken(world: DatabaseHarness): readonly PageNo[] {
+  const pages = [...world.rebuildAllPages().values()];
   return pages
     .flatMap(({ no, body }) =>
-      body.kind === 'space' ? pagesIn(body.used).map((index) => no + index) : [],
+      body.kind === 'space' ? pageIndexesInBitmap(body.used).map((index) => no + index) : [],
     )
     .filter((no) => no % 16 > 3 && no !== CATALOG_PAGE)
     .sort((a, b) => a - b);
 }
 
 /** Pages of every tree that the catalogue leads to, dropped ones included, as often as it does. */
-function inTrees(world: World): readonly PageNo[] {
-  const pages = world.allRebuilt();
-  const catalog = catalogBodyOf(pages.get(CATALOG_PAGE) ?? freePage(CATALOG_PAGE));
+function inTrees(world: DatabaseHarness): readonly PageNo[] {
+  const pages = world.rebuildAllPages();
+  const catalog = catalogBodyOf(pages.get(CATALOG_PAGE) ?? emptyPage(CATALOG_PAGE));
   const tables = catalog.databases.flatMap((database) => database.tables);
   return [...tables, ...(catalog.dropped ?? [])]
     .flatMap(({ root }) => under(pages, root))
@@ -68,32 +77,32 @@ function under(pages: ReadonlyMap<PageNo, Page>, no: PageNo): readonly PageNo[] 
 
 describe('a table that is dropped', () => {
   it('gives its pages back, and they are taken again', () => {
-    const world = new World().open(1);
+    const world = new DatabaseHarness().open(1);
     const before = taken(world);
     for (let i = 0; i < 6; i++) {
-      world.ok(1, create('t'));
-      world.ok(1, fill('t', 0, 60));
-      world.ok(1, drop('t'));
+      world.runOk(1, create('t'));
+      world.runOk(1, fill('t', 0, 60));
+      world.runOk(1, drop('t'));
       world.purgeAll();
       expect(taken(world)).toEqual(before);
     }
-    expect(catalogBodyOf(world.rebuilt(CATALOG_PAGE)).dropped).toEqual([]);
+    expect(catalogBodyOf(world.rebuildPage(CATALOG_PAGE)).dropped).toEqual([]);
   });
 
   it('waits for who has changed its rows, and leaves those alone who come too late', () => {
-    const world = new World().open(1, 2, 3);
-    world.ok(1, begin);
-    world.ok(1, update(1000, 'x'));
+    const world = new DatabaseHarness().open(1, 2, 3);
+    world.runOk(1, begin);
+    world.runOk(1, update(1000, 'x'));
     expect(world.run(2, drop('orders')).kind).toBe('wait');
     expect(world.run(3, update(1000, 'y')).kind).toBe('wait');
-    world.ok(1, commit);
-    expect(world.wake()).toEqual([2]);
-    expect(saying(world.run(2))).toContain('Table orders dropped.');
-    expect(world.wake()).toEqual([3]);
-    expect(saying(world.run(3))).toContain(
+    world.runOk(1, commit);
+    expect(world.runnableSessions()).toEqual([2]);
+    expect(describeProgress(world.run(2))).toContain('Table orders dropped.');
+    expect(world.runnableSessions()).toEqual([3]);
+    expect(describeProgress(world.run(3))).toContain(
       'Table orders was dropped while this statement was in progress',
     );
-    expect(world.refused(3, select())).toContain('Table orders does not exist');
+    expect(world.runFailing(3, select())).toContain('Table orders does not exist');
     expect(world.db.locks).toBeNull();
   });
 
@@ -101,52 +110,54 @@ describe('a table that is dropped', () => {
     ['a SELECT that locks', { ...allOf('orders'), lock: 'update' }],
     ['a change of some rows', { kind: 'delete', table: named('orders'), where: [], limit: 1 }],
   ])('leaves %s alone that waits behind it', (_, statement) => {
-    const world = new World().open(1, 2, 3);
-    world.ok(1, begin);
-    world.ok(1, update(1000, 'x'));
+    const world = new DatabaseHarness().open(1, 2, 3);
+    world.runOk(1, begin);
+    world.runOk(1, update(1000, 'x'));
     expect(world.run(2, drop('orders')).kind).toBe('wait');
     expect(world.run(3, statement).kind).toBe('wait');
-    world.ok(1, commit);
-    expect(saying(world.run(2))).toContain('Table orders dropped.');
-    expect(saying(world.run(3))).toContain('was dropped while this statement was in progress');
+    world.runOk(1, commit);
+    expect(describeProgress(world.run(2))).toContain('Table orders dropped.');
+    expect(describeProgress(world.run(3))).toContain(
+      'was dropped while this statement was in progress',
+    );
     expect(world.db.locks).toBeNull();
   });
 
   it('goes on for a SELECT under way, whatever becomes of its pages', () => {
-    const world = new World({ cache: 16 }).open(1, 2);
-    world.set(submit(world.db, 1, select()));
+    const world = new DatabaseHarness({ cache: 16 }).open(1, 2);
+    world.set(submitStatement(world.db, 1, select()));
     while (world.step(1).kind !== 'miss' || world.misses < 5);
-    world.ok(2, drop('orders'));
-    world.ok(2, create('other'));
-    world.ok(2, fill('other', 0, 60));
+    world.runOk(2, drop('orders'));
+    world.runOk(2, create('other'));
+    world.runOk(2, fill('other', 0, 60));
     world.purgeAll();
     const progress = world.run(1);
     expect(progress.kind === 'done' && progress.result).toMatchObject({ rows: { length: 120 } });
     world.purgeAll();
-    expect(catalogBodyOf(world.rebuilt(CATALOG_PAGE)).dropped).toEqual([]);
+    expect(catalogBodyOf(world.rebuildPage(CATALOG_PAGE)).dropped).toEqual([]);
   });
 
   it.each<[string, readonly Statement[]]>([
     ['emptied', [truncate('orders')]],
     ['made anew', [drop('orders'), create('orders')]],
   ])('or %s is not taken for empty by who reads as of before', (_, changes) => {
-    const world = new World().open(1, 2);
-    world.ok(1, begin);
-    world.ok(1, select());
-    for (const change of changes) world.ok(2, change);
-    expect(world.refused(1, countOf('orders'))).toContain('was created or truncated after');
-    world.ok(1, commit);
-    expect(world.ok(1, countOf('orders'))).toMatchObject({ rows: [[0]] });
+    const world = new DatabaseHarness().open(1, 2);
+    world.runOk(1, begin);
+    world.runOk(1, select());
+    for (const change of changes) world.runOk(2, change);
+    expect(world.runFailing(1, countOf('orders'))).toContain('was created or truncated after');
+    world.runOk(1, commit);
+    expect(world.runOk(1, countOf('orders'))).toMatchObject({ rows: [[0]] });
   });
 
   it('ends the transaction before it, as CREATE does', () => {
-    const world = new World().open(1);
-    world.ok(1, begin);
-    world.ok(1, insert([5, 'x']));
-    world.ok(1, truncate('orders'));
-    world.ok(1, rollback);
+    const world = new DatabaseHarness().open(1);
+    world.runOk(1, begin);
+    world.runOk(1, insert([5, 'x']));
+    world.runOk(1, truncate('orders'));
+    world.runOk(1, rollback);
     expect(world.sessionOf(1).txn).toBeNull();
-    expect(world.ok(1, countOf('orders'))).toMatchObject({ rows: [[0]] });
+    expect(world.runOk(1, countOf('orders'))).toMatchObject({ rows: [[0]] });
   });
 });
 
@@ -172,21 +183,24 @@ it('every page is free or of one tree, whatever is created, dropped and cut off'
 }, () => {
   fc.assert(
     fc.property(fc.array(move, { maxLength: 40, size: 'max' }), (moves) => {
-      const world = new World({ groups: 3, frozen: false }).open(1);
+      const world = new DatabaseHarness({ groups: 3, frozen: false }).open(1);
       const rows = played(world, moves);
       expect(inTrees(world)).toEqual(taken(world));
       for (const [table, keys] of rows)
-        expect(world.ok(1, countOf(table))).toMatchObject({ rows: [[keys.size]] });
+        expect(world.runOk(1, countOf(table))).toMatchObject({ rows: [[keys.size]] });
       world.purgeAll();
       expect(inTrees(world)).toEqual(taken(world));
-      expect(catalogBodyOf(world.rebuilt(CATALOG_PAGE)).dropped ?? []).toEqual([]);
+      expect(catalogBodyOf(world.rebuildPage(CATALOG_PAGE)).dropped ?? []).toEqual([]);
     }),
     { numRuns: 60 },
   );
 });
 
 /** The keys that each table must have in the end. */
-function played(world: World, moves: readonly Move[]): ReadonlyMap<string, ReadonlySet<number>> {
+function played(
+  world: DatabaseHarness,
+  moves: readonly Move[],
+): ReadonlyMap<string, ReadonlySet<number>> {
   const rows = new Map<string, Set<number>>();
   for (const each of moves) {
     if (each === 'purge') {
@@ -198,7 +212,7 @@ function played(world: World, moves: readonly Move[]): ReadonlyMap<string, Reado
       world.crash();
       world.open(1);
     } else if (world.run(1, each).kind === 'done') note(rows, each);
-    world.settle();
+    world.makeDurable();
   }
   return rows;
 }

@@ -1,24 +1,24 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { advance } from './advance.ts';
-import { hasWork, submit } from './database.ts';
+import { advanceStatement } from './advance.ts';
+import { hasActiveStatement, submitStatement } from './database.ts';
 import type { Key, Lsn, PageNo, SessionId, TxnId, Value } from './ids.ts';
-import { applyDelta, type Stamped } from './pages/delta.ts';
-import { freePage, LEAF_ROWS, type Page } from './pages/page.ts';
-import { pagesOf } from './pages/page-cache.ts';
+import { applyDelta, type RecordWithLsn } from './pages/delta.ts';
+import { emptyPage, MAX_LEAF_ROWS, type Page } from './pages/page.ts';
+import { cachedPages } from './pages/page-cache.ts';
 import { get } from './sorted-map.ts';
 import type { Statement } from './statements/statement.ts';
 import { DEFAULT_VOLUME } from './volume.ts';
 import {
   begin,
   commit,
+  DatabaseHarness,
   insert,
   put,
   remove,
   rollback,
   select,
   update,
-  World,
 } from './world.testkit.ts';
 
 type Values = readonly Value[] | null;
@@ -36,7 +36,7 @@ class Oracle {
     for (const row of rows) this.#base.set(row[0] as Key, row);
   }
 
-  observe(record: Stamped): void {
+  observe(record: RecordWithLsn): void {
     const { txn, kind, delta, lsn } = record;
     if (txn === 0) return;
     const writes = this.#writes.get(txn) ?? new Map<Key, Values[]>();
@@ -65,7 +65,7 @@ class Oracle {
   }
 
   /** Forgets what a crash lost. */
-  crash(vdl: Lsn, log: readonly Stamped[]): void {
+  crash(vdl: Lsn, log: readonly RecordWithLsn[]): void {
     this.#commits.splice(0);
     this.#writes.clear();
     for (const record of log) if (record.lsn <= vdl) this.observe(record);
@@ -151,7 +151,7 @@ const move: fc.Arbitrary<Move> = fc.oneof(
 
 /** A world under a random course of events, held against the oracle after every one of them. */
 class Course {
-  readonly world: World;
+  readonly world: DatabaseHarness;
   readonly oracle = new Oracle(DEFAULT_VOLUME.databases[0]!.tables[0]!.rows);
   readonly stored: Map<PageNo, Page>;
   lost: readonly SessionId[] = [];
@@ -161,8 +161,8 @@ class Course {
   readonly #equal = new WeakMap<Page, Page>();
 
   constructor(cache: number) {
-    this.world = new World({ cache }).open(...SESSIONS);
-    this.stored = new Map(this.world.allRebuilt());
+    this.world = new DatabaseHarness({ cache }).open(...SESSIONS);
+    this.stored = new Map(this.world.rebuildAllPages());
   }
 
   take(move: Move): void {
@@ -195,7 +195,7 @@ class Course {
   submit(id: SessionId, statement: Statement): void {
     const { world } = this;
     if (!get(world.db.sessions, id)) world.open(id);
-    if (!world.busy(id)) world.set(submit(world.db, id, statement));
+    if (!world.isBusy(id)) world.set(submitStatement(world.db, id, statement));
   }
 
   steps(id: SessionId, times: number): void {
@@ -209,21 +209,21 @@ class Course {
     oracle.crash(world.vdl, world.log);
     this.#seen = world.log.length;
     stored.clear();
-    for (const [no, page] of world.allRebuilt()) stored.set(no, page);
+    for (const [no, page] of world.rebuildAllPages()) stored.set(no, page);
   }
 
   mayStep(id: SessionId): boolean {
     const { world } = this;
-    if (!hasWork(world.db, id)) return false;
-    return !world.db.waiting.includes(id) || world.wake().includes(id);
+    if (!hasActiveStatement(world.db, id)) return false;
+    return !world.db.waiting.includes(id) || world.runnableSessions().includes(id);
   }
 
   /** A mini-transaction that gets no LSNs: the same call must give the same one again. */
   deny(id: SessionId): void {
     if (!this.mayStep(id)) return;
     const { db, vdl } = this.world;
-    const first = advance(db, id, { vdl });
-    expect(advance(db, id, { vdl })).toEqual(first);
+    const first = advanceStatement(db, id, { vdl });
+    expect(advanceStatement(db, id, { vdl })).toEqual(first);
   }
 
   step(id: SessionId): boolean {
@@ -268,12 +268,12 @@ class Course {
       stored.set(page, applyDelta(stored.get(page), page, lsn, delta));
       oracle.observe(record);
     }
-    const cached = pagesOf(world.db.cache);
+    const cached = cachedPages(world.db.cache);
     expect(cached.length).toBeLessThanOrEqual(world.db.cache.capacity);
     expect(cached.length).toBe(world.db.cache.size);
     for (const page of cached) {
       if (this.#equal.get(page) === stored.get(page.no)) continue;
-      const rebuilt = stored.get(page.no) ?? freePage(page.no);
+      const rebuilt = stored.get(page.no) ?? emptyPage(page.no);
       expect(page).toEqual(rebuilt);
       this.#equal.set(page, rebuilt);
     }
@@ -286,14 +286,14 @@ class Course {
   finish(): void {
     const { world } = this;
     for (;;) {
-      world.settle();
+      world.makeDurable();
       const moved = [...SESSIONS, ...this.lost].filter((id) => this.step(id)).length;
       if (moved > 0 || world.purge()) continue;
       const open = SESSIONS.filter(
-        (id) => !world.busy(id) && (get(world.db.sessions, id)?.txn ?? null) !== null,
+        (id) => !world.isBusy(id) && (get(world.db.sessions, id)?.txn ?? null) !== null,
       );
       if (open.length === 0) break;
-      for (const id of open) world.set(submit(world.db, id, commit));
+      for (const id of open) world.set(submitStatement(world.db, id, commit));
     }
     this.check();
   }
@@ -311,14 +311,14 @@ it('every page equals its redo, and every SELECT what was committed at its read 
       it.finish();
       selects += it.selects;
       const { world } = it;
-      for (const id of SESSIONS) expect(world.busy(id)).toBe(false);
+      for (const id of SESSIONS) expect(world.isBusy(id)).toBe(false);
       expect(world.db.locks).toBeNull();
       expect(world.db.waiting).toEqual([]);
       if (!get(world.db.sessions, 1)) world.open(1);
-      expect(world.ok(1, select())).toMatchObject({ rows: it.oracle.at(world.lsn, null) });
+      expect(world.runOk(1, select())).toMatchObject({ rows: it.oracle.at(world.lsn, null) });
       for (const leaf of world.leaves()) {
         const rows = leaf.body.kind === 'leaf' ? leaf.body.rows : [];
-        expect(rows.length).toBeLessThanOrEqual(LEAF_ROWS);
+        expect(rows.length).toBeLessThanOrEqual(MAX_LEAF_ROWS);
       }
     }),
     { numRuns: 12 },
@@ -333,10 +333,11 @@ it('a page rebuilt to any LSN is the page the writer had then', LONG, () => {
       const course = new Course(20);
       for (const each of moves.filter(({ kind }) => kind !== 'crash')) {
         course.take(each);
-        for (const page of pagesOf(course.world.db.cache)) had.set(`${page.no}@${page.lsn}`, page);
+        for (const page of cachedPages(course.world.db.cache))
+          had.set(`${page.no}@${page.lsn}`, page);
       }
       for (const page of had.values()) {
-        expect(course.world.rebuilt(page.no, page.lsn)).toEqual(page);
+        expect(course.world.rebuildPage(page.no, page.lsn)).toEqual(page);
       }
     }),
     { numRuns: 12 },

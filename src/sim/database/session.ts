@@ -1,8 +1,8 @@
 import type { Key, Lsn, PageNo, SessionId, TxnId, UndoPointer, Value } from './ids.ts';
-import type { ResultPlan, Sorting } from './reads/answer.ts';
-import type { Check } from './reads/check.ts';
-import type { Setter } from './reads/plan-set.ts';
-import type { ReadWork } from './reads/read.ts';
+import type { ResultPlan, SortKey } from './reads/answer.ts';
+import type { RowFilter } from './reads/check.ts';
+import type { PlannedAssignment } from './reads/plan-set.ts';
+import type { ReadState } from './reads/read.ts';
 import type { KeyRange } from './reads/tree.ts';
 import type { IsolationLevel, QueryResult, Statement } from './statements/statement.ts';
 import type { Table } from './statements/table.ts';
@@ -45,18 +45,18 @@ export interface Transaction {
 }
 
 /** A commit that is in the log: the reply to the client waits until the VDL has reached `lsn`. */
-export interface Commit {
+export interface CommitRef {
   readonly txn: TxnId;
   readonly lsn: Lsn;
 }
 
 /** Rows that are changed one by one. */
-interface Change {
+interface ChangePhase {
   readonly kind: 'change';
   readonly table: Table;
-  readonly checks: readonly Check[];
+  readonly checks: readonly RowFilter[];
   /** What UPDATE sets; null for DELETE. */
-  readonly set: readonly Setter[] | null;
+  readonly set: readonly PlannedAssignment[] | null;
   readonly rest: KeyRange | null;
   readonly changed: number;
   /** Rows that had the new values already. */
@@ -64,14 +64,14 @@ interface Change {
 }
 
 /** Where a statement stands. Each step to the next is one mini-transaction, or none. */
-export type Phase =
+export type StatementPhase =
   | { readonly kind: 'start' }
-  | { readonly kind: 'read'; readonly lsn: Lsn; readonly read: ReadWork }
+  | { readonly kind: 'read'; readonly lsn: Lsn; readonly read: ReadState }
   | {
       readonly kind: 'insert';
       readonly table: Table;
       readonly rows: readonly (readonly Value[])[];
-      readonly onDuplicate: readonly Setter[] | 'ignore' | 'replace';
+      readonly onDuplicate: readonly PlannedAssignment[] | 'ignore' | 'replace';
       readonly next: number;
       /** Rows left out: their keys were there, or the values of ON DUPLICATE KEY UPDATE. */
       readonly skipped: number;
@@ -80,26 +80,26 @@ export type Phase =
       /** The first number that AUTO_INCREMENT gave. */
       readonly firstId: number | null;
     }
-  | Change
+  | ChangePhase
   /** An UPDATE or DELETE with ORDER BY or LIMIT finds its rows first. */
   | {
       readonly kind: 'pick';
-      readonly order: readonly Sorting[];
+      readonly order: readonly SortKey[];
       readonly limit: number | null;
       readonly found: readonly (readonly Value[])[];
       readonly rest: KeyRange | null;
-      readonly onward: Change;
+      readonly onward: ChangePhase;
     }
   /** A SELECT that locks what it finds. */
   | {
       readonly kind: 'lock';
       readonly table: Table;
-      readonly checks: readonly Check[];
+      readonly checks: readonly RowFilter[];
       readonly answer: ResultPlan;
       readonly found: readonly (readonly Value[])[];
       readonly rest: KeyRange | null;
     }
-  | { readonly kind: 'commit'; readonly onward: Phase }
+  | { readonly kind: 'commit'; readonly onward: StatementPhase }
   | {
       readonly kind: 'undo';
       /** The `nth` of the undo entry that was handled last. */
@@ -108,21 +108,21 @@ export type Phase =
       readonly to: UndoPointer | null;
       /** The transaction ends with it; otherwise only the statement is undone. */
       readonly whole: boolean;
-      readonly onward: Phase;
+      readonly onward: StatementPhase;
     }
   | { readonly kind: 'reply'; readonly result: QueryResult }
   | { readonly kind: 'fail'; readonly problem: string };
 
-export interface Work {
+export interface ActiveStatement {
   readonly statement: Statement;
-  readonly phase: Phase;
+  readonly phase: StatementPhase;
   /** The transaction's latest undo entry when the statement began: where its failure leads back to. */
   readonly savepoint: UndoPointer | null;
-  readonly commit: Commit | null;
+  readonly commit: CommitRef | null;
 }
 
 /** What a session waits for, and who is in the way. */
-export type Wait =
+export type SessionWait =
   | {
       readonly reason: 'row-lock';
       readonly lock: string;
@@ -141,8 +141,8 @@ export type Wait =
       readonly keep: readonly PageNo[];
     };
 
-interface Waiting {
-  readonly wait: Wait;
+interface WaitState {
+  readonly wait: SessionWait;
   /** The cause is gone: the session may go on. */
   readonly over: boolean;
   /** When it gives up waiting for a row. */
@@ -159,49 +159,50 @@ export interface Session {
   /** Its `innodb_lock_wait_timeout`; null until it sets one. */
   readonly lockWaitS: number | null;
   readonly txn: Transaction | null;
-  readonly work: Work | null;
-  readonly waiting: Waiting | null;
+  readonly work: ActiveStatement | null;
+  readonly waiting: WaitState | null;
   /** The session goes away with its present work. */
   readonly closing: boolean;
 }
 
 /** A part that is replaced, or the old one: unlike `??` it lets null through. */
-const either = <T>(part: T | undefined, old: T): T => (part === undefined ? old : part);
+const definedOr = <T>(value: T | undefined, fallback: T): T =>
+  value === undefined ? fallback : value;
 
 /**
  * The session with some of its parts replaced. Written out, because an object spread costs some twenty
  * times as much and this runs several times for every row.
  */
-export function sessionWith(session: Session, parts: Partial<Omit<Session, 'id'>>): Session {
+export function sessionWith(session: Session, overrides: Partial<Omit<Session, 'id'>>): Session {
   return {
     id: session.id,
-    database: either(parts.database, session.database),
-    isolation: either(parts.isolation, session.isolation),
-    lastId: either(parts.lastId, session.lastId),
-    lockWaitS: either(parts.lockWaitS, session.lockWaitS),
-    txn: either(parts.txn, session.txn),
-    work: either(parts.work, session.work),
-    waiting: either(parts.waiting, session.waiting),
-    closing: either(parts.closing, session.closing),
+    database: definedOr(overrides.database, session.database),
+    isolation: definedOr(overrides.isolation, session.isolation),
+    lastId: definedOr(overrides.lastId, session.lastId),
+    lockWaitS: definedOr(overrides.lockWaitS, session.lockWaitS),
+    txn: definedOr(overrides.txn, session.txn),
+    work: definedOr(overrides.work, session.work),
+    waiting: definedOr(overrides.waiting, session.waiting),
+    closing: definedOr(overrides.closing, session.closing),
   };
 }
 
 /** The transaction with some of its parts replaced. */
 export function transactionWith(
   txn: Transaction,
-  parts: Partial<Omit<Transaction, 'age' | 'explicit' | 'isolation'>>,
+  overrides: Partial<Omit<Transaction, 'age' | 'explicit' | 'isolation'>>,
 ): Transaction {
   return {
-    id: either(parts.id, txn.id),
+    id: definedOr(overrides.id, txn.id),
     age: txn.age,
     explicit: txn.explicit,
     isolation: txn.isolation,
-    view: either(parts.view, txn.view),
-    home: either(parts.home, txn.home),
-    changes: either(parts.changes, txn.changes),
-    last: either(parts.last, txn.last),
-    locks: either(parts.locks, txn.locks),
-    savepoints: either(parts.savepoints, txn.savepoints),
-    readOnly: either(parts.readOnly, txn.readOnly),
+    view: definedOr(overrides.view, txn.view),
+    home: definedOr(overrides.home, txn.home),
+    changes: definedOr(overrides.changes, txn.changes),
+    last: definedOr(overrides.last, txn.last),
+    locks: definedOr(overrides.locks, txn.locks),
+    savepoints: definedOr(overrides.savepoints, txn.savepoints),
+    readOnly: definedOr(overrides.readOnly, txn.readOnly),
   };
 }

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { each, first, get, put, remove, type SortedMap } from './sorted-map.ts';
+import { firstEntry, forEachEntry, get, put, remove, type SortedMap } from './sorted-map.ts';
 
 const key = fc.integer({ min: 0, max: 40 });
 const change = fc.record({ key, value: fc.option(fc.nat()) });
 
 function entriesOf(map: SortedMap<number, number>): readonly (readonly [number, number])[] {
   const entries: (readonly [number, number])[] = [];
-  each(map, (k, v) => {
+  forEachEntry(map, (k, v) => {
     entries.push([k, v]);
   });
   return entries;
@@ -29,7 +29,7 @@ it('a sorted map holds what a Map would, in key order, and is never deep', () =>
       }
       const entries = [...model].sort(([a], [b]) => a - b);
       expect(entriesOf(map)).toEqual(entries);
-      expect(first(map)?.key).toBe(entries[0]?.[0]);
+      expect(firstEntry(map)?.key).toBe(entries[0]?.[0]);
       for (let k = 0; k <= 40; k++) expect(get(map, k)).toBe(model.get(k));
       expect(map?.height ?? 0).toBeLessThanOrEqual(1.45 * Math.log2(entries.length + 2));
     }),

@@ -1,4 +1,4 @@
-import { isBefore, type Key } from './ids.ts';
+import { isKeyBefore, type Key } from './ids.ts';
 
 /** An immutable map in key order (an AVL tree): every change is O(log n) and shares the rest. */
 export type SortedMap<K extends Key, V> = Node<K, V> | null;
@@ -11,16 +11,16 @@ interface Node<K extends Key, V> {
   readonly height: number;
 }
 
-/** Numbers apart from texts, as in `isBefore`: comparing what may be either takes several times as long. */
-const isSame = (a: Key, b: Key): boolean =>
+/** Numbers apart from texts, as in `isKeyBefore`: comparing what may be either takes several times as long. */
+const isSameKey = (a: Key, b: Key): boolean =>
   typeof a === 'number' && typeof b === 'number' ? a === b : String(a) === String(b);
 
 /** The value of a key; undefined when there is none. O(log n). */
 export function get<K extends Key, V>(map: SortedMap<K, V>, key: K): V | undefined {
   let node = map;
   while (node !== null) {
-    if (isSame(node.key, key)) return node.value;
-    node = isBefore(key, node.key) ? node.left : node.right;
+    if (isSameKey(node.key, key)) return node.value;
+    node = isKeyBefore(key, node.key) ? node.left : node.right;
   }
   return undefined;
 }
@@ -29,50 +29,50 @@ export function get<K extends Key, V>(map: SortedMap<K, V>, key: K): V | undefin
 export function put<K extends Key, V>(map: SortedMap<K, V>, key: K, value: V): SortedMap<K, V> {
   if (map === null) return { key, value, left: null, right: null, height: 1 };
   const { left, right, height } = map;
-  if (isSame(map.key, key)) return { key, value, left, right, height };
-  const goesLeft = isBefore(key, map.key);
-  const was = goesLeft ? left : right;
-  const now = put(was, key, value);
-  const newLeft = goesLeft ? now : left;
-  const newRight = goesLeft ? right : now;
+  if (isSameKey(map.key, key)) return { key, value, left, right, height };
+  const goesLeft = isKeyBefore(key, map.key);
+  const oldChild = goesLeft ? left : right;
+  const newChild = put(oldChild, key, value);
+  const newLeft = goesLeft ? newChild : left;
+  const newRight = goesLeft ? right : newChild;
   // Mostly nothing has grown, and the other side, far away in memory, need not be looked at.
-  return heightOf(now) === heightOf(was)
+  return heightOf(newChild) === heightOf(oldChild)
     ? { key: map.key, value: map.value, left: newLeft, right: newRight, height }
-    : balanced(map.key, map.value, newLeft, newRight);
+    : rebalance(map.key, map.value, newLeft, newRight);
 }
 
 /** The map without a key, which it need not have had. O(log n). */
 export function remove<K extends Key, V>(map: SortedMap<K, V>, key: K): SortedMap<K, V> {
   if (map === null) return null;
   const { left, right } = map;
-  if (!isSame(map.key, key)) {
-    return isBefore(key, map.key)
-      ? balanced(map.key, map.value, remove(left, key), right)
-      : balanced(map.key, map.value, left, remove(right, key));
+  if (!isSameKey(map.key, key)) {
+    return isKeyBefore(key, map.key)
+      ? rebalance(map.key, map.value, remove(left, key), right)
+      : rebalance(map.key, map.value, left, remove(right, key));
   }
   if (left === null) return right;
   if (right === null) return left;
-  const next = lowest(right);
-  return balanced(next.key, next.value, left, remove(right, next.key));
+  const successor = minNode(right);
+  return rebalance(successor.key, successor.value, left, remove(right, successor.key));
 }
 
 /** The entry with the lowest key. */
-export function first<K extends Key, V>(map: SortedMap<K, V>): Node<K, V> | null {
-  return map === null ? null : lowest(map);
+export function firstEntry<K extends Key, V>(map: SortedMap<K, V>): Node<K, V> | null {
+  return map === null ? null : minNode(map);
 }
 
 /** Calls `visit` for every entry, in key order. */
-export function each<K extends Key, V>(
+export function forEachEntry<K extends Key, V>(
   map: SortedMap<K, V>,
   visit: (key: K, value: V) => void,
 ): void {
   if (map === null) return;
-  each(map.left, visit);
+  forEachEntry(map.left, visit);
   visit(map.key, map.value);
-  each(map.right, visit);
+  forEachEntry(map.right, visit);
 }
 
-function lowest<K extends Key, V>(node: Node<K, V>): Node<K, V> {
+function minNode<K extends Key, V>(node: Node<K, V>): Node<K, V> {
   let found = node;
   while (found.left !== null) found = found.left;
   return found;
@@ -81,7 +81,7 @@ function lowest<K extends Key, V>(node: Node<K, V>): Node<K, V> {
 const heightOf = <K extends Key, V>(map: SortedMap<K, V>): number =>
   map === null ? 0 : map.height;
 
-function node<K extends Key, V>(
+function createNode<K extends Key, V>(
   key: K,
   value: V,
   left: SortedMap<K, V>,
@@ -90,21 +90,21 @@ function node<K extends Key, V>(
   return { key, value, left, right, height: 1 + Math.max(heightOf(left), heightOf(right)) };
 }
 
-function balanced<K extends Key, V>(
+function rebalance<K extends Key, V>(
   key: K,
   value: V,
   left: SortedMap<K, V>,
   right: SortedMap<K, V>,
 ): Node<K, V> {
   if (left !== null && left.height > heightOf(right) + 1)
-    return leaningLeft(key, value, left, right);
+    return fixLeftHeavy(key, value, left, right);
   if (right !== null && right.height > heightOf(left) + 1) {
-    return leaningRight(key, value, left, right);
+    return fixRightHeavy(key, value, left, right);
   }
-  return node(key, value, left, right);
+  return createNode(key, value, left, right);
 }
 
-function leaningLeft<K extends Key, V>(
+function fixLeftHeavy<K extends Key, V>(
   key: K,
   value: V,
   left: Node<K, V>,
@@ -112,17 +112,17 @@ function leaningLeft<K extends Key, V>(
 ): Node<K, V> {
   const inner = left.right;
   if (inner === null || heightOf(left.left) >= inner.height) {
-    return node(left.key, left.value, left.left, node(key, value, inner, right));
+    return createNode(left.key, left.value, left.left, createNode(key, value, inner, right));
   }
-  return node(
+  return createNode(
     inner.key,
     inner.value,
-    node(left.key, left.value, left.left, inner.left),
-    node(key, value, inner.right, right),
+    createNode(left.key, left.value, left.left, inner.left),
+    createNode(key, value, inner.right, right),
   );
 }
 
-function leaningRight<K extends Key, V>(
+function fixRightHeavy<K extends Key, V>(
   key: K,
   value: V,
   left: SortedMap<K, V>,
@@ -130,12 +130,12 @@ function leaningRight<K extends Key, V>(
 ): Node<K, V> {
   const inner = right.left;
   if (inner === null || heightOf(right.right) >= inner.height) {
-    return node(right.key, right.value, node(key, value, left, inner), right.right);
+    return createNode(right.key, right.value, createNode(key, value, left, inner), right.right);
   }
-  return node(
+  return createNode(
     inner.key,
     inner.value,
-    node(key, value, left, inner.left),
-    node(right.key, right.value, inner.right, right.right),
+    createNode(key, value, left, inner.left),
+    createNode(right.key, right.value, inner.right, right.right),
   );
 }

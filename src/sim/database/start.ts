@@ -1,24 +1,35 @@
 import { Lazy } from '../engine/lazy.ts';
 import { err, ok, type Result } from '../engine/result.ts';
-import { type Database, inPhase, withSession, withTransaction } from './database.ts';
+import { type Database, ensureTransaction, withPhase, withSession } from './database.ts';
 import { SYSTEM_TXN } from './ids.ts';
-import { goesByManual } from './manual.ts';
+import { usesMysqlSemantics } from './manual.ts';
 import { CATALOG_PAGE } from './pages/layout.ts';
 import { catalogBodyOf } from './pages/page.ts';
-import type { Circumstances } from './reads/given.ts';
+import type { EvalContext } from './reads/given.ts';
 import { findTable } from './reads/plan.ts';
 import { planInsert } from './reads/plan-insert.ts';
-import { planSet } from './reads/plan-set.ts';
-import { lazyQueries, ONLY_INSTANCES, type ReadStatement, startRead } from './reads/read.ts';
-import { type GetPage, miss } from './reads/read-view.ts';
-import { select } from './reads/selection.ts';
-import { type Phase, type Session, sessionWith, transactionWith, type Work } from './session.ts';
-import type { Definition } from './statements/definition.ts';
-import { levelText } from './statements/print-statement.ts';
+import { planSetClause } from './reads/plan-set.ts';
+import { INSTANCE_ONLY_ERROR, lazyQueries, type ReadStatement, startRead } from './reads/read.ts';
+import { type GetPage, pageMiss } from './reads/read-view.ts';
+import { planRowSelection } from './reads/selection.ts';
+import {
+  type ActiveStatement,
+  type Session,
+  type StatementPhase,
+  sessionWith,
+  transactionWith,
+} from './session.ts';
+import type { DdlStatement } from './statements/definition.ts';
+import { printIsolationLevel } from './statements/print-statement.ts';
 import type { IsolationLevel, Statement } from './statements/statement.ts';
 import type { Table } from './statements/table.ts';
-import { miniTransaction, missed, on, type Step } from './transactions/mini-transaction.ts';
-import { failed, messageResult, READ_ONLY } from './transactions/outcome.ts';
+import {
+  continueStep,
+  miniTransactionStep,
+  pageMissStep,
+  type StatementStep,
+} from './transactions/mini-transaction.ts';
+import { failStatement, messageResult, READ_ONLY_TXN_ERROR } from './transactions/outcome.ts';
 
 /** What the built-in workload never does: definitions, savepoints, changes of rows in an order. */
 export const lazyWriteStatements = new Lazy<
@@ -31,49 +42,56 @@ export const lazyWriteStatements = new Lazy<
     typeof import('./transactions/lock-wait.ts')
 >();
 
-type Writing = Extract<Statement, { readonly kind: 'insert' | 'update' | 'delete' }>;
+type WriteStatement = Extract<Statement, { readonly kind: 'insert' | 'update' | 'delete' }>;
 
 /** Takes a statement's first step: names are found and values checked before anything changes. */
-export function runStart(
+export function runStartPhase(
   db: Database,
   session: Session,
-  work: Work,
+  work: ActiveStatement,
   getPage: GetPage,
   atUs: number,
-): Step {
+): StatementStep {
   const { statement } = work;
   switch (statement.kind) {
     case 'begin':
-      return begin(db, session, statement);
+      return startTransaction(db, session, statement);
     case 'savepoint':
     case 'rollback-to':
     case 'release-savepoint':
-      return lazyWriteStatements.module.save(db, session, statement);
+      return lazyWriteStatements.module.runSavepointStatement(db, session, statement);
     case 'set-isolation': {
       const { level } = statement;
-      return into(db, sessionWith(session, { isolation: level }), reply(levelSet(level)));
+      return enterPhase(
+        db,
+        sessionWith(session, { isolation: level }),
+        replyPhase(isolationSetMessage(level)),
+      );
     }
     case 'set-consistency':
     case 'set-read-committed':
-      return into(
+      return enterPhase(
         db,
         session,
-        reply('This setting has no effect on the writer. It applies only to read replicas.'),
+        replyPhase('This setting has no effect on the writer. It applies only to read replicas.'),
       );
     case 'set-lock-wait':
-      return lazyWriteStatements.module.setLockWait(db, session, statement.seconds);
+      return lazyWriteStatements.module.setLockWaitTimeout(db, session, statement.seconds);
     case 'system':
-      return failed(db, session, ONLY_INSTANCES);
+      return failStatement(db, session, INSTANCE_ONLY_ERROR);
     case 'commit':
-      return into(db, session, { kind: 'commit', onward: reply('Transaction committed.') });
+      return enterPhase(db, session, {
+        kind: 'commit',
+        onward: replyPhase('Transaction committed.'),
+      });
     case 'rollback': {
-      const onward = reply('Transaction rolled back.');
-      return into(db, session, { kind: 'undo', to: null, whole: true, onward });
+      const onward = replyPhase('Transaction rolled back.');
+      return enterPhase(db, session, { kind: 'undo', to: null, whole: true, onward });
     }
     case 'select':
       if (statement.lock)
-        return lazyWriteStatements.module.startLock(db, session, statement, getPage);
-      return read(db, session, statement, atUs);
+        return lazyWriteStatements.module.startLockingRead(db, session, statement, getPage);
+      return startReadStatement(db, session, statement, atUs);
     case 'use':
     case 'values':
     case 'explain':
@@ -81,81 +99,93 @@ export function runStart(
     case 'show-tables':
     case 'describe':
     case 'show-create-table':
-      return read(db, session, statement, atUs);
+      return startReadStatement(db, session, statement, atUs);
     case 'create-database':
     case 'create-table':
     case 'alter-table':
     case 'drop-database':
     case 'drop-table':
     case 'truncate-table':
-      return define(db, session, statement, getPage, atUs);
+      return startDdl(db, session, statement, getPage, atUs);
     case 'insert':
     case 'update':
     case 'delete': {
-      const when = { atUs, lastId: session.lastId, byManual: goesByManual(db, session.id) };
-      return write(db, session, statement, getPage, when);
+      const context = {
+        atUs,
+        lastId: session.lastId,
+        byManual: usesMysqlSemantics(db, session.id),
+      };
+      return startWrite(db, session, statement, getPage, context);
     }
   }
 }
 
 /** What is answered when a session has chosen a level. */
-export const levelSet = (level: IsolationLevel): string =>
-  `Isolation level set to ${levelText(level)}, starting with the next transaction.`;
+export const isolationSetMessage = (level: IsolationLevel): string =>
+  `Isolation level set to ${printIsolationLevel(level)}, starting with the next transaction.`;
 
-const reply = (message: string): Phase => ({ kind: 'reply', result: messageResult(message) });
+const replyPhase = (message: string): StatementPhase => ({
+  kind: 'reply',
+  result: messageResult(message),
+});
 
-const into = (db: Database, session: Session, phase: Phase): Step =>
-  on(withSession(db, inPhase(session, phase)));
+const enterPhase = (db: Database, session: Session, phase: StatementPhase): StatementStep =>
+  continueStep(withSession(db, withPhase(session, phase)));
 
 /** BEGIN, CREATE, ALTER, DROP and TRUNCATE commit an open transaction first. */
-const commitFirst = (db: Database, session: Session): Step =>
-  into(db, session, { kind: 'commit', onward: { kind: 'start' } });
+const commitFirst = (db: Database, session: Session): StatementStep =>
+  enterPhase(db, session, { kind: 'commit', onward: { kind: 'start' } });
 
-function begin(
+function startTransaction(
   db: Database,
   session: Session,
   { readOnly, snapshot }: Extract<Statement, { readonly kind: 'begin' }>,
-): Step {
+): StatementStep {
   if (session.txn !== null) return commitFirst(db, session);
-  const { db: next, session: updated, txn } = withTransaction(db, session, true);
+  const { db: next, session: updated, txn } = ensureTransaction(db, session, true);
   const view =
     snapshot && txn.isolation === 'repeatable-read' ? Math.max(db.vdl, db.readable) : null;
   const opened = sessionWith(updated, {
     txn: transactionWith(txn, { readOnly: readOnly === true, view }),
   });
-  return into(next, opened, reply('Transaction started.'));
+  return enterPhase(next, opened, replyPhase('Transaction started.'));
 }
 
 /**
  * At REPEATABLE READ the first SELECT of a transaction takes the read view of all of them; at READ
  * COMMITTED each takes its own.
  */
-function read(db: Database, session: Session, statement: ReadStatement, atUs: number): Step {
+function startReadStatement(
+  db: Database,
+  session: Session,
+  statement: ReadStatement,
+  atUs: number,
+): StatementStep {
   const { txn, database, lastId } = session;
   const lsn = txn?.view ?? Math.max(db.vdl, db.readable);
   const updated =
     statement.kind === 'select' && txn?.isolation === 'repeatable-read'
       ? sessionWith(session, { txn: transactionWith(txn, { view: lsn }) })
       : session;
-  return into(db, updated, {
+  return enterPhase(db, updated, {
     kind: 'read',
     lsn,
     read: startRead(statement, database, { atUs, lastId }),
   });
 }
 
-function define(
+function startDdl(
   db: Database,
   session: Session,
-  statement: Definition,
+  statement: DdlStatement,
   getPage: GetPage,
   atUs: number,
-): Step {
+): StatementStep {
   if (session.txn?.explicit) return commitFirst(db, session);
   const page = getPage(CATALOG_PAGE);
-  if (page === undefined) return missed(db, miss(CATALOG_PAGE));
+  if (page === undefined) return pageMissStep(db, pageMiss(CATALOG_PAGE));
   const catalog = catalogBodyOf(page);
-  const { createDatabase, createTable, alterTable, removeTables } = lazyWriteStatements.module;
+  const { createDatabase, createTable, alterTable, dropOrTruncate } = lazyWriteStatements.module;
   switch (statement.kind) {
     case 'create-database':
       return createDatabase(db, session, catalog, statement);
@@ -164,49 +194,51 @@ function define(
     case 'alter-table':
       return alterTable(db, session, catalog, statement, atUs);
     default:
-      return removeTables(db, session, catalog, statement, getPage);
+      return dropOrTruncate(db, session, catalog, statement, getPage);
   }
 }
 
-function write(
+function startWrite(
   db: Database,
   session: Session,
-  statement: Writing,
+  statement: WriteStatement,
   getPage: GetPage,
-  when: Circumstances,
-): Step {
-  if (session.txn?.readOnly) return failed(db, session, READ_ONLY);
+  context: EvalContext,
+): StatementStep {
+  if (session.txn?.readOnly) return failStatement(db, session, READ_ONLY_TXN_ERROR);
   const page = getPage(CATALOG_PAGE);
-  if (page === undefined) return missed(db, miss(CATALOG_PAGE));
+  if (page === undefined) return pageMissStep(db, pageMiss(CATALOG_PAGE));
   const catalog = catalogBodyOf(page);
   const table = findTable(catalog, statement.table, session.database);
-  if (!table.ok) return failed(db, session, table.problem);
-  if (statement.kind === 'insert') return insert(db, session, table.value, statement, when);
-  const phase = planChange(table.value, statement, when);
-  return phase.ok ? into(db, session, phase.value) : failed(db, session, phase.problem);
+  if (!table.ok) return failStatement(db, session, table.problem);
+  if (statement.kind === 'insert') return startInsert(db, session, table.value, statement, context);
+  const phase = planChange(table.value, statement, context);
+  return phase.ok
+    ? enterPhase(db, session, phase.value)
+    : failStatement(db, session, phase.problem);
 }
 
 /**
  * An INSERT that takes numbers of AUTO_INCREMENT first writes down how far they have come: outside of its
  * transaction, so that what is taken back leaves a gap, and a restart gives no number twice.
  */
-function insert(
+function startInsert(
   db: Database,
   session: Session,
   table: Table,
   statement: Extract<Statement, { readonly kind: 'insert' }>,
-  when: Circumstances,
-): Step {
-  const planned = planInsert(table, statement.columns, statement.rows, when);
-  if (!planned.ok) return failed(db, session, planned.problem);
+  context: EvalContext,
+): StatementStep {
+  const planned = planInsert(table, statement.columns, statement.rows, context);
+  if (!planned.ok) return failStatement(db, session, planned.problem);
   const { onDuplicate: mode } = statement;
-  const setters = typeof mode === 'string' ? ok(mode) : planSet(table, mode, when);
-  if (!setters.ok) return failed(db, session, setters.problem);
-  const { rows, next, firstId } = planned.value;
+  const setters = typeof mode === 'string' ? ok(mode) : planSetClause(table, mode, context);
+  if (!setters.ok) return failStatement(db, session, setters.problem);
+  const { rows, nextAutoIncrement, firstId } = planned.value;
   const onDuplicate = setters.value;
   const inserting = withSession(
     db,
-    inPhase(session, {
+    withPhase(session, {
       kind: 'insert',
       table,
       rows,
@@ -217,22 +249,23 @@ function insert(
       firstId,
     }),
   );
-  if (next === undefined || next === table.next) return on(inserting);
-  const delta = { kind: 'count-to', root: table.root, next } as const;
-  return miniTransaction(db, inserting, session, [
+  if (nextAutoIncrement === undefined || nextAutoIncrement === table.next)
+    return continueStep(inserting);
+  const delta = { kind: 'count-to', root: table.root, next: nextAutoIncrement } as const;
+  return miniTransactionStep(db, inserting, session, [
     { page: CATALOG_PAGE, kind: 'data', txn: SYSTEM_TXN, delta },
   ]);
 }
 
 function planChange(
   table: Table,
-  statement: Exclude<Writing, { readonly kind: 'insert' }>,
-  when: Circumstances,
-): Result<Phase> {
-  const where = select(table, statement.where);
+  statement: Exclude<WriteStatement, { readonly kind: 'insert' }>,
+  context: EvalContext,
+): Result<StatementPhase> {
+  const where = planRowSelection(table, statement.where);
   if (!where.ok) return where;
   const { checks, range: rest } = where.value;
-  const set = statement.kind === 'delete' ? ok(null) : planSet(table, statement.set, when);
+  const set = statement.kind === 'delete' ? ok(null) : planSetClause(table, statement.set, context);
   if (!set.ok) return set;
   if (set.value?.length === 0) return err('SET is empty: name a column and its new value.');
   const change = {
@@ -244,9 +277,9 @@ function planChange(
     changed: 0,
     same: 0,
   } as const;
-  const { order: by = [], limit = null } = statement;
-  if (by.length === 0 && limit === null) return ok(change);
-  const order = lazyQueries.module.planOrder(table, by);
+  const { order: orderBy = [], limit = null } = statement;
+  if (orderBy.length === 0 && limit === null) return ok(change);
+  const order = lazyQueries.module.planOrderBy(table, orderBy);
   if (!order.ok) return order;
   return ok({ kind: 'pick', order: order.value, limit, found: [], rest, onward: change });
 }

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Value } from './ids.ts';
-import type { Condition, Select } from './statements/select.ts';
+import type { Select, WhereCondition } from './statements/select.ts';
 import type { Assignment, Statement } from './statements/statement.ts';
-import { begin, commit, rollback, World } from './world.testkit.ts';
+import { begin, commit, DatabaseHarness, rollback } from './world.testkit.ts';
 
 const stock = { database: null, table: 'stock' };
 
@@ -27,7 +27,7 @@ const insert = (...rows: readonly (readonly Value[])[]): Statement => ({
   onDuplicate: [],
 });
 
-const all = (where: readonly Condition[] = []) => ({
+const all = (where: readonly WhereCondition[] = []) => ({
   kind: 'select' as const,
   table: stock,
   columns: 'all' as const,
@@ -35,31 +35,31 @@ const all = (where: readonly Condition[] = []) => ({
   limit: null,
 });
 
-const update = (set: readonly Assignment[], where: readonly Condition[]): Statement => ({
+const update = (set: readonly Assignment[], where: readonly WhereCondition[]): Statement => ({
   kind: 'update',
   table: stock,
   set,
   where,
 });
 
-const withStock = (): World => {
-  const world = new World({ cache: 20 }).open(1);
-  world.ok(1, createStock);
+const withStock = (): DatabaseHarness => {
+  const world = new DatabaseHarness({ cache: 20 }).open(1);
+  world.runOk(1, createStock);
   return world;
 };
 
 describe('a statement', () => {
   it('may name its columns; the others take their defaults', () => {
     const world = withStock();
-    world.ok(1, insert([1, 'pen', 5], [2]));
-    world.ok(1, {
+    world.runOk(1, insert([1, 'pen', 5], [2]));
+    world.runOk(1, {
       kind: 'insert',
       table: stock,
       columns: ['N', 'id'],
       rows: [[7, 3]],
       onDuplicate: [],
     });
-    expect(world.ok(1, all())).toEqual({
+    expect(world.runOk(1, all())).toEqual({
       kind: 'rows',
       columns: ['id', 'name', 'n'],
       rows: [
@@ -72,7 +72,7 @@ describe('a statement', () => {
 
   it('sets a column to NULL, and not to its default, when it says so', () => {
     const world = withStock();
-    world.ok(1, {
+    world.runOk(1, {
       ...createStock,
       name: { database: null, table: 'shelf' },
       columns: [
@@ -87,19 +87,19 @@ describe('a statement', () => {
       set: [{ column: 'n', value }],
       where: [],
     });
-    world.ok(1, { ...insert([1, 7]), table: shelf } as Statement);
-    world.ok(1, set(null));
-    expect(world.ok(1, { ...all(), table: shelf })).toMatchObject({ rows: [[1, null]] });
-    world.ok(1, set({ is: 'default' }));
-    expect(world.ok(1, { ...all(), table: shelf })).toMatchObject({ rows: [[1, 5]] });
+    world.runOk(1, { ...insert([1, 7]), table: shelf } as Statement);
+    world.runOk(1, set(null));
+    expect(world.runOk(1, { ...all(), table: shelf })).toMatchObject({ rows: [[1, null]] });
+    world.runOk(1, set({ is: 'default' }));
+    expect(world.runOk(1, { ...all(), table: shelf })).toMatchObject({ rows: [[1, 5]] });
   });
 
   it('counts, limits, and picks columns', () => {
     const world = withStock();
-    world.ok(1, insert([1, 'a', 5], [2, 'b', 6], [3, 'c', 7]));
+    world.runOk(1, insert([1, 'a', 5], [2, 'b', 6], [3, 'c', 7]));
     const query = all([{ column: 'n', is: '>', value: 5 }]);
-    expect(world.ok(1, { ...query, columns: 'count' })).toMatchObject({ rows: [[2]] });
-    expect(world.ok(1, { ...query, columns: ['name'], limit: 1 })).toMatchObject({
+    expect(world.runOk(1, { ...query, columns: 'count' })).toMatchObject({ rows: [[2]] });
+    expect(world.runOk(1, { ...query, columns: ['name'], limit: 1 })).toMatchObject({
       columns: ['name'],
       rows: [['b']],
     });
@@ -107,8 +107,8 @@ describe('a statement', () => {
 
   it('orders, renames, leaves out, and makes one row of all', () => {
     const world = withStock();
-    world.ok(1, insert([1, 'b', 5], [2, 'a', null], [3, 'b', -7], [4, 'a', 5]));
-    const answer = (parts: Partial<Select>) => world.ok(1, { ...all(), ...parts });
+    world.runOk(1, insert([1, 'b', 5], [2, 'a', null], [3, 'b', -7], [4, 'a', 5]));
+    const answer = (parts: Partial<Select>) => world.runOk(1, { ...all(), ...parts });
     const order = [
       { by: 'name', descending: false },
       { by: 'n', descending: true },
@@ -136,32 +136,36 @@ describe('a statement', () => {
       columns: ['all', 'count(n)', 'min(n)', 'max(n)', 'sum(n)', 'avg(n)'],
       rows: [[4, 3, -7, 5, 3, '1.0000']],
     });
-    expect(world.refused(1, { ...all(), columns: ['id', ...totals] })).toContain(
+    expect(world.runFailing(1, { ...all(), columns: ['id', ...totals] })).toContain(
       'together with an aggregate',
     );
-    expect(world.refused(1, { ...all(), columns: [{ of: 'sum', column: 'name' }] })).toBe(
+    expect(world.runFailing(1, { ...all(), columns: [{ of: 'sum', column: 'name' }] })).toBe(
       'SUM needs a numeric column, but name is VARCHAR(5).',
     );
   });
 
   it('reads and writes several databases of one volume', () => {
-    const world = new World().open(1);
-    world.ok(1, { kind: 'create-database', name: 'bank', ifMissing: false });
-    world.ok(1, { kind: 'use', database: 'bank' });
-    world.ok(1, createStock);
-    world.ok(1, insert([1]));
-    expect(world.ok(1, { kind: 'show-tables' })).toMatchObject({ rows: [['stock']] });
-    expect(world.ok(1, { kind: 'show-databases' })).toMatchObject({ rows: [['shop'], ['bank']] });
-    const other = { kind: 'use', database: 'shop' } as const;
-    world.ok(1, other);
-    expect(world.refused(1, all())).toContain('Table stock does not exist in database shop');
-    expect(world.ok(1, { ...all(), table: { database: 'bank', table: 'stock' } })).toMatchObject({
-      rows: [[1, 'none', null]],
+    const world = new DatabaseHarness().open(1);
+    world.runOk(1, { kind: 'create-database', name: 'bank', ifMissing: false });
+    world.runOk(1, { kind: 'use', database: 'bank' });
+    world.runOk(1, createStock);
+    world.runOk(1, insert([1]));
+    expect(world.runOk(1, { kind: 'show-tables' })).toMatchObject({ rows: [['stock']] });
+    expect(world.runOk(1, { kind: 'show-databases' })).toMatchObject({
+      rows: [['shop'], ['bank']],
     });
+    const other = { kind: 'use', database: 'shop' } as const;
+    world.runOk(1, other);
+    expect(world.runFailing(1, all())).toContain('Table stock does not exist in database shop');
+    expect(world.runOk(1, { ...all(), table: { database: 'bank', table: 'stock' } })).toMatchObject(
+      {
+        rows: [[1, 'none', null]],
+      },
+    );
   });
 
   it('that creates is one transaction of one mini-transaction', () => {
-    const world = new World().open(1);
+    const world = new DatabaseHarness().open(1);
     const done = world.run(1, createStock);
     expect(world.log.map(({ kind }) => kind)).toEqual(['data', 'data', 'commit']);
     expect(world.cpls).toHaveLength(1);
@@ -240,20 +244,20 @@ describe('a statement', () => {
     ],
   ])('is refused for %s', (_, statement, problem) => {
     const world = withStock();
-    world.ok(1, insert([100, 'x', 1]));
+    world.runOk(1, insert([100, 'x', 1]));
     const before = world.log.length;
-    expect(world.refused(1, statement)).toContain(problem);
+    expect(world.runFailing(1, statement)).toContain(problem);
     const changes = world.log.slice(before).filter(({ kind }) => kind === 'data').length;
     expect(changes).toBe(0);
-    expect(world.ok(1, all())).toMatchObject({ rows: [[100, 'x', 1]] });
+    expect(world.runOk(1, all())).toMatchObject({ rows: [[100, 'x', 1]] });
   });
 
   it('without a database says which statement chooses one', () => {
-    const world = new World();
+    const world = new DatabaseHarness();
     world.open(1);
-    world.ok(1, { kind: 'create-database', name: 'empty', ifMissing: true });
-    world.ok(1, { kind: 'use', database: 'empty' });
-    expect(world.refused(1, all())).toContain('Available tables: none');
+    world.runOk(1, { kind: 'create-database', name: 'empty', ifMissing: true });
+    world.runOk(1, { kind: 'use', database: 'empty' });
+    expect(world.runFailing(1, all())).toContain('Available tables: none');
   });
 });
 
@@ -297,7 +301,7 @@ class Book {
     return rows.length;
   }
 
-  #change(where: readonly Condition[], change: (row: Row) => Row | null): number {
+  #change(where: readonly WhereCondition[], change: (row: Row) => Row | null): number {
     const hit = [...this.rows.values()].filter((row) => where.every((each) => holds(row, each)));
     const next = new Map(this.rows);
     for (const row of hit) {
@@ -309,7 +313,7 @@ class Book {
     return hit.length;
   }
 
-  selected(where: readonly Condition[]): readonly Row[] {
+  selected(where: readonly WhereCondition[]): readonly Row[] {
     const rows = [...this.rows.values()].sort((a, b) => a[0] - b[0]);
     return rows.filter((row) => where.every((each) => holds(row, each)));
   }
@@ -318,7 +322,7 @@ class Book {
 type Row = readonly [number, string, number | null];
 const COLUMNS = ['id', 'name', 'n'];
 
-function holds(row: Row, condition: Condition): boolean {
+function holds(row: Row, condition: WhereCondition): boolean {
   if (condition.is === 'any') {
     return condition.of.some((alternative) => alternative.every((each) => holds(row, each)));
   }
@@ -343,7 +347,7 @@ function withSet([id, name, n]: Row, set: readonly Assignment[]): Row {
 
 const id = fc.integer({ min: 0, max: 60 });
 const name = fc.constantFrom('a', 'b', 'c');
-const simple: fc.Arbitrary<Condition> = fc.oneof(
+const simple: fc.Arbitrary<WhereCondition> = fc.oneof(
   fc.record({
     column: fc.constant('id'),
     is: fc.constantFrom(
@@ -371,7 +375,7 @@ const simple: fc.Arbitrary<Condition> = fc.oneof(
     is: fc.constantFrom('null' as const, 'not-null' as const),
   }),
 );
-const anyOf = (inner: fc.Arbitrary<Condition>): fc.Arbitrary<Condition> =>
+const anyOf = (inner: fc.Arbitrary<WhereCondition>): fc.Arbitrary<WhereCondition> =>
   fc.record({
     is: fc.constant('any' as const),
     of: fc.array(fc.array(inner, { maxLength: 3 }), { maxLength: 3 }),
@@ -412,7 +416,7 @@ it('statements of one session do what they would do to a map', { timeout: 60_000
       for (const each of statements) {
         const expected = book.run(each);
         const progress = world.run(1, each);
-        world.settle();
+        world.makeDurable();
         if (expected === 'refused') expect(progress.kind).toBe('failed');
         else expect(progress).toMatchObject({ kind: 'done' });
         if (progress.kind !== 'done' || expected === 'refused') continue;
@@ -420,7 +424,7 @@ it('statements of one session do what they would do to a map', { timeout: 60_000
           expect(progress.result).toMatchObject({ rows: book.selected(each.where) });
         } else expect(progress.result).toMatchObject({ changed: expected });
       }
-      expect(world.ok(1, all())).toMatchObject({ rows: book.selected([]) });
+      expect(world.runOk(1, all())).toMatchObject({ rows: book.selected([]) });
     }),
     { numRuns: 40 },
   );

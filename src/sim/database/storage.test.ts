@@ -1,28 +1,37 @@
 import { describe, expect, it } from 'vitest';
-import { advance } from './advance.ts';
-import { submit } from './database.ts';
-import { admit } from './install.ts';
+import { advanceStatement } from './advance.ts';
+import { submitStatement } from './database.ts';
+import { admitToCache } from './install.ts';
 import { CATALOG_PAGE } from './pages/layout.ts';
-import { freePage, LEAF_ROWS } from './pages/page.ts';
+import { emptyPage, MAX_LEAF_ROWS } from './pages/page.ts';
 import {
-  cached,
+  cachedPages,
   emptyCache,
-  evictable,
   evictToFit,
-  held,
-  pagesOf,
-  touched,
+  findEvictionVictim,
+  peekPage,
+  putPage,
+  touchPage,
 } from './pages/page-cache.ts';
-import { emptyHistory } from './reads/commit-history.ts';
-import { advanceSelect, startSelect } from './reads/read.ts';
+import { EMPTY_COMMIT_HISTORY } from './reads/commit-history.ts';
+import { advanceRead, startReplicaRead } from './reads/read.ts';
 import type { Statement } from './statements/statement.ts';
 import { bootstrapVolume, DEFAULT_LAYOUT, DEFAULT_VOLUME } from './volume.ts';
-import { begin, commit, insert, remove, rollback, select, update, World } from './world.testkit.ts';
+import {
+  begin,
+  commit,
+  DatabaseHarness,
+  insert,
+  remove,
+  rollback,
+  select,
+  update,
+} from './world.testkit.ts';
 
 /** When a statement begins that does not ask. */
 const START = { atUs: 0, lastId: 0 };
 
-const keysOf = (world: World): readonly (readonly unknown[])[] =>
+const keysOf = (world: DatabaseHarness): readonly (readonly unknown[])[] =>
   world.leaves().map(({ body }) => (body.kind === 'leaf' ? body.rows.map(({ key }) => key) : []));
 
 describe('the default volume', () => {
@@ -68,11 +77,11 @@ it('a volume of its own may begin with values that have to be converted', () => 
 
 describe('a leaf', () => {
   it('splits when a ninth row comes, as one mini-transaction', () => {
-    const world = new World().open(1);
-    world.ok(1, insert([1001], [1002]));
+    const world = new DatabaseHarness().open(1);
+    world.runOk(1, insert([1001], [1002]));
     const records = world.log.length;
     const cpls = world.cpls.length;
-    world.ok(1, insert([1003]));
+    world.runOk(1, insert([1003]));
     expect(world.log.slice(records).map(({ delta }) => delta.kind)).toEqual([
       'use-page',
       'format-leaf',
@@ -90,20 +99,20 @@ describe('a leaf', () => {
   });
 
   it('never holds more than eight rows, and keys stay in order', () => {
-    const world = new World({ groups: 8 }).open(1);
-    for (let i = 0; i < 150; i++) world.ok(1, insert([((i * 7919) % 997) + 1]));
+    const world = new DatabaseHarness({ groups: 8 }).open(1);
+    for (let i = 0; i < 150; i++) world.runOk(1, insert([((i * 7919) % 997) + 1]));
     const keys = keysOf(world);
-    expect(Math.max(...keys.map(({ length }) => length))).toBeLessThanOrEqual(LEAF_ROWS);
+    expect(Math.max(...keys.map(({ length }) => length))).toBeLessThanOrEqual(MAX_LEAF_ROWS);
     expect(keys.flat()).toEqual(keys.flat().toSorted((a, b) => Number(a) - Number(b)));
     expect(keys.flat()).toHaveLength(270);
   });
 
   it('of the root splits without the root changing its page', () => {
-    const world = new World().open(1);
-    world.ok(1, createTable('t'));
+    const world = new DatabaseHarness().open(1);
+    world.runOk(1, createTable('t'));
     const rootOf = () => world.db && tableOf(world, 't')?.root;
     const root = rootOf();
-    for (let i = 0; i < 40; i++) world.ok(1, into('t', i));
+    for (let i = 0; i < 40; i++) world.runOk(1, into('t', i));
     expect(rootOf()).toBe(root);
     expect(world.leaves('t').length).toBeGreaterThan(4);
   });
@@ -125,17 +134,17 @@ const into = (table: string, id: number): Statement => ({
   onDuplicate: [],
 });
 
-function tableOf(world: World, table: string) {
-  const { body } = world.rebuilt(CATALOG_PAGE);
+function tableOf(world: DatabaseHarness, table: string) {
+  const { body } = world.rebuildPage(CATALOG_PAGE);
   const databases = body.kind === 'catalogue' ? body.databases : [];
   return databases.flatMap(({ tables }) => tables).find(({ name }) => name === table);
 }
 
 /** Inserts keys from both ends of a range, twenty to a transaction, until one is refused. */
-function fill(world: World): string {
+function fill(world: DatabaseHarness): string {
   for (let n = 0; n < 1_000; n++) {
     if (n % 20 === 0) {
-      world.ok(1, begin);
+      world.runOk(1, begin);
       world.purgeAll();
     }
     const progress = world.run(1, insert([n % 2 ? n : 100_000 - n]));
@@ -146,15 +155,15 @@ function fill(world: World): string {
 
 describe('a full volume', () => {
   it('refuses in a sentence, and the transaction can roll back', () => {
-    const world = new World({ groups: 3 }).open(1);
-    const before = world.ok(1, select(1000, 2190));
+    const world = new DatabaseHarness({ groups: 3 }).open(1);
+    const before = world.runOk(1, select(1000, 2190));
     expect(fill(world)).toMatchInlineSnapshot(
       `"The volume is full: it has reached its limit of 3 protection groups and has no free pages. Start a run with a higher limit."`,
     );
-    world.ok(1, rollback);
-    expect(world.ok(1, select(1000, 2190))).toEqual(before);
+    world.runOk(1, rollback);
+    expect(world.runOk(1, select(1000, 2190))).toEqual(before);
     const rows = keysOf(world).flat().length;
-    expect(world.ok(1, count)).toMatchObject({ rows: [[rows]] });
+    expect(world.runOk(1, count)).toMatchObject({ rows: [[rows]] });
   });
 });
 
@@ -167,13 +176,13 @@ const count: Statement = {
 };
 
 describe('undo space', () => {
-  const bump = (world: World, id: number, times: number): void => {
-    for (let i = 0; i < times; i++) world.ok(id, update(1000, `v${i}`));
+  const bump = (world: DatabaseHarness, id: number, times: number): void => {
+    for (let i = 0; i < times; i++) world.runOk(id, update(1000, `v${i}`));
   };
 
   it('that nobody needs is emptied by purge, and a deleted row goes with it', () => {
-    const world = new World().open(1);
-    world.ok(1, remove(1010));
+    const world = new DatabaseHarness().open(1);
+    world.runOk(1, remove(1010));
     const present = () => keysOf(world).flat().includes(1010);
     expect(present()).toBe(true);
     bump(world, 1, 31);
@@ -183,84 +192,84 @@ describe('undo space', () => {
   });
 
   it('is kept while an open read view needs it', () => {
-    const world = new World().open(1, 2);
-    world.ok(2, begin);
-    const before = world.ok(2, select(1000, 1000));
+    const world = new DatabaseHarness().open(1, 2);
+    world.runOk(2, begin);
+    const before = world.runOk(2, select(1000, 1000));
     bump(world, 1, 60);
     world.purgeAll();
     expect(world.log.some(({ delta }) => delta.kind === 'reset-undo')).toBe(false);
-    expect(world.ok(2, select(1000, 1000))).toEqual(before);
+    expect(world.runOk(2, select(1000, 1000))).toEqual(before);
   });
 
   it('that is used up makes a statement wait until purge has been', () => {
-    const world = new World().open(1, 2);
-    world.ok(2, begin);
-    world.ok(2, select(1000, 1000));
+    const world = new DatabaseHarness().open(1, 2);
+    world.runOk(2, begin);
+    world.runOk(2, select(1000, 1000));
     bump(world, 1, 96);
     expect(world.run(1, update(1000, 'more'))).toMatchObject({ reason: 'undo-full' });
-    world.ok(2, commit);
-    expect(world.wake()).toEqual([]);
+    world.runOk(2, commit);
+    expect(world.runnableSessions()).toEqual([]);
     world.purgeAll();
-    expect(world.wake()).toEqual([1]);
+    expect(world.runnableSessions()).toEqual([1]);
     expect(world.run(1).kind).toBe('done');
   });
 
   it('that one transaction has used up ends its statement, not the world', () => {
-    const world = new World().open(1);
-    world.ok(1, begin);
-    for (let i = 0; i < 96; i++) world.ok(1, update(1000, `v${i}`));
-    expect(world.refused(1, update(1000, 'more'))).toMatchInlineSnapshot(
+    const world = new DatabaseHarness().open(1);
+    world.runOk(1, begin);
+    for (let i = 0; i < 96; i++) world.runOk(1, update(1000, `v${i}`));
+    expect(world.runFailing(1, update(1000, 'more'))).toMatchInlineSnapshot(
       `"This transaction changed too many rows and ran out of undo space: commit more often."`,
     );
-    world.ok(1, rollback);
-    expect(world.ok(1, select(1000, 1000))).toMatchObject({ rows: [[1000, 'book']] });
+    world.runOk(1, rollback);
+    expect(world.runOk(1, select(1000, 1000))).toMatchObject({ rows: [[1000, 'book']] });
   });
 });
 
 describe('the buffer cache', () => {
-  const page = (no: number, lsn: number) => ({ ...freePage(no), lsn });
+  const page = (no: number, lsn: number) => ({ ...emptyPage(no), lsn });
 
   it('gives up the page used longest ago', () => {
-    const cache = [1, 2, 3].reduce((all, no) => held(all, page(no, 0)), emptyCache(3));
-    expect(evictable(touched(cache, 1), 0, [])?.no).toBe(2);
+    const cache = [1, 2, 3].reduce((all, no) => putPage(all, page(no, 0)), emptyCache(3));
+    expect(findEvictionVictim(touchPage(cache, 1), 0, [])?.no).toBe(2);
   });
 
   it('never gives up a page that is not durable: page LSN at or below the VDL', () => {
-    const cache = [page(1, 7), page(2, 5), page(3, 6)].reduce(held, emptyCache(3));
-    expect(evictable(cache, 4, [])).toBeNull();
-    expect(evictable(cache, 5, [])?.no).toBe(2);
-    expect(evictable(cache, 7, [])?.no).toBe(1);
+    const cache = [page(1, 7), page(2, 5), page(3, 6)].reduce(putPage, emptyCache(3));
+    expect(findEvictionVictim(cache, 4, [])).toBeNull();
+    expect(findEvictionVictim(cache, 5, [])?.no).toBe(2);
+    expect(findEvictionVictim(cache, 7, [])?.no).toBe(1);
     expect(evictToFit(cache, 2, 5, [])).toBeNull();
   });
 
   it('makes a statement wait for the VDL when no page may go', () => {
-    const world = new World({ cache: 16 }).open(1);
-    world.ok(1, begin);
-    world.set(submit(world.db, 1, { ...deleteAll }));
+    const world = new DatabaseHarness({ cache: 16 }).open(1);
+    world.runOk(1, begin);
+    world.set(submitStatement(world.db, 1, { ...deleteAll }));
     let progress = world.step(1);
     while (progress.kind === 'mtr' || progress.kind === 'miss') progress = world.step(1);
     expect(progress).toMatchObject({ kind: 'wait', reason: 'cache-full' });
-    const clean = pagesOf(world.db.cache).filter(({ lsn }) => lsn <= world.vdl);
+    const clean = cachedPages(world.db.cache).filter(({ lsn }) => lsn <= world.vdl);
     expect(clean.map(({ body }) => body.kind)).not.toContain('leaf');
-    expect(world.wake()).toEqual([]);
-    world.settle();
-    expect(world.wake()).toEqual([1]);
+    expect(world.runnableSessions()).toEqual([]);
+    world.makeDurable();
+    expect(world.runnableSessions()).toEqual([1]);
     expect(world.run(1).kind).toBe('done');
   });
 
   it('smaller than the table is enough for a SELECT of all of it', () => {
-    const world = new World({ cache: 16 }).open(1);
-    const result = world.ok(1, select());
+    const world = new DatabaseHarness({ cache: 16 }).open(1);
+    const result = world.runOk(1, select());
     expect(result.kind === 'rows' && result.rows.length).toBe(120);
     expect(world.misses).toBeGreaterThan(20);
   });
 
   it('keeps its own image of a page when a second copy arrives', () => {
-    const world = new World().open(1);
-    world.ok(1, update(1000, 'new'));
-    const [own] = pagesOf(world.db.cache).filter(({ lsn }) => lsn > 1000);
-    const late = admit(world.db, world.rebuilt(own!.no, 1000), world.vdl);
-    expect(cached(late.cache, own!.no)).toBe(own);
+    const world = new DatabaseHarness().open(1);
+    world.runOk(1, update(1000, 'new'));
+    const [own] = cachedPages(world.db.cache).filter(({ lsn }) => lsn > 1000);
+    const late = admitToCache(world.db, world.rebuildPage(own!.no, 1000), world.vdl);
+    expect(peekPage(late.cache, own!.no)).toBe(own);
   });
 });
 
@@ -272,36 +281,36 @@ const deleteAll: Statement = {
 
 describe('a mini-transaction that gets no LSNs', () => {
   it('leaves no trace and is asked for again', () => {
-    const world = new World().open(1);
-    world.set(submit(world.db, 1, insert([5, 'x'])));
-    let progress = advance(world.db, 1, { vdl: world.vdl });
+    const world = new DatabaseHarness().open(1);
+    world.set(submitStatement(world.db, 1, insert([5, 'x'])));
+    let progress = advanceStatement(world.db, 1, { vdl: world.vdl });
     while (progress.kind === 'miss') {
       world.set(progress.db);
       world.fetch(progress.page);
-      progress = advance(world.db, 1, { vdl: world.vdl });
+      progress = advanceStatement(world.db, 1, { vdl: world.vdl });
     }
     const before = world.db;
     expect(progress.kind).toBe('mtr');
-    expect(advance(world.db, 1, { vdl: world.vdl })).toEqual(progress);
+    expect(advanceStatement(world.db, 1, { vdl: world.vdl })).toEqual(progress);
     expect(world.db).toBe(before);
     expect(
-      cached(world.db.cache, progress.kind === 'mtr' ? progress.drafts[1]!.page : 0)?.lsn,
+      peekPage(world.db.cache, progress.kind === 'mtr' ? progress.drafts[1]!.page : 0)?.lsn,
     ).toBe(1000);
   });
 });
 
 describe('a replica', () => {
   it('reads as of its VDL with nothing but pages and a commit history', () => {
-    const world = new World().open(1);
-    world.ok(1, update(1000, 'first'));
+    const world = new DatabaseHarness().open(1);
+    world.runOk(1, update(1000, 'first'));
     const vdl = world.vdl;
-    world.ok(1, update(1000, 'second'));
-    const started = startSelect(select(1000, 1010), 'shop', START);
+    world.runOk(1, update(1000, 'second'));
+    const started = startReplicaRead(select(1000, 1010), 'shop', START);
     if (!started.ok) throw new Error(started.problem);
     const history = { outcomes: null, ends: null };
-    const read = advanceSelect(started.value, (no) => world.rebuilt(no, vdl), {
+    const read = advanceRead(started.value, (no) => world.rebuildPage(no, vdl), {
       lsn: vdl,
-      own: null,
+      ownTxn: null,
       history,
     });
     expect(read).toMatchObject({
@@ -315,30 +324,30 @@ describe('a replica', () => {
   });
 
   it('that joins late does not see what was taken back above its VDL', () => {
-    const world = new World().open(1);
-    world.ok(1, begin);
-    world.ok(1, update(1000, 'never'));
+    const world = new DatabaseHarness().open(1);
+    world.runOk(1, begin);
+    world.runOk(1, update(1000, 'never'));
     const { vdl } = world;
-    world.ok(1, rollback);
-    const started = startSelect(select(1000, 1000), 'shop', START);
+    world.runOk(1, rollback);
+    const started = startReplicaRead(select(1000, 1000), 'shop', START);
     if (!started.ok) throw new Error(started.problem);
-    const view = { lsn: vdl, own: null, history: world.db.history };
-    const read = advanceSelect(started.value, (no) => world.rebuilt(no, vdl), view);
+    const view = { lsn: vdl, ownTxn: null, history: world.db.history };
+    const read = advanceRead(started.value, (no) => world.rebuildPage(no, vdl), view);
     expect(read).toMatchObject({ result: { rows: [[1000, 'book']] } });
   });
 
   it('asks for every page it lacks', () => {
-    const world = new World();
-    const started = startSelect(select(1000, 1000), 'shop', START);
+    const world = new DatabaseHarness();
+    const started = startReplicaRead(select(1000, 1000), 'shop', START);
     if (!started.ok) throw new Error(started.problem);
-    const have = new Map<number, ReturnType<World['rebuilt']>>();
-    const view = { lsn: 1000, own: null, history: emptyHistory };
-    let read = advanceSelect(started.value, (no) => have.get(no), view);
+    const have = new Map<number, ReturnType<DatabaseHarness['rebuildPage']>>();
+    const view = { lsn: 1000, ownTxn: null, history: EMPTY_COMMIT_HISTORY };
+    let read = advanceRead(started.value, (no) => have.get(no), view);
     const asked: number[] = [];
     while (read.kind === 'miss') {
       asked.push(read.page);
-      have.set(read.page, world.rebuilt(read.page));
-      read = advanceSelect(read.work, (no) => have.get(no), view);
+      have.set(read.page, world.rebuildPage(read.page));
+      read = advanceRead(read.work, (no) => have.get(no), view);
     }
     expect(asked[0]).toBe(CATALOG_PAGE);
     expect(asked).toHaveLength(4);
@@ -346,7 +355,7 @@ describe('a replica', () => {
   });
 
   it('sends writes to the writer', () => {
-    expect(startSelect(insert([1]), 'shop', START)).toEqual({
+    expect(startReplicaRead(insert([1]), 'shop', START)).toEqual({
       ok: false,
       problem: 'This is a read replica: send writes to the writer endpoint.',
     });

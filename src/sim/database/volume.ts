@@ -1,11 +1,11 @@
 import { Lazy } from '../engine/lazy.ts';
 import type { Lsn, Row, TxnId, Value } from './ids.ts';
-import { loadPrebuiltPages, shapeOf } from './pages/first-pages.ts';
-import type { Layout } from './pages/layout.ts';
+import { layoutKey, loadPrebuiltPages } from './pages/first-pages.ts';
+import type { VolumeLayout } from './pages/layout.ts';
 import type { Page } from './pages/page.ts';
 import type { CreateTable } from './statements/definition.ts';
 import type { Statement } from './statements/statement.ts';
-import type { Comparing } from './statements/table.ts';
+import type { ComparisonOptions } from './statements/table.ts';
 
 /** A table with the rows it starts with, in ascending key order if its leaves are to be well filled. */
 interface TableSpec {
@@ -24,23 +24,34 @@ export interface VolumeSpec {
 }
 
 /** A volume's first content: every page has the LSN just below `nextLsn`, which is the VDL to begin at. */
-export interface Bootstrap {
+export interface InitialVolume {
   /** Pages that have been written, by page number; all others are free. */
   readonly pages: readonly Page[];
   readonly nextLsn: Lsn;
   readonly nextTxn: TxnId;
 }
 
-export const DEFAULT_LAYOUT: Layout = { groups: 4, pagesPerGroup: 16 };
+export const DEFAULT_LAYOUT: VolumeLayout = { groups: 4, pagesPerGroup: 16 };
 const FIRST_LSN: Lsn = 1001;
 
-const ITEMS = ['book', 'lamp', 'chair', 'kettle', 'scarf', 'clock', 'mug', 'rug', 'plant', 'radio'];
+const ITEM_NAMES = [
+  'book',
+  'lamp',
+  'chair',
+  'kettle',
+  'scarf',
+  'clock',
+  'mug',
+  'rug',
+  'plant',
+  'radio',
+];
 
 /** The keys that the default volume begins with: 1000, 1010 and so on up to 2190. */
 export const DEFAULT_KEYS = { first: 1000, step: 10, count: 120 } as const;
 
 /** The item that the default volume and the workload give to an order. */
-export const itemFor = (n: number): string => ITEMS[n % ITEMS.length] ?? 'book';
+export const orderItemName = (n: number): string => ITEM_NAMES[n % ITEM_NAMES.length] ?? 'book';
 
 /** One database `shop` with one table `orders` of 120 rows; the built-in workload never goes below 1000. */
 export const DEFAULT_VOLUME: VolumeSpec = {
@@ -66,7 +77,7 @@ export const DEFAULT_VOLUME: VolumeSpec = {
           },
           rows: Array.from({ length: DEFAULT_KEYS.count }, (_, i) => [
             DEFAULT_KEYS.first + i * DEFAULT_KEYS.step,
-            itemFor(i * 7),
+            orderItemName(i * 7),
           ]),
         },
       ],
@@ -86,45 +97,45 @@ export const lazyVolumeBuilder = new Lazy<typeof import('./build-volume.ts')>();
  */
 export function bootstrapVolume(
   spec: VolumeSpec,
-  layout: Layout = DEFAULT_LAYOUT,
-  rules: Comparing = {},
-): Bootstrap {
-  const shape = shapeOf(layout);
-  const byLayout = made.get(spec) ?? new Map<string, Bootstrap>();
-  const boot = byLayout.get(shape) ?? loadPrebuiltVolume(spec, layout) ?? built(spec, layout);
-  byLayout.set(shape, boot);
-  made.set(spec, byLayout);
+  layout: VolumeLayout = DEFAULT_LAYOUT,
+  rules: ComparisonOptions = {},
+): InitialVolume {
+  const key = layoutKey(layout);
+  const byLayout = volumeCache.get(spec) ?? new Map<string, InitialVolume>();
+  const volume = byLayout.get(key) ?? loadPrebuiltVolume(spec, layout) ?? buildVolume(spec, layout);
+  byLayout.set(key, volume);
+  volumeCache.set(spec, byLayout);
   return rules.collated
-    ? { ...boot, pages: boot.pages.map((page) => withRules(page, rules)) }
-    : boot;
+    ? { ...volume, pages: volume.pages.map((page) => withCollation(page, rules)) }
+    : volume;
 }
 
-const withRules = ({ no, lsn, body }: Page, rules: Comparing): Page => ({
+const withCollation = ({ no, lsn, body }: Page, rules: ComparisonOptions): Page => ({
   no,
   lsn,
   body: body.kind === 'catalogue' ? { ...body, ...rules } : body,
 });
 
 /** Building takes longer than many a run: what was made of a specification is kept as long as that. */
-const made = new WeakMap<VolumeSpec, Map<string, Bootstrap>>();
+const volumeCache = new WeakMap<VolumeSpec, Map<string, InitialVolume>>();
 
 /**
  * The default volume from pages that are kept as data: running its statements would take longer than all
  * else that a page does before its first picture. Each statement is a transaction.
  */
-function loadPrebuiltVolume(spec: VolumeSpec, layout: Layout): Bootstrap | null {
+function loadPrebuiltVolume(spec: VolumeSpec, layout: VolumeLayout): InitialVolume | null {
   if (spec !== DEFAULT_VOLUME) return null;
   const statements = [...statementsOf(spec)];
   const rows = statements.flatMap((statement, i) =>
     statement.kind === 'insert'
-      ? statement.rows.map((values) => firstVersion(values as readonly Value[], i + 1))
+      ? statement.rows.map((values) => initialRow(values as readonly Value[], i + 1))
       : [],
   );
   const pages = loadPrebuiltPages(layout, FIRST_LSN - 1, rows);
   return pages ? { pages, nextLsn: FIRST_LSN, nextTxn: statements.length + 1 } : null;
 }
 
-const firstVersion = (values: readonly Value[], txn: TxnId): Row => ({
+const initialRow = (values: readonly Value[], txn: TxnId): Row => ({
   key: values[0] ?? 0,
   values,
   txn,
@@ -132,8 +143,8 @@ const firstVersion = (values: readonly Value[], txn: TxnId): Row => ({
   deleted: false,
 });
 
-const built = (spec: VolumeSpec, layout: Layout): Bootstrap => ({
-  ...lazyVolumeBuilder.module.build(statementsOf(spec), layout, FIRST_LSN - 1),
+const buildVolume = (spec: VolumeSpec, layout: VolumeLayout): InitialVolume => ({
+  ...lazyVolumeBuilder.module.buildVolumePages(statementsOf(spec), layout, FIRST_LSN - 1),
   nextLsn: FIRST_LSN,
 });
 
@@ -144,8 +155,8 @@ function* statementsOf({ databases }: VolumeSpec): Generator<Statement> {
       const table = { ...create.name, database: name };
       yield { ...create, name: table };
       for (let i = 0; i < rows.length; i += ROWS_PER_INSERT) {
-        const some = rows.slice(i, i + ROWS_PER_INSERT);
-        yield { kind: 'insert', table, columns: null, rows: some, onDuplicate: [] };
+        const batch = rows.slice(i, i + ROWS_PER_INSERT);
+        yield { kind: 'insert', table, columns: null, rows: batch, onDuplicate: [] };
       }
     }
   }

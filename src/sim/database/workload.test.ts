@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { hasWork, submit } from './database.ts';
+import { hasActiveStatement, submitStatement } from './database.ts';
 import type { SessionId } from './ids.ts';
 import type { Statement } from './statements/statement.ts';
-import { DEFAULT_KEYS, itemFor } from './volume.ts';
-import { nextTransaction } from './workload.ts';
-import { select, World } from './world.testkit.ts';
+import { DEFAULT_KEYS, orderItemName } from './volume.ts';
+import { generateTransaction } from './workload.ts';
+import { DatabaseHarness, select } from './world.testkit.ts';
 
 const options = { readPermille: 200, skewPermille: 300, statementsPerTransaction: 1 };
 const randomOf = (n: number): number => Math.imul(n + 1, 0x9e3779b1) >>> 0;
@@ -23,10 +23,10 @@ const CONNECTIONS: readonly SessionId[] = [1, 2, 3];
 class Load {
   readonly failed: string[] = [];
   readonly #queues = new Map<SessionId, Statement[]>(CONNECTIONS.map((id) => [id, []]));
-  readonly #world: World;
+  readonly #world: DatabaseHarness;
   #left: number;
 
-  constructor(world: World, count: number) {
+  constructor(world: DatabaseHarness, count: number) {
     this.#world = world;
     this.#left = count;
   }
@@ -38,9 +38,9 @@ class Load {
 
   #stepOne(id: SessionId): boolean {
     const world = this.#world;
-    const next = hasWork(world.db, id) ? undefined : this.#next(id);
-    if (next) world.set(submit(world.db, id, next));
-    if (!hasWork(world.db, id)) return false;
+    const next = hasActiveStatement(world.db, id) ? undefined : this.#next(id);
+    if (next) world.set(submitStatement(world.db, id, next));
+    if (!hasActiveStatement(world.db, id)) return false;
     const progress = world.step(id);
     if (progress.kind === 'failed') this.failed.push(progress.problem);
     return true;
@@ -52,7 +52,7 @@ class Load {
       this.#left--;
       const statementsPerTransaction = 1 + (this.#left % 4);
       queue.push(
-        ...nextTransaction({ ...options, statementsPerTransaction }, randomOf(this.#left)),
+        ...generateTransaction({ ...options, statementsPerTransaction }, randomOf(this.#left)),
       );
     }
     return queue.shift();
@@ -61,30 +61,32 @@ class Load {
 
 describe('the workload', () => {
   it('is the same for the same luck', () => {
-    expect(nextTransaction(options, 42)).toEqual(nextTransaction(options, 42));
+    expect(generateTransaction(options, 42)).toEqual(generateTransaction(options, 42));
   });
 
   it('never touches an id below 1,000', () => {
-    const keys = Array.from({ length: 5_000 }, (_, i) => nextTransaction(options, randomOf(i)));
+    const keys = Array.from({ length: 5_000 }, (_, i) => generateTransaction(options, randomOf(i)));
     expect(Math.min(...keys.flatMap(keysOf))).toBeGreaterThanOrEqual(1000);
   });
 
   it('reads and writes in the share that is asked for', () => {
-    const drawn = Array.from({ length: 5_000 }, (_, i) => nextTransaction(options, randomOf(i)));
+    const drawn = Array.from({ length: 5_000 }, (_, i) =>
+      generateTransaction(options, randomOf(i)),
+    );
     const reads = drawn.filter((each) => each.every(({ kind }) => kind === 'select')).length;
     expect(reads / 5_000).toBeCloseTo(0.2, 1);
   });
 
   it('sends everything to a few keys at the highest skew', () => {
     const skewed = { ...options, readPermille: 0, skewPermille: 1000 };
-    const drawn = Array.from({ length: 500 }, (_, i) => nextTransaction(skewed, randomOf(i)));
+    const drawn = Array.from({ length: 500 }, (_, i) => generateTransaction(skewed, randomOf(i)));
     expect(new Set(drawn.flatMap(keysOf)).size).toBeLessThanOrEqual(8);
   });
 
   it('touches rows in ascending order within a transaction', () => {
     const long = { ...options, readPermille: 0, statementsPerTransaction: 8 };
     for (let i = 0; i < 200; i++) {
-      const [first, ...rest] = nextTransaction(long, randomOf(i));
+      const [first, ...rest] = generateTransaction(long, randomOf(i));
       expect(first).toEqual({ kind: 'begin' });
       expect(rest.at(-1)).toEqual({ kind: 'commit' });
       const keys = keysOf(rest);
@@ -93,19 +95,19 @@ describe('the workload', () => {
   });
 
   it('gives every row of the default volume an item', () => {
-    expect(itemFor(0xffff_ffff)).toMatch(/^[a-z]+$/);
+    expect(orderItemName(0xffff_ffff)).toMatch(/^[a-z]+$/);
   });
 
   it('runs for ever in a volume that does not grow', { timeout: 60_000 }, () => {
-    const world = new World({ cache: 40, frozen: false }).open(...CONNECTIONS);
+    const world = new DatabaseHarness({ cache: 40, frozen: false }).open(...CONNECTIONS);
     const load = new Load(world, 20_000);
     while (load.step()) {
-      world.settle();
+      world.makeDurable();
       world.purge();
     }
     expect(load.failed).toEqual([]);
     expect(world.log.filter(({ delta }) => delta.kind === 'use-page')).toEqual([]);
-    const result = world.ok(1, select());
+    const result = world.runOk(1, select());
     const count = result.kind === 'rows' ? result.rows.length : 0;
     expect(count).toBeGreaterThanOrEqual(DEFAULT_KEYS.count);
     expect(count).toBeLessThanOrEqual(DEFAULT_KEYS.count + 20);

@@ -1,8 +1,8 @@
 import type { TimerDelay } from '../engine/effect.ts';
 import { deriveRandom, randomIntBelow } from '../engine/random/chance.ts';
-import type { Condition } from './statements/select.ts';
+import type { WhereCondition } from './statements/select.ts';
 import type { Statement } from './statements/statement.ts';
-import { DEFAULT_KEYS, itemFor } from './volume.ts';
+import { DEFAULT_KEYS, orderItemName } from './volume.ts';
 
 /** What transactions of the built-in workload are like. */
 export interface WorkloadOptions {
@@ -21,40 +21,48 @@ export interface WorkloadConfig extends WorkloadOptions {
 }
 
 const TABLE = { database: 'shop', table: 'orders' } as const;
-const HOT_KEYS = 4;
+const HOT_KEY_COUNT = 4;
 /** One key in so many steps can come and go, so that a leaf gets one more row at most. */
-const TOGGLE_EVERY = 6;
-const TOGGLES = DEFAULT_KEYS.count / TOGGLE_EVERY;
+const CHURN_KEY_STRIDE = 6;
+const CHURN_KEY_COUNT = DEFAULT_KEYS.count / CHURN_KEY_STRIDE;
 /** Of ten writes eight update, one puts a row that comes and goes, one deletes it. Of ten reads one is a range. */
-const CHOICES = 10;
+const OPERATION_CHOICES = 10;
 const RANGE_ROWS = 5;
 const MAX_STATEMENTS = 20;
 
 /** What each draw from a luck decides; from `burst` on there is one for each transaction of a burst. */
-const DRAW = { reads: 1, statement: 2, hot: 3, key: 4, what: 5, item: 6, burst: 12 } as const;
+const RANDOM_STREAM = {
+  reads: 1,
+  statement: 2,
+  hot: 3,
+  key: 4,
+  operation: 5,
+  item: 6,
+  burst: 12,
+} as const;
 
 /** The page that bare records change, where the workload is made of those. */
-export const RECORDS_PAGE = 1;
+export const RAW_RECORDS_PAGE = 1;
 
 /** Load begins so soon after it was switched on. */
-export const FIRST_TRANSACTION_US = 300;
+export const FIRST_TRANSACTION_DELAY_US = 300;
 
 /** When the next transaction is due: around the mean time between two, by half of it at most. */
-export function nextDue({ perSecond }: WorkloadConfig): TimerDelay {
+export function nextTransactionDelay({ perSecond }: WorkloadConfig): TimerDelay {
   const meanUs = Math.max(1, Math.floor(1_000_000 / perSecond));
   const half = Math.floor(meanUs / 2);
   return { fromUs: meanUs - half, toUs: meanUs + half + 1 };
 }
 
 /** The statements of each of so many write transactions at once. */
-export function burstOf(
+export function generateWriteBurst(
   options: WorkloadOptions,
   count: number,
   random: number,
 ): readonly (readonly Statement[])[] {
   const writes = { ...options, readPermille: 0 };
   return Array.from({ length: count }, (_, i) =>
-    nextTransaction(writes, deriveRandom(random, DRAW.burst + i)),
+    generateTransaction(writes, deriveRandom(random, RANDOM_STREAM.burst + i)),
   );
 }
 
@@ -64,45 +72,53 @@ export function burstOf(
  * ever in a volume that does not grow. It fails never, and going through its rows in ascending order keeps
  * it from deadlocks with itself. Reads are SELECTs without BEGIN, which a replica takes as well.
  */
-export function nextTransaction(options: WorkloadOptions, random: number): readonly Statement[] {
-  const reads = randomIntBelow(deriveRandom(random, DRAW.reads), 1000) < options.readPermille;
+export function generateTransaction(
+  options: WorkloadOptions,
+  random: number,
+): readonly Statement[] {
+  const isReadOnly =
+    randomIntBelow(deriveRandom(random, RANDOM_STREAM.reads), 1000) < options.readPermille;
   const count = Math.min(MAX_STATEMENTS, Math.max(1, options.statementsPerTransaction));
-  const access = (i: number): Access => {
-    const draw = deriveRandom(random, DRAW.statement + (i << 8));
-    return reads ? readOf(keyFor(options, draw), draw) : writeOf(keyFor(options, draw), draw);
+  const access = (i: number): RowAccess => {
+    const draw = deriveRandom(random, RANDOM_STREAM.statement + (i << 8));
+    return isReadOnly
+      ? generateRead(pickKeyIndex(options, draw), draw)
+      : generateWrite(pickKeyIndex(options, draw), draw);
   };
   if (count === 1) return [access(0).statement];
   const accesses = Array.from({ length: count }, (_, i) => access(i));
-  const inOrder = accesses.sort((a, b) => a.id - b.id).map(({ statement }) => statement);
-  return reads ? inOrder : [{ kind: 'begin' }, ...inOrder, { kind: 'commit' }];
+  const sorted = accesses.sort((a, b) => a.id - b.id).map(({ statement }) => statement);
+  return isReadOnly ? sorted : [{ kind: 'begin' }, ...sorted, { kind: 'commit' }];
 }
 
 /** A statement and the first row it touches. */
-interface Access {
+interface RowAccess {
   readonly id: number;
   readonly statement: Statement;
 }
 
 /** The number of a prefilled key, 0 to 119: one of the hot few, or any. */
-function keyFor({ skewPermille }: WorkloadOptions, draw: number): number {
-  const isHot = randomIntBelow(deriveRandom(draw, DRAW.hot), 1000) < skewPermille;
-  const among = deriveRandom(draw, DRAW.key);
-  if (!isHot) return randomIntBelow(among, DEFAULT_KEYS.count);
-  return randomIntBelow(among, HOT_KEYS) * Math.floor(DEFAULT_KEYS.count / HOT_KEYS);
+function pickKeyIndex({ skewPermille }: WorkloadOptions, draw: number): number {
+  const isHot = randomIntBelow(deriveRandom(draw, RANDOM_STREAM.hot), 1000) < skewPermille;
+  const keyDraw = deriveRandom(draw, RANDOM_STREAM.key);
+  if (!isHot) return randomIntBelow(keyDraw, DEFAULT_KEYS.count);
+  return randomIntBelow(keyDraw, HOT_KEY_COUNT) * Math.floor(DEFAULT_KEYS.count / HOT_KEY_COUNT);
 }
 
-const idOf = (key: number): number => DEFAULT_KEYS.first + key * DEFAULT_KEYS.step;
+const rowIdAt = (key: number): number => DEFAULT_KEYS.first + key * DEFAULT_KEYS.step;
 
 /** Halfway between two prefilled keys, one for each six of them. */
-const toggleOf = (key: number): number =>
-  idOf((Math.floor(key / TOGGLE_EVERY) % TOGGLES) * TOGGLE_EVERY) + DEFAULT_KEYS.step / 2;
+const churnRowIdNear = (key: number): number =>
+  rowIdAt((Math.floor(key / CHURN_KEY_STRIDE) % CHURN_KEY_COUNT) * CHURN_KEY_STRIDE) +
+  DEFAULT_KEYS.step / 2;
 
 /** By key, or now and then a short range. */
-function readOf(key: number, draw: number): Access {
-  const id = idOf(key);
+function generateRead(key: number, draw: number): RowAccess {
+  const id = rowIdAt(key);
   const last = id + (RANGE_ROWS - 1) * DEFAULT_KEYS.step;
-  const isRange = randomIntBelow(deriveRandom(draw, DRAW.what), CHOICES) === 0;
-  const where: readonly Condition[] = isRange
+  const isRange =
+    randomIntBelow(deriveRandom(draw, RANDOM_STREAM.operation), OPERATION_CHOICES) === 0;
+  const where: readonly WhereCondition[] = isRange
     ? [
         { column: 'id', is: '>=', value: id },
         { column: 'id', is: '<=', value: last },
@@ -111,12 +127,12 @@ function readOf(key: number, draw: number): Access {
   return { id, statement: { kind: 'select', table: TABLE, columns: 'all', where, limit: null } };
 }
 
-function writeOf(key: number, draw: number): Access {
-  const value = itemFor(deriveRandom(draw, DRAW.item));
+function generateWrite(key: number, draw: number): RowAccess {
+  const value = orderItemName(deriveRandom(draw, RANDOM_STREAM.item));
   const set = [{ column: 'item', value }];
-  const choice = randomIntBelow(deriveRandom(draw, DRAW.what), CHOICES);
-  const id = choice < 2 ? toggleOf(key) : idOf(key);
-  const where: readonly Condition[] = [{ column: 'id', is: '=', value: id }];
+  const choice = randomIntBelow(deriveRandom(draw, RANDOM_STREAM.operation), OPERATION_CHOICES);
+  const id = choice < 2 ? churnRowIdNear(key) : rowIdAt(key);
+  const where: readonly WhereCondition[] = [{ column: 'id', is: '=', value: id }];
   switch (choice) {
     case 0: {
       const rows = [[id, value]];

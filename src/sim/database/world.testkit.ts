@@ -1,35 +1,35 @@
-import { advance, closeSession, woken } from './advance.ts';
+import { advanceStatement, closeSession, runnableSessions } from './advance.ts';
 import {
   type Database,
-  hasWork,
+  hasActiveStatement,
   openDatabase,
   openSession,
   sessionOf,
-  submit,
+  submitStatement,
 } from './database.ts';
 import type { Lsn, PageNo, SessionId } from './ids.ts';
-import { admit, install } from './install.ts';
-import { applyDelta, type Draft, type Stamped } from './pages/delta.ts';
+import { admitToCache, applyMtr } from './install.ts';
+import { applyDelta, type DraftRecord, type RecordWithLsn } from './pages/delta.ts';
 import { CATALOG_PAGE } from './pages/layout.ts';
-import { freePage, type Page } from './pages/page.ts';
+import { emptyPage, type Page } from './pages/page.ts';
 import { oldestReadPoint, purgeStep } from './purge.ts';
-import { recovered, undoPagesIn } from './recovery.ts';
+import { listUndoPages, recoverOpenTransactions } from './recovery.ts';
 import type { QueryResult, Statement } from './statements/statement.ts';
-import { begin, changesTo, commit, rollback } from './statements/statements.testkit.ts';
-import { sameName } from './statements/table.ts';
-import type { Progress } from './transactions/mini-transaction.ts';
+import { begin, commit, ordersTableStatements, rollback } from './statements/statements.testkit.ts';
+import { isSameName } from './statements/table.ts';
+import type { StatementProgress } from './transactions/mini-transaction.ts';
 import { bootstrapVolume, DEFAULT_VOLUME, type VolumeSpec } from './volume.ts';
-import { grown } from './writes/more-room.ts';
+import { onVolumeGrown } from './writes/more-room.ts';
 
 /** Freezes a value and all it holds, stopping where somebody already has. */
-function freeze<T>(value: T): T {
+function deepFreeze<T>(value: T): T {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value;
   Object.freeze(value);
-  for (const part of Object.values(value)) freeze(part);
+  for (const part of Object.values(value)) deepFreeze(part);
   return value;
 }
 
-export interface WorldOptions {
+export interface DatabaseHarnessOptions {
   readonly groups?: number;
   /** How far the volume may grow; not at all when left out. */
   readonly maxGroups?: number;
@@ -46,9 +46,9 @@ export interface WorldOptions {
  * A writer with the simplest storage there is: all records ever stamped, of which those up to `vdl` are
  * durable. What lies above can be lost. Pages are only ever rebuilt from the records.
  */
-export class World {
+export class DatabaseHarness {
   db: Database;
-  readonly log: Stamped[] = [];
+  readonly log: RecordWithLsn[] = [];
   readonly #base: ReadonlyMap<PageNo, Page>;
   readonly #options: {
     readonly groups: number;
@@ -66,8 +66,8 @@ export class World {
 
   readonly #frozen: boolean;
   /** Records by page, and the image of each as storage built it last. */
-  readonly #chains = new Map<PageNo, Stamped[]>();
-  readonly #built = new Map<PageNo, { readonly page: Page; readonly records: number }>();
+  readonly #chains = new Map<PageNo, RecordWithLsn[]>();
+  readonly #pageImages = new Map<PageNo, { readonly page: Page; readonly records: number }>();
 
   constructor({
     groups = 4,
@@ -77,7 +77,7 @@ export class World {
     frozen = true,
     byManual = false,
     undoLimit = 0,
-  }: WorldOptions = {}) {
+  }: DatabaseHarnessOptions = {}) {
     this.#frozen = frozen;
     const built = bootstrapVolume(volume, { groups, pagesPerGroup: 16 }, { collated: true });
     this.#options = {
@@ -90,7 +90,7 @@ export class World {
     };
     this.#base = new Map(built.pages.map((page) => [page.no, page]));
     this.vdl = this.lsn = built.nextLsn - 1;
-    this.db = freeze(openDatabase(this.#options, { nextTxn: built.nextTxn, vdl: this.vdl }));
+    this.db = deepFreeze(openDatabase(this.#options, { nextTxn: built.nextTxn, vdl: this.vdl }));
   }
 
   open(...ids: readonly SessionId[]): this {
@@ -99,33 +99,33 @@ export class World {
   }
 
   set(db: Database): void {
-    this.db = this.#frozen ? freeze(db) : db;
+    this.db = this.#frozen ? deepFreeze(db) : db;
   }
 
   /** A page rebuilt from its first image and the records up to an LSN. */
-  rebuilt(no: PageNo, upTo: Lsn = this.lsn): Page {
+  rebuildPage(no: PageNo, upTo: Lsn = this.lsn): Page {
     let page = this.#base.get(no);
     for (const { page: target, lsn, delta } of this.log) {
       if (target === no && lsn <= upTo) page = applyDelta(page, no, lsn, delta);
     }
-    return freeze(page ?? freePage(no));
+    return deepFreeze(page ?? emptyPage(no));
   }
 
-  /** What storage answers: as `rebuilt`, but going on from the image it built last. */
-  #stored(no: PageNo): Page {
+  /** What storage answers: as `rebuildPage`, but going on from the image it built last. */
+  #readFromStorage(no: PageNo): Page {
     const chain = this.#chains.get(no) ?? [];
-    const last = this.#built.get(no) ?? { page: this.#base.get(no), records: 0 };
+    const last = this.#pageImages.get(no) ?? { page: this.#base.get(no), records: 0 };
     let { page, records } = last;
     for (let next = chain[records]; next && next.lsn <= this.vdl; next = chain[++records]) {
       page = applyDelta(page, no, next.lsn, next.delta);
     }
-    const built = page ?? freePage(no);
-    this.#built.set(no, { page: built, records });
-    return this.#frozen ? freeze(built) : built;
+    const built = page ?? emptyPage(no);
+    this.#pageImages.set(no, { page: built, records });
+    return this.#frozen ? deepFreeze(built) : built;
   }
 
   /** All pages that have ever been written, rebuilt. */
-  allRebuilt(upTo: Lsn = this.lsn): ReadonlyMap<PageNo, Page> {
+  rebuildAllPages(upTo: Lsn = this.lsn): ReadonlyMap<PageNo, Page> {
     const pages = new Map(this.#base);
     for (const { page, lsn, delta } of this.log) {
       if (lsn <= upTo) pages.set(page, applyDelta(pages.get(page), page, lsn, delta));
@@ -133,12 +133,12 @@ export class World {
     return pages;
   }
 
-  stamped(drafts: readonly Draft[]): readonly Stamped[] {
+  assignLsns(drafts: readonly DraftRecord[]): readonly RecordWithLsn[] {
     return drafts.map((draft, i) => ({ ...draft, lsn: this.lsn + 1 + i }));
   }
 
-  issue(progress: { readonly db: Database; readonly drafts: readonly Draft[] }): void {
-    const records = this.stamped(progress.drafts);
+  issue(progress: { readonly db: Database; readonly drafts: readonly DraftRecord[] }): void {
+    const records = this.assignLsns(progress.drafts);
     for (const record of records) {
       const chain = this.#chains.get(record.page) ?? [];
       chain.push(record);
@@ -147,14 +147,14 @@ export class World {
     this.lsn += records.length;
     this.log.push(...records);
     this.cpls.push(this.lsn);
-    if (this.#frozen) freeze([progress.db, records]);
-    this.set(install(progress.db, records));
+    if (this.#frozen) deepFreeze([progress.db, records]);
+    this.set(applyMtr(progress.db, records));
   }
 
-  /** One call of `advance` and what the outside owes it; null while the session has more to do. */
-  step(id: SessionId): Progress {
-    const progress = advance(this.db, id, { vdl: this.vdl });
-    if (this.#frozen) freeze(progress);
+  /** One call of `advanceStatement` and what the outside owes it; null while the session has more to do. */
+  step(id: SessionId): StatementProgress {
+    const progress = advanceStatement(this.db, id, { vdl: this.vdl });
+    if (this.#frozen) deepFreeze(progress);
     if (progress.kind === 'mtr') this.issue(progress);
     else this.set(progress.db);
     if (progress.kind === 'miss') this.fetch(progress.page);
@@ -163,55 +163,56 @@ export class World {
 
   fetch(no: PageNo): void {
     this.misses++;
-    this.set(admit(this.db, this.#stored(no), this.vdl));
+    this.set(admitToCache(this.db, this.#readFromStorage(no), this.vdl));
   }
 
   /** Makes everything issued so far durable. */
-  settle(): void {
+  makeDurable(): void {
     this.vdl = this.lsn;
   }
 
   /** Runs until the session is done, waits or is in a deadlock, with storage that is never behind. */
-  run(id: SessionId, statement?: Statement): Progress {
-    if (statement) this.set(submit(this.db, id, statement));
+  run(id: SessionId, statement?: Statement): StatementProgress {
+    if (statement) this.set(submitStatement(this.db, id, statement));
     for (;;) {
       const progress = this.step(id);
       if (progress.kind !== 'mtr' && progress.kind !== 'miss') return progress;
-      this.settle();
+      this.makeDurable();
     }
   }
 
   /** Runs a statement that must succeed. */
-  ok(id: SessionId, statement: Statement): QueryResult {
+  runOk(id: SessionId, statement: Statement): QueryResult {
     const progress = this.run(id, statement);
-    if (progress.kind !== 'done') throw new Error(`not done but ${saying(progress)}`);
-    this.settle();
+    if (progress.kind !== 'done') throw new Error(`not done but ${describeProgress(progress)}`);
+    this.makeDurable();
     return progress.result;
   }
 
   /** Runs a statement that must be refused, and says why it was. */
-  refused(id: SessionId, statement: Statement): string {
+  runFailing(id: SessionId, statement: Statement): string {
     const progress = this.run(id, statement);
-    if (progress.kind !== 'failed') throw new Error(`not refused but ${saying(progress)}`);
-    this.settle();
+    if (progress.kind !== 'failed')
+      throw new Error(`not refused but ${describeProgress(progress)}`);
+    this.makeDurable();
     return progress.problem;
   }
 
   /** Appends one group to the volume. */
   grow(): void {
-    this.set(grown(this.db, this.db.layout.groups + 1));
+    this.set(onVolumeGrown(this.db, this.db.layout.groups + 1));
   }
 
-  wake(): readonly SessionId[] {
-    return woken(this.db, this.vdl);
+  runnableSessions(): readonly SessionId[] {
+    return runnableSessions(this.db, this.vdl);
   }
 
   close(id: SessionId): void {
     this.set(closeSession(this.db, id));
   }
 
-  busy(id: SessionId): boolean {
-    return hasWork(this.db, id);
+  isBusy(id: SessionId): boolean {
+    return hasActiveStatement(this.db, id);
   }
 
   /** One step of purge; false when there is nothing to do. */
@@ -225,7 +226,7 @@ export class World {
   }
 
   purgeAll(): void {
-    while (this.purge()) this.settle();
+    while (this.purge()) this.makeDurable();
   }
 
   /** Loses the writer and every record above the VDL, and opens a new writer. */
@@ -233,32 +234,32 @@ export class World {
     this.log.splice(0, this.log.length, ...this.log.filter(({ lsn }) => lsn <= this.vdl));
     this.cpls = this.cpls.filter((lsn) => lsn <= this.vdl);
     this.#chains.clear();
-    this.#built.clear();
+    this.#pageImages.clear();
     for (const record of this.log) {
       this.#chains.set(record.page, [...(this.#chains.get(record.page) ?? []), record]);
     }
     this.lsn = this.vdl = this.lsn + 1000;
     const { groups } = this.db.layout;
     const fresh = openDatabase({ ...this.#options, groups }, { nextTxn: this.lsn, vdl: this.vdl });
-    const catalog = this.rebuilt(CATALOG_PAGE);
-    const undo = undoPagesIn(this.#options, catalog).map((no) => this.rebuilt(no));
-    const { db, sessions } = recovered(fresh, catalog, undo);
+    const catalog = this.rebuildPage(CATALOG_PAGE);
+    const undo = listUndoPages(this.#options, catalog).map((no) => this.rebuildPage(no));
+    const { db, sessions } = recoverOpenTransactions(fresh, catalog, undo);
     this.set(db);
     return sessions;
   }
 
   /** The rows of a table in its leaves, newest versions, whoever wrote them. */
   leaves(table = 'orders'): readonly Page[] {
-    return this.#leaves((_, name) => sameName(name, table));
+    return this.#leaves((_, name) => isSameName(name, table));
   }
 
   /** The leaves of all tables of one database. */
   leavesOf(database: string): readonly Page[] {
-    return this.#leaves((name) => sameName(name, database));
+    return this.#leaves((name) => isSameName(name, database));
   }
 
   #leaves(matches: (database: string, table: string) => boolean): readonly Page[] {
-    const pages = this.allRebuilt();
+    const pages = this.rebuildAllPages();
     const body = pages.get(CATALOG_PAGE)?.body;
     const databases = body?.kind === 'catalogue' ? body.databases : [];
     const roots = databases.flatMap(({ name, tables }) =>
@@ -273,14 +274,14 @@ export class World {
 }
 
 function leavesUnder(pages: ReadonlyMap<PageNo, Page>, no: PageNo): readonly Page[] {
-  const page = pages.get(no) ?? freePage(no);
+  const page = pages.get(no) ?? emptyPage(no);
   if (page.body.kind === 'branch') {
     return page.body.children.flatMap((child) => leavesUnder(pages, child.page));
   }
   return [page];
 }
 
-export function saying(progress: Progress): string {
+export function describeProgress(progress: StatementProgress): string {
   switch (progress.kind) {
     case 'failed':
       return `failed: ${progress.problem}`;
@@ -295,12 +296,12 @@ export function saying(progress: Progress): string {
   }
 }
 
-const orders = { database: null, table: 'orders' };
+const ORDERS_TABLE = { database: null, table: 'orders' };
 
-export const { insert, put, update, remove } = changesTo(null);
+export const { insert, upsert: put, update, remove } = ordersTableStatements(null);
 export const select = (from?: number, to?: number): Statement => ({
   kind: 'select',
-  table: orders,
+  table: ORDERS_TABLE,
   columns: 'all',
   where: [
     ...(from === undefined ? [] : [{ column: 'id', is: '>=' as const, value: from }]),

@@ -1,5 +1,5 @@
-import { UNDO_ENTRIES } from '../database/pages/page.ts';
-import { UNDO_LIMIT } from '../database/transactions/undo-space.ts';
+import { UNDO_ENTRIES_PER_PAGE } from '../database/pages/page.ts';
+import { MAX_UNDO_ENTRIES } from '../database/transactions/undo-space.ts';
 import { DEFAULT_LAYOUT, DEFAULT_VOLUME } from '../database/volume.ts';
 import { seconds } from '../engine/time.ts';
 import { Timeline } from '../engine/timeline.ts';
@@ -16,8 +16,8 @@ export const CONFIG: BaselineConfig = {
   source: 'sql',
   ...DEFAULT_LAYOUT,
   ...BASELINE_DEFAULTS,
-  undoEntries: UNDO_ENTRIES,
-  undoLimit: UNDO_LIMIT,
+  undoEntries: UNDO_ENTRIES_PER_PAGE,
+  undoLimit: MAX_UNDO_ENTRIES,
   connections: 8,
   cachePages: 64,
   tailPpm: 0,

@@ -1,9 +1,9 @@
 import { openDatabase } from '../database/database.ts';
 import type { PageNo } from '../database/ids.ts';
 import { CATALOG_PAGE, undoPageOf } from '../database/pages/layout.ts';
-import { freePage, type Page } from '../database/pages/page.ts';
-import { clientOf, sessionOfClient } from '../database/statements/connections.ts';
-import { type Bootstrap, bootstrapVolume } from '../database/volume.ts';
+import { emptyPage, type Page } from '../database/pages/page.ts';
+import { clientOfSession, sessionOfClient } from '../database/statements/connections.ts';
+import { bootstrapVolume, type InitialVolume } from '../database/volume.ts';
 import type { ActorId } from '../engine/effect.ts';
 import type {
   ActorSpec,
@@ -68,7 +68,7 @@ export function birthOf({ config, boot }: Cast, id: ActorId): ActorSpec {
 
 function volumeInput(
   { iops, bytesPerSecond }: BaselineConfig,
-  boot: Bootstrap,
+  boot: InitialVolume,
   zone: Zone,
   id: ActorId,
 ): BlockVolumeInput {
@@ -85,7 +85,7 @@ function volumeInput(
   };
 }
 
-function instanceInput(config: BaselineConfig, boot: Bootstrap, zone: Zone): Mysql {
+function instanceInput(config: BaselineConfig, boot: InitialVolume, zone: Zone): Mysql {
   const { groups, pagesPerGroup, cachePages, undoEntries, undoLimit, byManual } = config;
   const { logRecords, flushEveryUs, flushPages, takeOverUs, giveUpUs } = config;
   const id = INSTANCES[zone];
@@ -136,7 +136,7 @@ function warmPages(config: BaselineConfig, written: readonly Page[]): readonly P
   for (let group = 0; group < Math.min(config.groups, config.cachePages); group++)
     fixed.push(undoPageOf(config, group, 0));
   const ofKind = (kind: Page['body']['kind']) => written.filter(({ body }) => body.kind === kind);
-  const first = fixed.map((no) => pagesByNo.get(no) ?? freePage(no));
+  const first = fixed.map((no) => pagesByNo.get(no) ?? emptyPage(no));
   return [...first, ...ofKind('branch'), ...ofKind('leaf')].slice(0, config.cachePages);
 }
 
@@ -170,7 +170,7 @@ function reactTo(network: BaselineNetwork, act: BaselineAct): InterventionResult
     case 'sql': {
       const { session, statements, text } = act;
       const submit: Submit = { type: 'SUBMIT', statements, text };
-      return posted(network, [{ to: clientOf(session), message: submit }]);
+      return posted(network, [{ to: clientOfSession(session), message: submit }]);
     }
     case 'write': {
       const burst: Burst = { type: 'BURST', count: act.count };

@@ -1,7 +1,7 @@
 import { setup } from 'xstate';
 import type { PageNo } from '../database/ids.ts';
-import { freePage, type Page } from '../database/pages/page.ts';
-import { each, get, put, remove, type SortedMap } from '../database/sorted-map.ts';
+import { emptyPage, type Page } from '../database/pages/page.ts';
+import { forEachEntry, get, put, remove, type SortedMap } from '../database/sorted-map.ts';
 import { protocolActions, ruleAction } from '../engine/charts/step.ts';
 import {
   type ActorId,
@@ -153,7 +153,7 @@ function buildReadReply(
 }
 
 const pageOn = ({ pages }: Store, initial: BlockVolume['initial'], no: PageNo): Page =>
-  get(pages, no) ?? initial.get(no) ?? freePage(no);
+  get(pages, no) ?? initial.get(no) ?? emptyPage(no);
 
 const write = (
   volume: BlockVolume,
@@ -202,7 +202,7 @@ const repeat = (volume: BlockVolume): RuleResult<BlockVolume> => [volume, repeat
 
 function repeated({ mirror, unmirrored }: BlockVolume): readonly Effect[] {
   const effects: Effect[] = [];
-  each(unmirrored, (io, { block }) => {
+  forEachEntry(unmirrored, (io, { block }) => {
     const onward: MirrorBlock = { type: 'MIRROR_BLOCK', io, block };
     if (mirror !== null) effects.push(send(mirror, onward));
   });

@@ -1,14 +1,14 @@
 import type { Lsn, PageNo } from '../database/ids.ts';
-import type { Stamped } from '../database/pages/delta.ts';
+import type { RecordWithLsn } from '../database/pages/delta.ts';
 import { deltaBytes } from '../database/pages/describe-delta.ts';
 import { PAGE_BYTES, type Page } from '../database/pages/page.ts';
-import { each, get, put, type SortedMap } from '../database/sorted-map.ts';
+import { forEachEntry, get, put, type SortedMap } from '../database/sorted-map.ts';
 import { AppendLog } from '../engine/containers/append-log.ts';
 
 /** Everything that mirrored MySQL writes (SIGMOD'17 §3.1): the same information several times. */
 export type VolumeBlock =
   /** Write-ahead log, on the commit path. */
-  | { readonly kind: 'redo'; readonly records: readonly Stamped[] }
+  | { readonly kind: 'redo'; readonly records: readonly RecordWithLsn[] }
   /** The statements' effects once more, for replication and restore, on the commit path. */
   | { readonly kind: 'binlog'; readonly transactions: number; readonly bytes: number }
   /** Copies of pages about to be written, against torn pages. */
@@ -29,7 +29,7 @@ export type BlockKind = VolumeBlock['kind'];
 export interface Store {
   readonly pages: SortedMap<PageNo, Page>;
   /** Redo above the checkpoint. */
-  readonly log: AppendLog<Stamped>;
+  readonly log: AppendLog<RecordWithLsn>;
   readonly checkpoint: Lsn;
 }
 
@@ -93,7 +93,7 @@ export function written(store: Store, block: VolumeBlock): Store {
   }
 }
 
-function appended(store: Store, records: readonly Stamped[]): Store {
+function appended(store: Store, records: readonly RecordWithLsn[]): Store {
   const newest = store.log.last?.lsn ?? store.checkpoint;
   let { log } = store;
   for (const record of records) if (record.lsn > newest) log = log.push(record);
@@ -116,7 +116,7 @@ function merged(copy: Store, here: Store): Store {
   const newest = copy.log.last?.lsn ?? copy.checkpoint;
   const later = here.log.slice(here.log.firstIndex(({ lsn }) => lsn > newest));
   let store = appended(copy, later);
-  each(here.pages, (no, page) => {
+  forEachEntry(here.pages, (no, page) => {
     const existing = get(store.pages, no);
     if (existing === undefined || existing.lsn < page.lsn) store = withPage(store, page);
   });
@@ -126,7 +126,7 @@ function merged(copy: Store, here: Store): Store {
 /** Pages that have ever been written to the volume. */
 export function sizeOf(store: Store): number {
   let pages = 0;
-  each(store.pages, () => {
+  forEachEntry(store.pages, () => {
     pages++;
   });
   return pages;

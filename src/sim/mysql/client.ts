@@ -1,11 +1,11 @@
 import { setup } from 'xstate';
 import type { SessionId } from '../database/ids.ts';
 import {
-  batchOf,
-  isApplication,
-  QUEUE_LIMIT,
-  type Queued,
-  rollbackOf,
+  isApplicationClient,
+  MAX_QUEUED_STATEMENTS,
+  type QueuedStatement,
+  queuedRollback,
+  toStatementBatch,
 } from '../database/statements/connections.ts';
 import { protocolActions, ruleAction } from '../engine/charts/step.ts';
 import {
@@ -28,8 +28,8 @@ export interface Client {
   readonly application: boolean;
   /** The instance it was last answered by: after a refusal the other one. */
   readonly endpoint: ActorId;
-  readonly queue: readonly Queued[];
-  readonly current: Queued | null;
+  readonly queue: readonly QueuedStatement[];
+  readonly current: QueuedStatement | null;
   readonly batches: number;
 }
 
@@ -42,7 +42,7 @@ const TIMEOUT_US = 20_000_000;
 export const newClient = (id: ActorId, session: SessionId): Client => ({
   id,
   session,
-  application: isApplication(id),
+  application: isApplicationClient(id),
   endpoint: INSTANCES.A,
   queue: [],
   current: null,
@@ -50,10 +50,11 @@ export const newClient = (id: ActorId, session: SessionId): Client => ({
 });
 
 function submit(client: Client, { message }: Delivery<Submit>): RuleResult<Client> {
-  if (client.application && client.queue.length >= QUEUE_LIMIT) return [client, NO_EFFECTS];
+  if (client.application && client.queue.length >= MAX_QUEUED_STATEMENTS)
+    return [client, NO_EFFECTS];
   const batch = client.batches + 1;
   const { statements, text } = message;
-  const queue = [...client.queue, ...batchOf(statements, text, batch)];
+  const queue = [...client.queue, ...toStatementBatch(statements, text, batch)];
   const queued = { ...client, queue, batches: batch };
   return client.current === null ? next(queued) : [queued, NO_EFFECTS];
 }
@@ -78,12 +79,15 @@ function onReply(client: Client, { message }: Delivery<Reply>): RuleResult<Clien
 }
 
 /** A failure takes the rest of its batch with it; an application rolls back what it was inside of. */
-function queueAfter({ queue, current, application }: Client, reply: Reply): readonly Queued[] {
+function queueAfter(
+  { queue, current, application }: Client,
+  reply: Reply,
+): readonly QueuedStatement[] {
   if (reply.problem === null || current === null) return queue;
   const { batch } = current;
   const rest = queue.filter((each) => each.batch !== batch);
   if (!application || reply.elsewhere || rest.length === queue.length) return rest;
-  return [rollbackOf(batch), ...rest];
+  return [queuedRollback(batch), ...rest];
 }
 
 /** Nobody answers: the machine is gone, and with it the connection. */
@@ -143,4 +147,4 @@ function queueOnly(client: Client, delivery: Delivery<Submit>): RuleResult<Clien
   return [{ ...queued, current: null }, NO_EFFECTS];
 }
 
-const NOTHING: Queued = { statement: { kind: 'commit' }, text: '', batch: 0 };
+const NOTHING: QueuedStatement = { statement: { kind: 'commit' }, text: '', batch: 0 };

@@ -1,5 +1,5 @@
 import { PAGE_BYTES } from '../database/pages/page.ts';
-import type { Comparing } from '../database/statements/table.ts';
+import type { ComparisonOptions } from '../database/statements/table.ts';
 import type { VolumeSpec } from '../database/volume.ts';
 import type { WorkloadConfig } from '../database/workload.ts';
 import type { Micros } from '../engine/time.ts';
@@ -33,7 +33,7 @@ export interface BaselineConfig {
   readonly workload: WorkloadConfig;
   readonly volume: VolumeSpec;
   /** Values are compared as the cluster beside it does it. */
-  readonly comparing: Comparing;
+  readonly comparing: ComparisonOptions;
   /** Statements do what they do there. */
   readonly byManual: boolean;
 }

@@ -1,12 +1,12 @@
 import { setup } from 'xstate';
-import { clientOf } from '../database/statements/connections.ts';
+import { clientOfSession } from '../database/statements/connections.ts';
 import type { Statement } from '../database/statements/statement.ts';
 import {
-  burstOf,
-  FIRST_TRANSACTION_US,
-  nextDue,
-  nextTransaction,
-  RECORDS_PAGE,
+  FIRST_TRANSACTION_DELAY_US,
+  generateTransaction,
+  generateWriteBurst,
+  nextTransactionDelay,
+  RAW_RECORDS_PAGE,
   type WorkloadConfig,
 } from '../database/workload.ts';
 import { protocolActions, ruleAction } from '../engine/charts/step.ts';
@@ -35,13 +35,13 @@ function setWorkload(load: Load, { message }: Delivery<SetWorkload>): RuleResult
   const { workload } = message;
   const { on, perSecond } = workload;
   const effects: Effect[] = [disarm('tick')];
-  if (on && perSecond > 0) effects.push(arm('tick', FIRST_TRANSACTION_US, signal('TICK')));
+  if (on && perSecond > 0) effects.push(arm('tick', FIRST_TRANSACTION_DELAY_US, signal('TICK')));
   return [{ ...load, workload }, effects];
 }
 
 /** One transaction starts, and the next is due after a time around the mean. */
 function tick(load: Load, { random }: SignalDelivery<'TICK'>): RuleResult<Load> {
-  const due = arm('tick', nextDue(load.workload), signal('TICK'));
+  const due = arm('tick', nextTransactionDelay(load.workload), signal('TICK'));
   return [counted(load, 1), [due, transaction(load, random)]];
 }
 
@@ -54,20 +54,20 @@ const counted = ({ workload, source, connections, count }: Load, more: number): 
 
 function transaction(load: Load, random: number): Effect {
   if (load.source === 'records') {
-    const raw: Raw = { type: 'RAW', page: RECORDS_PAGE };
+    const raw: Raw = { type: 'RAW', page: RAW_RECORDS_PAGE };
     return send(INSTANCES.A, raw);
   }
-  return submitTo(load, load.count, nextTransaction(load.workload, random));
+  return submitTo(load, load.count, generateTransaction(load.workload, random));
 }
 
 function submitTo(load: Load, turn: number, statements: readonly Statement[]): Effect {
   const submit: Submit = { type: 'SUBMIT', statements, text: '' };
-  return send(clientOf((turn % load.connections) + 1), submit);
+  return send(clientOfSession((turn % load.connections) + 1), submit);
 }
 
 /** So many write transactions at once, over all connections. */
 function burst(load: Load, { message, random }: Delivery<Burst>): RuleResult<Load> {
-  const effects = burstOf(load.workload, message.count, random).map((statements, i) =>
+  const effects = generateWriteBurst(load.workload, message.count, random).map((statements, i) =>
     submitTo(load, load.count + i, statements),
   );
   return [counted(load, message.count), effects];
@@ -75,7 +75,7 @@ function burst(load: Load, { message, random }: Delivery<Burst>): RuleResult<Loa
 
 /** One read of a row. */
 function readOnce(load: Load, { random }: Delivery<ReadOnce>): RuleResult<Load> {
-  const statements = nextTransaction({ ...load.workload, readPermille: 1000 }, random);
+  const statements = generateTransaction({ ...load.workload, readPermille: 1000 }, random);
   return [counted(load, 1), [submitTo(load, load.count, statements)]];
 }
 

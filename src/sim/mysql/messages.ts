@@ -1,5 +1,5 @@
 import type { Lsn, PageNo, SessionId } from '../database/ids.ts';
-import type { Stamped } from '../database/pages/delta.ts';
+import type { RecordWithLsn } from '../database/pages/delta.ts';
 import type { Page } from '../database/pages/page.ts';
 import type { QueryResult, Statement } from '../database/statements/statement.ts';
 import type { WorkloadConfig } from '../database/workload.ts';
@@ -59,7 +59,7 @@ export interface PageRead {
 export interface LogRead {
   readonly type: 'LOG_READ';
   readonly checkpoint: Lsn;
-  readonly records: readonly Stamped[];
+  readonly records: readonly RecordWithLsn[];
 }
 export interface AllRead {
   readonly type: 'ALL_READ';

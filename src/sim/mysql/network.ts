@@ -1,4 +1,4 @@
-import type { Bootstrap } from '../database/volume.ts';
+import type { InitialVolume } from '../database/volume.ts';
 import type { ActorId } from '../engine/effect.ts';
 import type { OutgoingMessage, Transmission } from '../engine/model.ts';
 import { deriveRandom, randomIntBelow } from '../engine/random/chance.ts';
@@ -11,7 +11,7 @@ import { type Place, placeOf } from './places.ts';
 /** What never changes during a run: the choices made, and the volumes' first content. */
 export interface Cast {
   readonly config: BaselineConfig;
-  readonly boot: Bootstrap;
+  readonly boot: InitialVolume;
 }
 
 /** The cast, and what is wrong right now. */

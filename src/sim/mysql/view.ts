@@ -1,4 +1,4 @@
-import { each, type SortedMap } from '../database/sorted-map.ts';
+import { forEachEntry, type SortedMap } from '../database/sorted-map.ts';
 import { startMachine } from '../engine/charts/driver.ts';
 import type { ActorId } from '../engine/effect.ts';
 import type { Kernel } from '../engine/kernel/kernel.ts';
@@ -87,7 +87,7 @@ function leafStateName(value: unknown): string {
 
 function sizeOf<V>(map: SortedMap<number, V>): number {
   let size = 0;
-  each(map, () => {
+  forEachEntry(map, () => {
     size++;
   });
   return size;

@@ -1,4 +1,4 @@
-import { literal } from '../../sim/database/statements/print-words.ts';
+import { printLiteral } from '../../sim/database/statements/print-words.ts';
 import { type Imported, imported } from './tables.ts';
 
 const quotedName = (name: string): string => `\`${name.replaceAll('`', '')}\``;
@@ -49,7 +49,7 @@ export function importCsvRows(
   );
   const literalOf = (cell: string, k: number): string => {
     if (cell === '') return 'NULL';
-    return types[k] === 'BIGINT' ? cell : literal(cell);
+    return types[k] === 'BIGINT' ? cell : printLiteral(cell);
   };
   const into = `INSERT INTO ${quotedName(name)} VALUES`;
   return imported([

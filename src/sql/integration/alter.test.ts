@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { submit } from '../../sim/database/database.ts';
+import { submitStatement } from '../../sim/database/database.ts';
 import type { Value } from '../../sim/database/ids.ts';
 import { CATALOG_PAGE } from '../../sim/database/pages/layout.ts';
-import { versionOf } from '../../sim/database/statements/schema.ts';
-import { put, World } from '../../sim/database/world.testkit.ts';
+import { schemaVersionOf } from '../../sim/database/statements/schema.ts';
+import { DatabaseHarness, put } from '../../sim/database/world.testkit.ts';
 import { last, runSqlTexts } from './typed.testkit.ts';
 
 const ADD = 'ALTER TABLE orders ADD n INT NOT NULL DEFAULT 7';
@@ -11,7 +11,7 @@ const FIRST = 'SELECT * FROM orders WHERE id = 1000';
 
 /** Two sessions; each gives the answer to the last of its statements. */
 function sessions() {
-  const world = new World().open(1, 2);
+  const world = new DatabaseHarness().open(1, 2);
   const of =
     (session: number) =>
     async (...texts: readonly string[]) =>
@@ -19,11 +19,11 @@ function sessions() {
   return { world, one: of(1), two: of(2) };
 }
 
-const leavesIn = (world: World) =>
+const leavesIn = (world: DatabaseHarness) =>
   world.leaves().flatMap(({ body }) => (body.kind === 'leaf' ? body : []));
-const versionsIn = (world: World): string =>
+const versionsIn = (world: DatabaseHarness): string =>
   leavesIn(world)
-    .map(({ schema }) => versionOf(schema))
+    .map(({ schema }) => schemaVersionOf(schema))
     .join('');
 
 describe('ALTER TABLE', () => {
@@ -113,7 +113,7 @@ describe('a page of an altered table', () => {
     expect(versionsIn(world)).toMatch(/^21{18}3$/);
     expect(world.log.filter(({ delta }) => delta.kind === 'upgrade-leaf')).toHaveLength(2);
     for (const { rows, schema } of leavesIn(world))
-      for (const { values } of rows) expect(values).toHaveLength(1 + versionOf(schema));
+      for (const { values } of rows) expect(values).toHaveLength(1 + schemaVersionOf(schema));
   });
 
   it.each([
@@ -160,7 +160,7 @@ describe('what began before an ALTER', () => {
   it('writes on with the columns that it knows, and takes no page back', async () => {
     const { world, one } = sessions();
     await one(ADD);
-    world.set(submit(world.db, 2, put(1001, 'cup')));
+    world.set(submitStatement(world.db, 2, put(1001, 'cup')));
     expect(world.step(2).kind).toBe('miss');
     await one('ALTER TABLE orders ADD m INT DEFAULT 3', 'UPDATE orders SET m = 1 WHERE id = 1000');
     world.run(2);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { Database } from 'node-sqlite3-wasm';
 import { expect, it } from 'vitest';
 import type { Value } from '../../sim/database/ids.ts';
-import { World } from '../../sim/database/world.testkit.ts';
+import { DatabaseHarness } from '../../sim/database/world.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
 
 type Rows = readonly (readonly Value[])[];
@@ -114,10 +114,10 @@ function askSqlite(sqlite: Database, sql: string): Rows {
   return told(answer.map((each) => Object.values(each)));
 }
 
-async function ask(world: World, sql: string, session = 1): Promise<Rows> {
+async function ask(world: DatabaseHarness, sql: string, session = 1): Promise<Rows> {
   const parsed = await parseSql(sql);
   if (!parsed.ok) throw new Error(`${sql}: ${parsed.problem}`);
-  const [answer] = parsed.value.map((statement) => world.ok(session, statement));
+  const [answer] = parsed.value.map((statement) => world.runOk(session, statement));
   return answer?.kind === 'rows' ? told(answer.rows) : [];
 }
 
@@ -132,7 +132,7 @@ it('answers as SQLite does, whatever is asked of whatever rows', { timeout: 60_0
         each.map((value) => (typeof value === 'string' ? quoted(value) : String(value))).join(),
       );
       const insert = `INSERT INTO stock VALUES ${values.map((each) => `(${each})`).join()}`;
-      const world = new World({ frozen: false }).open(1);
+      const world = new DatabaseHarness({ frozen: false }).open(1);
       const sqlite = new Database();
       try {
         await ask(world, `${create}, n INT)`);
@@ -184,7 +184,7 @@ it('answers as SQLite does while columns are added between changes', async () =>
         ].map((sql) => sql.replaceAll('NEW', `c${i}`)),
       ),
     ];
-    const world = new World({ frozen: false }).open(1);
+    const world = new DatabaseHarness({ frozen: false }).open(1);
     const sqlite = new Database();
     try {
       for (const sql of script) {
@@ -244,13 +244,13 @@ it('writes and refuses as SQLite does, in transactions with savepoints', async (
   );
   const property = fc.asyncProperty(fc.array(transaction, { maxLength: 3 }), async (all) => {
     const script = all.flatMap(([steps, end]) => ['BEGIN', ...steps, end]);
-    const world = new World({ frozen: false, byManual: true }).open(PERSON);
+    const world = new DatabaseHarness({ frozen: false, byManual: true }).open(PERSON);
     const sqlite = new Database();
     try {
       for (const sql of ['CREATE TABLE t (id INT PRIMARY KEY, a BIGINT, b BIGINT)', ...script]) {
         const parsed = await parseSql(sql);
         const kinds = parsed.ok ? parsed.value.map((each) => world.run(PERSON, each).kind) : parsed;
-        world.settle();
+        world.makeDurable();
         expect(kinds, sql).toEqual([isRefusedBy(sqlite, sql) ? 'failed' : 'done']);
         const rows = 'SELECT * FROM t ORDER BY id';
         expect(await ask(world, rows, PERSON), sql).toEqual(askSqlite(sqlite, rows));

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { config, type TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { pagesOf } from '../../sim/database/pages/page-cache.ts';
+import { cachedPages } from '../../sim/database/pages/page-cache.ts';
 import { fuzzed } from '../../verify/fuzz/batch.ts';
 import { type Step, typedInto } from './cluster.testkit.ts';
 
@@ -73,10 +73,10 @@ it('a change that recovery truncates does not survive in the cache', async () =>
     [110, { op: 'loss', ppm: 0 }],
     [2_000, READ, 103],
   ]);
-  const before = pagesOf(cluster.to(90).writer.db.cache);
+  const before = cachedPages(cluster.to(90).writer.db.cache);
   const durable = before.filter(({ lsn }) => lsn <= cluster.writer.volume.vdl);
   expect(durable.length).toBeLessThan(before.length);
-  expect(pagesOf(cluster.to(105).writer.db.cache)).toEqual(durable);
+  expect(cachedPages(cluster.to(105).writer.db.cache)).toEqual(durable);
   expect(cluster.notesOf('instance')[0]).toMatchObject({
     state: 'down',
     cachedPages: durable.length,

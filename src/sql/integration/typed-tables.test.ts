@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Value } from '../../sim/database/ids.ts';
-import { World } from '../../sim/database/world.testkit.ts';
+import { DatabaseHarness } from '../../sim/database/world.testkit.ts';
 import { last, runSqlTexts, type StatementOutcome } from './typed.testkit.ts';
 
 describe('a column', () => {
@@ -110,7 +110,7 @@ describe('AUTO_INCREMENT', () => {
   const insert = "INSERT INTO customers (name) VALUES ('a')";
 
   it('goes on above what it gave and above keys that were given', async () => {
-    const told = await runSqlTexts(new World().open(1), [
+    const told = await runSqlTexts(new DatabaseHarness().open(1), [
       CREATE,
       "INSERT INTO customers (name) VALUES ('a'), ('b')",
       "INSERT INTO customers (id, name) VALUES (0, 'c'), (10, 'd'), (NULL, 'e')",
@@ -128,7 +128,7 @@ describe('AUTO_INCREMENT', () => {
   });
 
   it('leaves a gap where a transaction is taken back, and survives a crash', async () => {
-    const world = new World().open(1);
+    const world = new DatabaseHarness().open(1);
     await runSqlTexts(world, [
       CREATE,
       insert,
@@ -172,7 +172,12 @@ describe('a row whose key is there', () => {
   ])('%s', async (text, said, rows) => {
     const create = 'CREATE TABLE t (id INT PRIMARY KEY, a VARCHAR(9), n INT)';
     const first = "INSERT INTO t VALUES (1, 'old', 1)";
-    const told = await runSqlTexts(new World().open(1), [create, first, text, 'SELECT * FROM t']);
+    const told = await runSqlTexts(new DatabaseHarness().open(1), [
+      create,
+      first,
+      text,
+      'SELECT * FROM t',
+    ]);
     expect(told.slice(2)).toEqual([said, rows]);
   });
 });
@@ -194,7 +199,7 @@ it('decimals are added exactly, and columns copied', async () => {
 
 describe('a transaction', () => {
   it('goes back to a savepoint, and keeps what was before', async () => {
-    const told = await runSqlTexts(new World().open(1), [
+    const told = await runSqlTexts(new DatabaseHarness().open(1), [
       'START TRANSACTION',
       "INSERT INTO orders VALUES (1, 'a')",
       'SAVEPOINT one; INSERT INTO orders VALUES (2); SAVEPOINT two; DELETE FROM orders',
@@ -211,9 +216,9 @@ describe('a transaction', () => {
   });
 
   it('READ ONLY writes nothing, and a CONSISTENT SNAPSHOT is taken at once', async () => {
-    const world = new World().open(1, 2);
+    const world = new DatabaseHarness().open(1, 2);
     await runSqlTexts(world, ['START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY']);
-    world.ok(2, { kind: 'delete', table: { database: null, table: 'orders' }, where: [] });
+    world.runOk(2, { kind: 'delete', table: { database: null, table: 'orders' }, where: [] });
     const told = await runSqlTexts(world, ['SELECT COUNT(*) FROM orders', 'DELETE FROM orders']);
     expect(told).toEqual([
       [[120]],

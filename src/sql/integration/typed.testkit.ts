@@ -1,15 +1,15 @@
 import { expect } from 'vitest';
 import type { Value } from '../../sim/database/ids.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
-import type { Progress } from '../../sim/database/transactions/mini-transaction.ts';
-import { World } from '../../sim/database/world.testkit.ts';
+import type { StatementProgress } from '../../sim/database/transactions/mini-transaction.ts';
+import { DatabaseHarness } from '../../sim/database/world.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
 
 export type StatementOutcome = readonly (readonly Value[])[] | string;
 
 /** What people type one after another, and what each statement is answered. */
 export async function runSqlTexts(
-  world: World,
+  world: DatabaseHarness,
   texts: readonly string[],
   session = 1,
 ): Promise<readonly StatementOutcome[]> {
@@ -20,17 +20,17 @@ export async function runSqlTexts(
     for (const statement of parsed.ok ? parsed.value : []) {
       expect(await parseSql(printStatement(statement))).toEqual({ ok: true, value: [statement] });
       all.push(toOutcome(world.run(session, statement)));
-      world.settle();
+      world.makeDurable();
     }
   }
   return all;
 }
 
-function toOutcome(progress: Progress): StatementOutcome {
+function toOutcome(progress: StatementProgress): StatementOutcome {
   if (progress.kind !== 'done')
     return progress.kind === 'failed' ? progress.problem : progress.kind;
   return progress.result.kind === 'rows' ? progress.result.rows : progress.result.says;
 }
 
 export const last = async (...texts: readonly string[]): Promise<StatementOutcome | undefined> =>
-  (await runSqlTexts(new World().open(1), texts)).at(-1);
+  (await runSqlTexts(new DatabaseHarness().open(1), texts)).at(-1);

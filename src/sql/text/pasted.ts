@@ -1,4 +1,4 @@
-import { withoutExponent } from '../../sim/database/statements/arithmetic.ts';
+import { expandExponent } from '../../sim/database/statements/arithmetic.ts';
 import { blanked } from './pieces.ts';
 import { unwrapped } from './unwrapped.ts';
 
@@ -59,7 +59,7 @@ function normalizeToken(part: string, found: Found): string {
   if (double !== undefined) return `"${double}"`;
   if (charset !== undefined) return blanked(charset);
   // What is too large for a whole number stays text by its fraction.
-  if (float !== undefined) return withoutExponent(float).replace(/^\d{16,}$/, '$&.0');
+  if (float !== undefined) return expandExponent(float).replace(/^\d{16,}$/, '$&.0');
   if (minus !== undefined) return '- -';
   if (sign !== undefined) return SIGNS[sign] ?? sign;
   if (end !== undefined) return '; ';

@@ -1,5 +1,5 @@
 import type { Key } from '../../sim/database/ids.ts';
-import type { Comparison, Condition } from '../../sim/database/statements/select.ts';
+import type { ComparisonOperator, WhereCondition } from '../../sim/database/statements/select.ts';
 import { hasKey, type KeySet, type TableModel } from './tables.ts';
 
 /** The keys that a WHERE can select. `isExact` if it selects every existing row among them. */
@@ -11,7 +11,7 @@ export interface KeyFilter {
 export const EVERY_KEY: KeySet = () => true;
 const UNMODELED: KeyFilter = { keys: EVERY_KEY, isExact: false };
 
-const COMPARE: Readonly<Record<Exclude<Comparison, '='>, (a: Key, b: Key) => boolean>> = {
+const COMPARE: Readonly<Record<Exclude<ComparisonOperator, '='>, (a: Key, b: Key) => boolean>> = {
   '!=': (a, b) => a !== b,
   '<': (a, b) => a < b,
   '<=': (a, b) => a <= b,
@@ -20,7 +20,7 @@ const COMPARE: Readonly<Record<Exclude<Comparison, '='>, (a: Key, b: Key) => boo
 };
 
 /** Only comparisons of the primary key are evaluated. Any other condition may hold for any row. */
-export function keyFilter(table: TableModel, where: readonly Condition[]): KeyFilter {
+export function keyFilter(table: TableModel, where: readonly WhereCondition[]): KeyFilter {
   const filters = where.map((condition) => filterOf(table, condition));
   const passes = (key: Key): boolean => filters.every(({ keys }) => hasKey(keys, key));
   const listed = filters.map(({ keys }) => keys).find((keys) => typeof keys !== 'function');
@@ -29,7 +29,7 @@ export function keyFilter(table: TableModel, where: readonly Condition[]): KeyFi
 
 const isExact = (filter: KeyFilter): boolean => filter.isExact;
 
-function filterOf(table: TableModel, condition: Condition): KeyFilter {
+function filterOf(table: TableModel, condition: WhereCondition): KeyFilter {
   if (condition.is === 'any') return union(condition.of.map((all) => keyFilter(table, all)));
   const { is, column } = condition;
   if (!('value' in condition) || table.columnIndex(column) !== table.keyColumn) return UNMODELED;

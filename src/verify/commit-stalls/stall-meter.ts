@@ -1,7 +1,7 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Reply } from '../../sim/aurora/messages/messages.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
-import { isApplication } from '../../sim/database/statements/connections.ts';
+import { isApplicationClient } from '../../sim/database/statements/connections.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
@@ -32,10 +32,10 @@ export class StallMeter {
 
   /** Call after every event. */
   see({ envelope: { message, from, to }, timeUs, sent, notes }: AuroraEvent): void {
-    if (message.type === 'QUERY' && isApplication(from) && isWrite(message.statement))
+    if (message.type === 'QUERY' && isApplicationClient(from) && isWrite(message.statement))
       this.#arrivedUs.set(message.session, timeUs);
     const isSubmitted =
-      message.type === 'SUBMIT' && isApplication(to) && message.statements.some(isWrite);
+      message.type === 'SUBMIT' && isApplicationClient(to) && message.statements.some(isWrite);
     // A bare record whose page is not cached only loads the page.
     const isIssued = message.type === 'RAW' && notes.some(({ type }) => type === 'mtr-closed');
     if (isSubmitted || isIssued) this.#submittedUs ??= timeUs;

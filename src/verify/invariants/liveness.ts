@@ -11,7 +11,7 @@ import { type Membership, membersOf } from '../../sim/aurora/volume/membership.t
 import { CLUSTER } from '../../sim/aurora/volume/topology.ts';
 import type { Writer } from '../../sim/aurora/writer/writer.ts';
 import { get } from '../../sim/database/sorted-map.ts';
-import { clientOf } from '../../sim/database/statements/connections.ts';
+import { clientOfSession } from '../../sim/database/statements/connections.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { formatCount, formatList } from '../../text/format.ts';
 import type { Ledger } from '../ledger/books.ts';
@@ -202,7 +202,7 @@ function stuckForwarding(
   if (open)
     return `The transaction that ${replica} forwarded for session ${open.id} is still open.`;
   const waiting = [...through, ...(ledger.replicaIn(replica)?.forwarders ?? [])].find(
-    ({ id }) => clientIn(ledger.world, clientOf(id)).context.current !== null,
+    ({ id }) => clientIn(ledger.world, clientOfSession(id)).context.current !== null,
   );
   return waiting ? `Session ${waiting.id} got no reply from ${replica}.` : null;
 }

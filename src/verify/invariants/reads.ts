@@ -2,7 +2,7 @@ import { isSegment } from '../../sim/aurora/cluster/cluster.ts';
 import type { ReadPage, Reply } from '../../sim/aurora/messages/messages.ts';
 import { soundImage } from '../../sim/aurora/storage/rebuild-page.ts';
 import { partsOf } from '../../sim/aurora/volume/topology.ts';
-import { cached, pagesOf } from '../../sim/database/pages/page-cache.ts';
+import { cachedPages, peekPage } from '../../sim/database/pages/page-cache.ts';
 import type { Envelope } from '../../sim/engine/happening.ts';
 import type { Ledger } from '../ledger/books.ts';
 import { isSame } from '../oracle/fold.ts';
@@ -161,7 +161,7 @@ function isPoint(ledger: Ledger, instance: string, lsn: number): Breach | null {
 /** A page that has just come from storage is as new as its reader. */
 function admitted(ledger: Ledger, instance: string, no: number): Breach | null {
   const cache = ledger.cacheOf(instance);
-  const page = cache && cached(cache, no);
+  const page = cache && peekPage(cache, no);
   return page === undefined || page === null ? null : wrongIn(ledger, instance, page);
 }
 
@@ -195,7 +195,7 @@ function writerCacheLsn(ledger: Ledger, instance: string): number {
 
 function cacheIsCurrent(ledger: Ledger, instance: string): Breach | null {
   const cache = ledger.cacheOf(instance);
-  for (const page of cache === null ? [] : pagesOf(cache)) {
+  for (const page of cache === null ? [] : cachedPages(cache)) {
     const wrong = wrongIn(ledger, instance, page);
     if (wrong !== null) return wrong;
   }

@@ -1,5 +1,5 @@
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
-import { pagesOf } from '../../sim/database/pages/page-cache.ts';
+import { cachedPages } from '../../sim/database/pages/page-cache.ts';
 import type { Ledger } from '../ledger/books.ts';
 import { type Breach, breach, type Invariant } from './invariant.ts';
 
@@ -45,7 +45,7 @@ export const REPLICA_INVARIANTS: readonly Invariant[] = [
     checks: {
       replica({ id, cache, vdl }, ledger) {
         if (ledger.event?.notes.length === 0) return null;
-        const ahead = pagesOf(cache).find(({ lsn }) => lsn > vdl);
+        const ahead = cachedPages(cache).find(({ lsn }) => lsn > vdl);
         if (ahead === undefined) return null;
         return breach(
           `${id} has cached page ${ahead.no} at LSN ${ahead.lsn}, but its VDL is only ${vdl}.`,

@@ -1,5 +1,5 @@
 import type { Key, Value } from '../../sim/database/ids.ts';
-import type { Aggregate, Output, Select } from '../../sim/database/statements/select.ts';
+import type { Aggregate, Select, SelectItem } from '../../sim/database/statements/select.ts';
 import type { QueryResult } from '../../sim/database/statements/statement.ts';
 import type { Table } from '../../sim/database/statements/table.ts';
 import { type Compare, comparing } from './comparing.ts';
@@ -37,12 +37,12 @@ export function selectResult(table: Table, select: Select, rows: readonly Row[])
   };
 }
 
-function outputsOf(columns: Select['columns']): readonly Output[] {
+function outputsOf(columns: Select['columns']): readonly SelectItem[] {
   if (columns === 'all') return [{ all: true }];
   return columns === 'count' ? [{ of: 'count', column: null }] : columns;
 }
 
-function shownOf(table: Table, output: Output): readonly Shown[] {
+function shownOf(table: Table, output: SelectItem): readonly Shown[] {
   if (typeof output === 'string') {
     const at = columnIndexOf(table, output);
     const column = table.columns[at];

@@ -1,7 +1,7 @@
 import type { Key, Lsn, PageNo, Row, Value } from '../../sim/database/ids.ts';
-import type { Delta } from '../../sim/database/pages/delta.ts';
-import type { CatalogBody, Child, Page, PageBody } from '../../sim/database/pages/page.ts';
-import type { Schema } from '../../sim/database/statements/schema.ts';
+import type { PageDelta } from '../../sim/database/pages/delta.ts';
+import type { CatalogBody, ChildPointer, Page, PageBody } from '../../sim/database/pages/page.ts';
+import type { TableSchema } from '../../sim/database/statements/schema.ts';
 import type { Table } from '../../sim/database/statements/table.ts';
 import { undoPage } from './undo.ts';
 
@@ -9,7 +9,7 @@ import { undoPage } from './undo.ts';
  * A page after one redo record, written a second time from the meaning of the records alone, so that a
  * mistake in the storage engine's own version shows (SIGMOD'17 §3.2: the log is the database).
  */
-export const folded = (page: Page | undefined, no: PageNo, lsn: Lsn, delta: Delta): Page => ({
+export const folded = (page: Page | undefined, no: PageNo, lsn: Lsn, delta: PageDelta): Page => ({
   no,
   lsn,
   body: bodyOf(page?.body ?? FREE, lsn, delta),
@@ -17,7 +17,7 @@ export const folded = (page: Page | undefined, no: PageNo, lsn: Lsn, delta: Delt
 
 const FREE: PageBody = { kind: 'free' };
 
-function bodyOf(body: PageBody, lsn: Lsn, delta: Delta): PageBody {
+function bodyOf(body: PageBody, lsn: Lsn, delta: PageDelta): PageBody {
   switch (delta.kind) {
     case 'format-leaf':
       return leaf(delta.rows, delta.schema);
@@ -47,7 +47,7 @@ function bodyOf(body: PageBody, lsn: Lsn, delta: Delta): PageBody {
   }
 }
 
-type Of<K extends Delta['kind']> = Extract<Delta, { readonly kind: K }>;
+type Of<K extends PageDelta['kind']> = Extract<PageDelta, { readonly kind: K }>;
 
 /** Numbers by size, text by code unit. */
 export const precedes = (a: Key, b: Key): boolean =>
@@ -76,10 +76,13 @@ function treePage(
 }
 
 /** Exactly the columns of a schema version: a row that is ahead of its page would differ from this. */
-export const inSchema = (values: readonly Value[], schema: Schema | undefined): readonly Value[] =>
+export const inSchema = (
+  values: readonly Value[],
+  schema: TableSchema | undefined,
+): readonly Value[] =>
   schema?.fill.map((older, at) => (at in values ? (values[at] ?? null) : older)) ?? values;
 
-function leaf(rows: readonly Row[], schema: Schema | undefined): PageBody {
+function leaf(rows: readonly Row[], schema: TableSchema | undefined): PageBody {
   if (schema === undefined) return { kind: 'leaf', rows };
   return {
     kind: 'leaf',
@@ -94,11 +97,11 @@ function withRow(rows: readonly Row[], row: Row): readonly Row[] {
   return [...before, row, ...after];
 }
 
-const inKeyOrder = (children: readonly Child[]): readonly Child[] =>
+const inKeyOrder = (children: readonly ChildPointer[]): readonly ChildPointer[] =>
   children.toSorted((a, b) => rank(a, b) - rank(b, a));
 
 /** The first child, which has no key, comes before all others. */
-function rank(a: Child, b: Child): number {
+function rank(a: ChildPointer, b: ChildPointer): number {
   if (b.from === null) return a.from === null ? 0 : 1;
   return a.from !== null && precedes(b.from, a.from) ? 1 : 0;
 }

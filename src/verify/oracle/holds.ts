@@ -1,5 +1,5 @@
 import type { Value } from '../../sim/database/ids.ts';
-import type { Condition } from '../../sim/database/statements/select.ts';
+import type { WhereCondition } from '../../sim/database/statements/select.ts';
 import type { Table } from '../../sim/database/statements/table.ts';
 import { type Compare, comparing } from './comparing.ts';
 import { moment, toStoredValue } from './typed.ts';
@@ -14,7 +14,7 @@ export const columnIndexOf = (table: Table, name: string): number =>
 export function meetsCondition(
   table: Table,
   values: readonly Value[],
-  condition: Condition,
+  condition: WhereCondition,
 ): boolean {
   if (condition.is === 'any')
     return condition.of.some((all) => all.every((each) => meetsCondition(table, values, each)));

@@ -1,8 +1,8 @@
 import type { Lsn } from '../../sim/database/ids.ts';
-import type { Delta } from '../../sim/database/pages/delta.ts';
+import type { PageDelta } from '../../sim/database/pages/delta.ts';
 import type { PageBody, UndoBody } from '../../sim/database/pages/page.ts';
 
-type UndoDelta = Extract<Delta, { readonly kind: 'append-undo' | 'end' | 'reset-undo' }>;
+type UndoDelta = Extract<PageDelta, { readonly kind: 'append-undo' | 'end' | 'reset-undo' }>;
 
 const EMPTY: UndoBody = { kind: 'undo', entries: [], ends: [] };
 

@@ -8,7 +8,7 @@ import { WRITER } from '../../../sim/aurora/volume/topology.ts';
 import {
   DEFAULT_KEYS,
   DEFAULT_VOLUME,
-  itemFor,
+  orderItemName,
   type VolumeSpec,
 } from '../../../sim/database/volume.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
@@ -50,7 +50,7 @@ const ROWS_PER_GROUP = 6;
 function volumeOver(groups: number): VolumeSpec {
   const { first, step, count } = DEFAULT_KEYS;
   const length = Math.max(count, ROWS_PER_GROUP * groups);
-  const rows = Array.from({ length }, (_, i) => [first + i * step, itemFor(i)]);
+  const rows = Array.from({ length }, (_, i) => [first + i * step, orderItemName(i)]);
   return {
     databases: DEFAULT_VOLUME.databases.map(({ name, tables }) => ({
       name,

@@ -7,7 +7,11 @@ import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { viewOf } from '../../../sim/aurora/view/cluster-view.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import { applyDelta } from '../../../sim/database/pages/delta.ts';
-import { CATALOG_PAGE, initiallyUsed, spaceMapOf } from '../../../sim/database/pages/layout.ts';
+import {
+  CATALOG_PAGE,
+  initialSpaceBitmap,
+  spaceMapPageOf,
+} from '../../../sim/database/pages/layout.ts';
 import { catalogBodyOf, type Page } from '../../../sim/database/pages/page.ts';
 import { bootstrapVolume } from '../../../sim/database/volume.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
@@ -86,8 +90,8 @@ function walked(events: readonly AuroraEvent[]) {
   for (const { name, tables } of catalogBodyOf(pages.get(CATALOG_PAGE)!).databases)
     for (const { name: table, root } of tables) walk(root, `${name}.${table}`);
   const taken = Array.from({ length: GROUPS }, (_, group) => {
-    const body = pages.get(spaceMapOf(QUIET, group))?.body;
-    return body?.kind === 'space' ? body.used : initiallyUsed(group);
+    const body = pages.get(spaceMapPageOf(QUIET, group))?.body;
+    return body?.kind === 'space' ? body.used : initialSpaceBitmap(group);
   });
   return { owners, taken };
 }

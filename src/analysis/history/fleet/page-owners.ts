@@ -1,9 +1,13 @@
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
-import { CATALOG_PAGE, pagesIn, UNDO_PAGES } from '../../../sim/database/pages/layout.ts';
+import {
+  CATALOG_PAGE,
+  pageIndexesInBitmap,
+  UNDO_PAGES_PER_GROUP,
+} from '../../../sim/database/pages/layout.ts';
 import { catalogBodyOf, type Page } from '../../../sim/database/pages/page.ts';
-import type { Bootstrap } from '../../../sim/database/volume.ts';
+import type { InitialVolume } from '../../../sim/database/volume.ts';
 import { isPlacing, type PlacingDelta } from './placements.ts';
 
 /** A table, by the name of its database and its own. */
@@ -58,7 +62,7 @@ export class PageOwners {
   readonly #pagesPerGroup: number;
 
   /** `events`: those that `placesPages` picks, from the run's beginning up to the moment, in order. */
-  constructor(start: Bootstrap, { pagesPerGroup }: Shape, events: readonly AuroraEvent[]) {
+  constructor(start: InitialVolume, { pagesPerGroup }: Shape, events: readonly AuroraEvent[]) {
     this.#owners = ownersAfter(start, events);
     this.#names = [...new Set([...this.#owners.values()].map(({ database }) => database))];
     this.#pagesPerGroup = pagesPerGroup;
@@ -69,7 +73,7 @@ export class PageOwners {
     // Every group begins with the map of its free pages and its undo pages.
     const nth = page % this.#pagesPerGroup;
     if (nth === 0) return { kind: 'map' };
-    if (nth <= UNDO_PAGES) return { kind: 'undo' };
+    if (nth <= UNDO_PAGES_PER_GROUP) return { kind: 'undo' };
     if (page === CATALOG_PAGE) return { kind: 'catalogue' };
     return this.#owners.get(page) ?? null;
   }
@@ -108,7 +112,7 @@ export class PageOwners {
 
 type Owners = Map<PageNo, TableOwner>;
 
-function ownersAfter({ pages }: Bootstrap, events: readonly AuroraEvent[]): Owners {
+function ownersAfter({ pages }: InitialVolume, events: readonly AuroraEvent[]): Owners {
   const owners = ownersAtStart(pages);
   const notes = events.flatMap((event) => event.notes);
   // Whoever opens a volume goes on above what it cancels: a record in such a range never came to be.
@@ -147,7 +151,7 @@ function ownersAtStart(pages: readonly Page[]): Owners {
  */
 function place(owners: Owners, page: PageNo, delta: PlacingDelta): void {
   if (delta.kind === 'free-pages') {
-    for (const no of pagesIn(delta.freed)) owners.delete(page + no);
+    for (const no of pageIndexesInBitmap(delta.freed)) owners.delete(page + no);
     return;
   }
   const owner = newOwner(owners, page, delta);

@@ -1,5 +1,5 @@
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
-import type { Delta } from '../../../sim/database/pages/delta.ts';
+import type { PageDelta } from '../../../sim/database/pages/delta.ts';
 
 const PLACING = [
   'add-table',
@@ -13,9 +13,9 @@ const PLACING = [
  * The changes that say whose a page is: a table gets its root, a page of a tree gets children, and pages of
  * a dropped table are free again.
  */
-export type PlacingDelta = Extract<Delta, { readonly kind: (typeof PLACING)[number] }>;
+export type PlacingDelta = Extract<PageDelta, { readonly kind: (typeof PLACING)[number] }>;
 
-export const isPlacing = (delta: Delta): delta is PlacingDelta =>
+export const isPlacing = (delta: PageDelta): delta is PlacingDelta =>
   PLACING.some((kind) => kind === delta.kind);
 
 /** Whether an event gave pages to somebody, or took back what a lost writer had given. */

@@ -2,7 +2,7 @@ import type { PageDisplay, PageLine } from '../../../graphics/scene/world/page-r
 import type { CopiedPage } from '../../../sim/aurora/view/view-copy.ts';
 import type { Lsn, PageNo, Row } from '../../../sim/database/ids.ts';
 import { applyDelta } from '../../../sim/database/pages/delta.ts';
-import { pagesIn } from '../../../sim/database/pages/layout.ts';
+import { pageIndexesInBitmap } from '../../../sim/database/pages/layout.ts';
 import type { Page } from '../../../sim/database/pages/page.ts';
 import { plural } from '../../../text/format.ts';
 
@@ -66,7 +66,7 @@ function linesOf({ body }: Page): readonly Line[] {
         line(name, name, tables.map((table) => table.name).join(', ')),
       );
     case 'space': {
-      const used = pagesIn(body.used).length;
+      const used = pageIndexesInBitmap(body.used).length;
       return [line('taken', String(used), plural(used, 'page in use', 'pages in use'))];
     }
     case 'free':

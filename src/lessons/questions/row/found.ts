@@ -2,8 +2,8 @@ import type { GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { writerIn } from '../../../sim/aurora/view/view-actors.ts';
 import { CATALOG_PAGE } from '../../../sim/database/pages/layout.ts';
 import { catalogBodyOf, type Page } from '../../../sim/database/pages/page.ts';
-import { cached } from '../../../sim/database/pages/page-cache.ts';
-import { descend, type LeafPage, rowIn } from '../../../sim/database/reads/tree.ts';
+import { peekPage } from '../../../sim/database/pages/page-cache.ts';
+import { descendToLeaf, findRowInLeaf, type LeafPage } from '../../../sim/database/reads/tree.ts';
 import { hostIn, isOff } from '../../../status/components/machines.ts';
 import { groupOfPage, newestPage } from '../newest-page.ts';
 import type { Moment } from '../question.ts';
@@ -35,11 +35,11 @@ export function foundRow(moment: Moment): FoundRow | null {
   return moment.see((world) => {
     const { cache } = writerIn(world).context.db;
     const getPage = (no: number): Page | undefined =>
-      cached(cache, no) ?? newestPage(moment, world, no);
+      peekPage(cache, no) ?? newestPage(moment, world, no);
     const catalog = getPage(CATALOG_PAGE);
     const root = catalog && catalogBodyOf(catalog).databases[0]?.tables[0]?.root;
-    const path = root === undefined ? null : descend(getPage, root, key);
-    if (path?.kind !== 'path' || !rowIn(path.leaf, key)) return null;
+    const path = root === undefined ? null : descendToLeaf(getPage, root, key);
+    if (path?.kind !== 'path' || !findRowInLeaf(path.leaf, key)) return null;
     const { leaf } = path;
     const group = groupOfPage(moment, leaf.no);
     if (!group) return null;

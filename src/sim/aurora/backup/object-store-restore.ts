@@ -1,6 +1,6 @@
 import { groupOf } from '../../database/pages/layout.ts';
 import type { Page } from '../../database/pages/page.ts';
-import { each } from '../../database/sorted-map.ts';
+import { forEachEntry } from '../../database/sorted-map.ts';
 import { type Delivery, type RuleResult, send } from '../../engine/effect.ts';
 import type { RestoreVolume } from '../messages/messages.ts';
 import type { Mark, Restore, RestoredGroup } from '../messages/messages-upkeep.ts';
@@ -35,12 +35,12 @@ function choose(store: ObjectStore, targetUs: number): Choice {
 /** What a restore is made from, group by group. */
 function partsFor(store: ObjectStore, { mark, pages, withLog }: Choice): readonly RestoredGroup[] {
   const byGroup = new Map<GroupId, Page[]>();
-  each(pages, (no, page) => {
+  forEachEntry(pages, (no, page) => {
     const group = groupOf(store, no);
     byGroup.set(group, [...(byGroup.get(group) ?? []), page]);
   });
   const parts: RestoredGroup[] = [];
-  each(store.groups, (group, { log }) => {
+  forEachEntry(store.groups, (group, { log }) => {
     const upTo = log.firstIndex(({ lsn }) => lsn > mark.vdl);
     const records = withLog ? log.slice(0, upTo) : [];
     parts.push({ group, pages: byGroup.get(group) ?? [], records });

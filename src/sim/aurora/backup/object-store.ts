@@ -1,7 +1,7 @@
 import type { Lsn, PageNo } from '../../database/ids.ts';
 import { applyDelta } from '../../database/pages/delta.ts';
-import { freePage, type Page } from '../../database/pages/page.ts';
-import { each, get, put, remove, type SortedMap } from '../../database/sorted-map.ts';
+import { emptyPage, type Page } from '../../database/pages/page.ts';
+import { forEachEntry, get, put, remove, type SortedMap } from '../../database/sorted-map.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
@@ -154,10 +154,10 @@ function foldIfLong(store: Mutable<ObjectStore>): void {
   store.snapshot = { mark, pages: pagesAt(store, mark.vdl) };
   store.marks = marks.drop(at + 1);
   store.records = recordsAbove(store, mark.vdl);
-  each(store.blocks, (no, { lsn }) => {
+  forEachEntry(store.blocks, (no, { lsn }) => {
     if (lsn <= mark.vdl) store.blocks = remove(store.blocks, no);
   });
-  each(store.groups, (id, { group, upTo, log }) => {
+  forEachEntry(store.groups, (id, { group, upTo, log }) => {
     const left = log.drop(log.firstIndex(({ lsn }) => lsn > mark.vdl));
     if (left !== log) store.groups = put(store.groups, id, { group, upTo, log: left });
   });
@@ -165,7 +165,7 @@ function foldIfLong(store: Mutable<ObjectStore>): void {
 
 function recordsAbove({ groups }: ObjectStore, above: Lsn): number {
   let count = 0;
-  each(groups, (_, { log }) => {
+  forEachEntry(groups, (_, { log }) => {
     count += log.length - log.firstIndex(({ lsn }) => lsn > above);
   });
   return count;
@@ -188,11 +188,11 @@ function thinned(older: readonly Snapshot[], nowUs: Micros): readonly Snapshot[]
 /** The snapshot brought forward: from staged versions where they help, else record by record. */
 function pagesAt(store: ObjectStore, vdl: Lsn): Snapshot['pages'] {
   let { pages } = store.snapshot;
-  each(store.groups, (_, { log }) => {
+  forEachEntry(store.groups, (_, { log }) => {
     for (const record of log) {
       if (record.lsn > vdl) break;
       const before =
-        get(pages, record.page) ?? store.firstPages.get(record.page) ?? freePage(record.page);
+        get(pages, record.page) ?? store.firstPages.get(record.page) ?? emptyPage(record.page);
       const after = forward(before, get(store.blocks, record.page), record, vdl);
       if (after !== before) pages = put(pages, record.page, after);
     }

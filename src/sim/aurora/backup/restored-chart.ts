@@ -1,10 +1,10 @@
 import { setup } from 'xstate';
 import { applyDelta } from '../../database/pages/delta.ts';
 import { CATALOG_PAGE } from '../../database/pages/layout.ts';
-import { freePage, type Page } from '../../database/pages/page.ts';
-import { emptyHistory } from '../../database/reads/commit-history.ts';
-import { advanceSelect, startSelect } from '../../database/reads/read.ts';
-import { historyOf, undoPagesIn } from '../../database/recovery.ts';
+import { emptyPage, type Page } from '../../database/pages/page.ts';
+import { EMPTY_COMMIT_HISTORY } from '../../database/reads/commit-history.ts';
+import { advanceRead, startReplicaRead } from '../../database/reads/read.ts';
+import { commitHistoryFromUndo, listUndoPages } from '../../database/recovery.ts';
 import type { QueryResult } from '../../database/statements/statement.ts';
 import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
 import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
@@ -44,7 +44,7 @@ function assemble(
   next.total = groups.length;
   next.records = 0;
   next.pages = null;
-  next.history = emptyHistory;
+  next.history = EMPTY_COMMIT_HISTORY;
   const details = { lsn: mark.vdl, atUs: mark.atUs, wantedUs, isLatest, groups: groups.length };
   return [
     next,
@@ -83,7 +83,7 @@ function build(volume: RestoredVolume): RuleResult<RestoredVolume> {
 function built({ firstPages }: RestoredVolume, group: RestoredGroup): readonly Page[] {
   const pages = new Map(group.pages.map((page) => [page.no, page]));
   for (const { page: no, lsn, delta } of group.records) {
-    const page = pages.get(no) ?? firstPages.get(no) ?? freePage(no);
+    const page = pages.get(no) ?? firstPages.get(no) ?? emptyPage(no);
     if (page.lsn < lsn) pages.set(no, applyDelta(page, no, lsn, delta));
   }
   return [...pages.values()];
@@ -92,8 +92,8 @@ function built({ firstPages }: RestoredVolume, group: RestoredGroup): readonly P
 /** Transactions that had not ended at the point are found in the undo pages, and hidden (§5.8). */
 function opened(volume: Mutable<RestoredVolume>, effects: Effect[]): void {
   const layout = { groups: 0, pagesPerGroup: volume.pagesPerGroup };
-  const undo = undoPagesIn(layout, pageIn(volume, CATALOG_PAGE)).map((no) => pageIn(volume, no));
-  volume.history = historyOf(undo);
+  const undo = listUndoPages(layout, pageIn(volume, CATALOG_PAGE)).map((no) => pageIn(volume, no));
+  volume.history = commitHistoryFromUndo(undo);
   const { id, records, mark, targetUs } = volume;
   const atUs = mark?.atUs ?? 0;
   effects.push(
@@ -119,7 +119,7 @@ function query(
   const existing = volume.sessions.find(({ id }) => id === session);
   const database = existing?.database ?? volume.firstDatabase;
   const statementNote = note({ type: 'statement', instance: volume.id, session, text });
-  const started = startSelect(statement, database, { atUs, lastId: 0 });
+  const started = startReplicaRead(statement, database, { atUs, lastId: 0 });
   if (!started.ok)
     return failed(
       volume,
@@ -127,8 +127,8 @@ function query(
       statement.kind === 'system' ? started.problem : READ_ONLY,
       statementNote,
     );
-  const view = { lsn: pointOf(volume), own: null, history: volume.history };
-  const read = advanceSelect(started.value, (no) => pageIn(volume, no), view);
+  const view = { lsn: pointOf(volume), ownTxn: null, history: volume.history };
+  const read = advanceRead(started.value, (no) => pageIn(volume, no), view);
   if (read.kind !== 'done') {
     const problem =
       read.kind === 'failed'

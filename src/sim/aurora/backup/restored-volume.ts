@@ -1,6 +1,6 @@
 import type { Lsn, PageNo, SessionId } from '../../database/ids.ts';
-import { freePage, type Page } from '../../database/pages/page.ts';
-import { type CommitHistory, emptyHistory } from '../../database/reads/commit-history.ts';
+import { emptyPage, type Page } from '../../database/pages/page.ts';
+import { type CommitHistory, EMPTY_COMMIT_HISTORY } from '../../database/reads/commit-history.ts';
 import { get, put, type SortedMap } from '../../database/sorted-map.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
@@ -57,7 +57,7 @@ export const newRestoredVolume = (input: RestoredVolumeInput): RestoredVolume =>
   total: 0,
   records: 0,
   pages: null,
-  history: emptyHistory,
+  history: EMPTY_COMMIT_HISTORY,
   sessions: [],
   copyUs: input.copyUs,
   firstDatabase: input.firstDatabase,
@@ -85,7 +85,7 @@ export const cloneRestoredVolume = (volume: RestoredVolume): Mutable<RestoredVol
 
 /** A page as the restored volume has it: those never written are as they were at the start. */
 export const pageIn = ({ pages, firstPages }: RestoredVolume, no: PageNo): Page =>
-  get(pages, no) ?? firstPages.get(no) ?? freePage(no);
+  get(pages, no) ?? firstPages.get(no) ?? emptyPage(no);
 
 /** The pages with these in the place of their older versions. */
 export const withPages = (

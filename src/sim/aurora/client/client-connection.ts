@@ -1,5 +1,5 @@
 import type { SessionId } from '../../database/ids.ts';
-import type { Queued } from '../../database/statements/connections.ts';
+import type { QueuedStatement } from '../../database/statements/connections.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -8,7 +8,7 @@ import type { EngineVersion } from '../settings/engine-version.ts';
 import { WRITER } from '../volume/topology.ts';
 
 /** One statement to send, and to whom. */
-export interface Waiting extends Queued {
+export interface Waiting extends QueuedStatement {
   /** An instance, or the cluster's endpoint. */
   readonly endpoint: ActorId;
 }

@@ -1,5 +1,9 @@
 import { setup } from 'xstate';
-import { batchOf, QUEUE_LIMIT, rollbackOf } from '../../database/statements/connections.ts';
+import {
+  MAX_QUEUED_STATEMENTS,
+  queuedRollback,
+  toStatementBatch,
+} from '../../database/statements/connections.ts';
 import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
 import {
   type ActorId,
@@ -48,10 +52,13 @@ function submit(client: Client, { message, atUs }: Delivery<Submit>): RuleResult
 }
 
 function enqueue(client: Client, message: Submit): Client {
-  if (client.application && client.queue.length >= QUEUE_LIMIT) return client;
+  if (client.application && client.queue.length >= MAX_QUEUED_STATEMENTS) return client;
   const batch = client.batches + 1;
   const { endpoint, statements, text } = message;
-  const added = batchOf(statements, text, batch).map((queued) => ({ endpoint, ...queued }));
+  const added = toStatementBatch(statements, text, batch).map((queued) => ({
+    endpoint,
+    ...queued,
+  }));
   const next = cloneClient(client);
   next.queue = [...client.queue, ...added];
   next.batches = batch;
@@ -130,7 +137,7 @@ function queueAfter({ queue, current, application }: Client, reply: Reply): read
   const rest = queue.filter(({ batch }) => batch !== current.batch);
   const rollsBack = application && !reply.lost && rest.length < queue.length;
   const { endpoint, batch } = current;
-  return rollsBack ? [{ endpoint, ...rollbackOf(batch) }, ...rest] : rest;
+  return rollsBack ? [{ endpoint, ...queuedRollback(batch) }, ...rest] : rest;
 }
 
 /** The connection was gone before the statement came: a new one is opened for it. */

@@ -1,12 +1,12 @@
 import { setup } from 'xstate';
-import { clientOf } from '../../database/statements/connections.ts';
+import { clientOfSession } from '../../database/statements/connections.ts';
 import type { Statement } from '../../database/statements/statement.ts';
 import {
-  burstOf,
-  FIRST_TRANSACTION_US,
-  nextDue,
-  nextTransaction,
-  RECORDS_PAGE,
+  FIRST_TRANSACTION_DELAY_US,
+  generateTransaction,
+  generateWriteBurst,
+  nextTransactionDelay,
+  RAW_RECORDS_PAGE,
   type WorkloadConfig,
 } from '../../database/workload.ts';
 import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
@@ -48,13 +48,13 @@ function setWorkload(load: Load, { message }: Delivery<SetWorkload>): RuleResult
   const { on, perSecond } = workload;
   const effects: Effect[] = [disarm('tick')];
   if (on || load.workload.on !== on) effects.push(note({ type: 'workload', on, perSecond }));
-  if (on && perSecond > 0) effects.push(arm('tick', FIRST_TRANSACTION_US, signal('TICK')));
+  if (on && perSecond > 0) effects.push(arm('tick', FIRST_TRANSACTION_DELAY_US, signal('TICK')));
   return [{ ...load, workload }, effects];
 }
 
 /** One transaction starts, and the next is due after a time around the mean. */
 function tick(load: Load, { random }: SignalDelivery<'TICK'>): RuleResult<Load> {
-  const due = arm('tick', nextDue(load.workload), signal('TICK'));
+  const due = arm('tick', nextTransactionDelay(load.workload), signal('TICK'));
   return [counted(load, 1), [due, transaction(load, random)]];
 }
 
@@ -73,10 +73,10 @@ const counted = (
 
 function transaction(load: Load, random: number): Effect {
   if (load.source === 'records') {
-    const raw: Raw = { type: 'RAW', pages: [RECORDS_PAGE] };
+    const raw: Raw = { type: 'RAW', pages: [RAW_RECORDS_PAGE] };
     return send(load.writer, raw);
   }
-  const statements = nextTransaction(load.workload, random);
+  const statements = generateTransaction(load.workload, random);
   const reads = statements.every(({ kind }) => kind === 'select');
   return submitTo(load, load.count, reads ? readerFor(load, random) : CLUSTER, statements);
 }
@@ -88,7 +88,7 @@ function submitTo(
   statements: readonly Statement[],
 ): Effect {
   const submit: Submit = { type: 'SUBMIT', endpoint, statements, text: '' };
-  return send(clientOf((turn % load.connections) + 1), submit);
+  return send(clientOfSession((turn % load.connections) + 1), submit);
 }
 
 const readerFor = (load: Load, random: number): ActorId =>
@@ -96,7 +96,7 @@ const readerFor = (load: Load, random: number): ActorId =>
 
 /** So many write transactions at once, over all connections. */
 function burst(load: Load, { message, random }: Delivery<Burst>): RuleResult<Load> {
-  const effects = burstOf(load.workload, message.count, random).map((statements, i) =>
+  const effects = generateWriteBurst(load.workload, message.count, random).map((statements, i) =>
     submitTo(load, load.count + i, CLUSTER, statements),
   );
   return [counted(load, message.count), effects];
@@ -105,7 +105,7 @@ function burst(load: Load, { message, random }: Delivery<Burst>): RuleResult<Loa
 /** One read of a row, at the instance asked for. */
 function readOnce(load: Load, { message, random }: Delivery<ReadOnce>): RuleResult<Load> {
   const options = { ...load.workload, readPermille: 1000 };
-  const statements = nextTransaction(options, random);
+  const statements = generateTransaction(options, random);
   return [counted(load, 1), [submitTo(load, load.count, message.endpoint, statements)]];
 }
 

@@ -1,7 +1,7 @@
 import type { Lsn, PageNo } from '../../database/ids.ts';
 import { CATALOG_PAGE, undoPageOf } from '../../database/pages/layout.ts';
-import { freePage, type Page } from '../../database/pages/page.ts';
-import { type Bootstrap, bootstrapVolume } from '../../database/volume.ts';
+import { emptyPage, type Page } from '../../database/pages/page.ts';
+import { bootstrapVolume, type InitialVolume } from '../../database/volume.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import { type Seats, seatsOf } from '../access/seats.ts';
 import type { ClusterConfig } from '../settings/config.ts';
@@ -52,7 +52,7 @@ export interface Cluster {
 /** Builds the volume and the map of a cluster. Throws when the volume's statements are refused. */
 export function buildCluster(config: ClusterConfig): Cluster {
   const { groups, pagesPerGroup, volume } = config;
-  const boot: Bootstrap = bootstrapVolume(
+  const boot: InitialVolume = bootstrapVolume(
     volume,
     { groups, pagesPerGroup },
     comparingIn(config.engine),
@@ -99,7 +99,7 @@ function startingFrom(written: ReadonlyMap<PageNo, Page>): (no: PageNo) => Page 
   return (no) => {
     let page = pages.get(no);
     if (page === undefined) {
-      page = freePage(no);
+      page = emptyPage(no);
       pages.set(no, page);
     }
     return page;

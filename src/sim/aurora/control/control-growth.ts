@@ -1,4 +1,4 @@
-import { freePage } from '../../database/pages/page.ts';
+import { emptyPage } from '../../database/pages/page.ts';
 import {
   type ActorId,
   arm,
@@ -122,7 +122,7 @@ function orders(
   const { settings, volumeEpoch, ranges } = control;
   const { pagesPerGroup, firstLsn: lsn } = settings;
   const first = membership.group * pagesPerGroup;
-  const pages = Array.from({ length: pagesPerGroup }, (_, i) => freePage(first + i));
+  const pages = Array.from({ length: pagesPerGroup }, (_, i) => emptyPage(first + i));
   const epochs = { volume: volumeEpoch, membership: membership.epoch, geometry };
   const founding = { membership, lsn, epochs, ranges, pages };
   return segments.map((segment) => {

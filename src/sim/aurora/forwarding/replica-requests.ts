@@ -1,5 +1,5 @@
 import type { SessionId } from '../../database/ids.ts';
-import { settled } from '../../database/reads/values.ts';
+import { evaluateSelectValues } from '../../database/reads/values.ts';
 import type { ReadConsistency } from '../../database/statements/statement.ts';
 import { messageResult } from '../../database/transactions/outcome.ts';
 import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
@@ -201,6 +201,8 @@ function runHere(
     return [replica, [...effects, ...done(replica, id, 'Transaction started.')]];
   }
   const statement =
-    original.kind === 'values' ? settled(original, session.database, { atUs, lastId }) : original;
+    original.kind === 'values'
+      ? evaluateSelectValues(original, session.database, { atUs, lastId })
+      : original;
   return readHere(replica, { ...query, message: { ...message, statement } }, effects);
 }

@@ -1,4 +1,4 @@
-import { clientOf } from '../../database/statements/connections.ts';
+import { clientOfSession } from '../../database/statements/connections.ts';
 import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -109,7 +109,7 @@ function passOn(
   // Of a BEGIN, the writer has done only the commit of what was open.
   if (query.message.statement.kind === 'begin' && reply.problem === null)
     return dispatch(replica, forwarder, { ...query, atUs }, effects);
-  return [replica, [...effects, send(clientOf(id), reply)]];
+  return [replica, [...effects, send(clientOfSession(id), reply)]];
 }
 
 /** A look at what a session waits for, on a replica that serves. */

@@ -1,4 +1,4 @@
-import { isRead } from '../../database/reads/read.ts';
+import { isReadStatement } from '../../database/reads/read.ts';
 import type { Statement } from '../../database/statements/statement.ts';
 import type { Forwarder } from '../replica/forwarder-state.ts';
 import type { ReplicaSession } from '../replica/replica.ts';
@@ -49,7 +49,7 @@ export function routeOf(
     case 'set-read-committed':
       return HERE;
     default:
-      return isRead(statement) ? READ : refused(NO_DEFINITIONS);
+      return isReadStatement(statement) ? READ : refused(NO_DEFINITIONS);
   }
 }
 

@@ -1,16 +1,16 @@
 import {
-  hasWork,
+  ensureTransaction,
+  hasActiveStatement,
   openSession,
   sessionOf,
-  submit,
-  withTransaction,
+  submitStatement,
 } from '../../database/database.ts';
 import type { SessionId } from '../../database/ids.ts';
 import { get } from '../../database/sorted-map.ts';
-import { clientOf } from '../../database/statements/connections.ts';
+import { clientOfSession } from '../../database/statements/connections.ts';
 import type { Statement } from '../../database/statements/statement.ts';
-import { rollingBack } from '../../database/transactions/outcome.ts';
-import { runSoon } from '../../database/turn.ts';
+import { abortTransaction } from '../../database/transactions/outcome.ts';
+import { scheduleSession } from '../../database/turn.ts';
 import {
   type ActorId,
   type Delivery,
@@ -97,7 +97,7 @@ function hindered(writer: Writer, request: ForwardedSession): RuleResult<Writer>
   }
   if (begunUs !== null && begunUs < requestedUs) return refused(ROLLED_BACK_ERROR);
   const isBusy =
-    hasWork(writer.db, id) || [...writer.commits].some(({ session }) => session === id);
+    hasActiveStatement(writer.db, id) || [...writer.commits].some(({ session }) => session === id);
   return isBusy || get(writer.db.sessions, id)?.txn ? refused(openAt('the writer')) : null;
 }
 
@@ -112,7 +112,7 @@ function run(
   writer.forwarded = replacing(before.forwarded, request);
   if (!get(writer.db.sessions, id))
     writer.db = openSession(writer.db, id, writer.settings.firstDatabase);
-  if (begunUs !== null) writer.db = withTransaction(writer.db, sessionOf(writer.db, id), true).db;
+  if (begunUs !== null) writer.db = ensureTransaction(writer.db, sessionOf(writer.db, id), true).db;
   const { text } = delivery.message;
   const message: Query = { type: 'QUERY', session: id, begins: false, statement, text };
   const [next, effects] = startHere(writer, { ...delivery, type: 'QUERY', message });
@@ -150,10 +150,13 @@ function cancel(
   const { work, txn } = sessionOf(writer.db, id);
   if (work === null ? txn === null : work.commit !== null) return [writer, []];
   const next = cloneWriter(writer);
-  const busy = work === null ? submit(writer.db, id, { kind: 'rollback' }) : writer.db;
-  next.db = rollingBack(busy, id, cause === 'idle' ? IDLE : ROLLED_BACK_ERROR);
+  const busy = work === null ? submitStatement(writer.db, id, { kind: 'rollback' }) : writer.db;
+  next.db = abortTransaction(busy, id, cause === 'idle' ? IDLE : ROLLED_BACK_ERROR);
   next.forwarded = replacing(writer.forwarded, { ...existing, response: WORKING });
-  return [next, [note({ type: 'forward-cancelled', replica, session: id, cause }), runSoon(id)]];
+  return [
+    next,
+    [note({ type: 'forward-cancelled', replica, session: id, cause }), scheduleSession(id)],
+  ];
 }
 
 /** Sends what the writer is about to tell a forwarded session's client to its replica instead. */
@@ -165,7 +168,7 @@ function redirect(
   for (const existing of writer.forwarded) {
     if (existing.response.kind !== 'working') continue;
     const at = effects.findIndex(
-      (each) => each.kind === 'send' && each.to === clientOf(existing.id),
+      (each) => each.kind === 'send' && each.to === clientOfSession(existing.id),
     );
     const effect = effects[at];
     if (effect?.kind !== 'send') continue;

@@ -1,5 +1,5 @@
 import { setup } from 'xstate';
-import type { RunSession } from '../../database/turn.ts';
+import type { RunSessionTimer } from '../../database/turn.ts';
 import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
 import type { Delivery } from '../../engine/effect.ts';
 import type { SignalDelivery } from '../../engine/signal.ts';
@@ -103,7 +103,7 @@ type InstanceEvent =
   | Delivery<Forward>
   | Delivery<Forwarded>
   | Delivery<ForwardDue>
-  | Delivery<RunSession>
+  | Delivery<RunSessionTimer>
   | Delivery<Raw>
   | Delivery<Flush>
   | Delivery<ReadPageResponse>

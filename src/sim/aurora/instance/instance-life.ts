@@ -1,5 +1,5 @@
 import { emptyCache } from '../../database/pages/page-cache.ts';
-import { each } from '../../database/sorted-map.ts';
+import { forEachEntry } from '../../database/sorted-map.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
 import {
   arm,
@@ -67,7 +67,7 @@ function emptiedWriter(writer: Writer): RuleResult<Instance> {
   const waiting = new Set(
     [...writer.commits, ...writer.statusQueries].map(({ session }) => session),
   );
-  each(writer.db.sessions, (id, { work }) => {
+  forEachEntry(writer.db.sessions, (id, { work }) => {
     if (id > 0 && (work !== null || waiting.has(id))) effects.push(disconnected(id, LOST_WRITER));
   });
   if (writer.forwarded.length > 0) lazyWriterForwarding.module.relayStop(writer, effects);

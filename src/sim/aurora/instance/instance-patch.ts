@@ -5,7 +5,7 @@
 import { withSession } from '../../database/database.ts';
 import type { SessionId } from '../../database/ids.ts';
 import type { Session } from '../../database/session.ts';
-import { each } from '../../database/sorted-map.ts';
+import { forEachEntry } from '../../database/sorted-map.ts';
 import { arm, type Delivery, disarm, type RuleResult, send } from '../../engine/effect.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -33,7 +33,7 @@ const NOT_RUN = 'The writer did not resume after being patched. The statement wa
 function sessionsOf({ db, settings }: Writer): readonly Session[] {
   const dropsTransactions = mutated(settings.mutations, 'patch-drops-transactions');
   const sessions: Session[] = [];
-  each(db.sessions, (_, session) =>
+  forEachEntry(db.sessions, (_, session) =>
     sessions.push(dropsTransactions ? { ...session, txn: null } : session),
   );
   return sessions;

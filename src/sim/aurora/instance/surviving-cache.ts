@@ -7,7 +7,7 @@
  * that redo is no longer available.
  */
 import { databaseWith } from '../../database/database.ts';
-import { type PageCache, renewed } from '../../database/pages/page-cache.ts';
+import { mapCachedPages, type PageCache } from '../../database/pages/page-cache.ts';
 import { NO_STREAM_EPOCH } from '../replica/replica.ts';
 import { playsBy } from '../settings/engine-version.ts';
 import type { Warm } from '../writer/recovery-state.ts';
@@ -24,7 +24,7 @@ export function withSurvivingCache(stopped: Instance, running: Instance): Instan
   if (!cacheSurvives(running)) return stopped;
   // Recovery may truncate changes above the VDL, and a page cannot be rolled back to an earlier LSN.
   const { vdl } = snapshotPoint(running);
-  const cache = renewed(cacheOf(running), (page) => (page.lsn <= vdl ? page : null));
+  const cache = mapCachedPages(cacheOf(running), (page) => (page.lsn <= vdl ? page : null));
   if (stopped.role === 'writer') return { ...stopped, db: databaseWith(stopped.db, { cache }) };
   // Redo that was received but not applied is lost, so the replica must attach again instead of resuming.
   return { ...stopped, cache, streamEpoch: NO_STREAM_EPOCH };

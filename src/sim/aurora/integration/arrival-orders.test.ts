@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { freePage } from '../../database/pages/page.ts';
+import { emptyPage } from '../../database/pages/page.ts';
 import type { Delivery, Effect } from '../../engine/effect.ts';
 import type { DiskDone, Write } from '../messages/messages.ts';
 import type { RecoveryState } from '../messages/recovery-messages.ts';
@@ -58,7 +58,7 @@ const empty = (slot: Slot): Segment =>
     membership: firstMembership({ quorumModel: '4/6', mutations: [] }, 0),
     writer: 'W',
     firstPage: 0,
-    pages: [freePage(0)],
+    pages: [emptyPage(0)],
     lsn: 0,
     builtLimit: 4,
     mutations: [],

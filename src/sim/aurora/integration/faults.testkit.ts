@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import type { Statement } from '../../database/statements/statement.ts';
 import {
   begin,
-  changesTo,
   commit,
+  ordersTableStatements,
   rollback,
 } from '../../database/statements/statements.testkit.ts';
 import type { Act } from '../intervention.ts';
@@ -27,7 +27,7 @@ export const hostsAndInstances = (cluster: ClusterConfig): readonly string[] => 
 const orders = { database: 'shop', table: 'orders' };
 
 export { begin, commit, rollback };
-export const { insert, put, update, remove } = changesTo('shop');
+export const { insert, upsert: put, update, remove } = ordersTableStatements('shop');
 export const select = (from: number, to: number = from): Statement => ({
   kind: 'select',
   table: orders,

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { checked } from '../../../verify/checked.testkit.ts';
-import { pagesOf } from '../../database/pages/page-cache.ts';
+import { cachedPages } from '../../database/pages/page-cache.ts';
 import { millis, seconds } from '../../engine/time.ts';
 import type { Intervention } from '../intervention.ts';
 import { lowestReadPoint } from '../writer/read-floor.ts';
@@ -30,7 +30,7 @@ function cutOff(
   ]);
 }
 
-const cachedIn = (trial: TestCluster): number => pagesOf(trial.replica('R1').cache).length;
+const cachedIn = (trial: TestCluster): number => cachedPages(trial.replica('R1').cache).length;
 const isCurrent = (trial: TestCluster): boolean =>
   trial.writer.volume.vdl - trial.replica('R1').vdl < 20;
 
@@ -149,7 +149,7 @@ it('fifteen replicas attach, and come back after a crash, without a page being c
   for (const message of attached) expect(message).not.toHaveProperty('pages');
   for (const name of names) {
     expect(trial.stateOf(name)).toBe('following');
-    expect(pagesOf(trial.replica(name).cache)).toEqual([]);
+    expect(cachedPages(trial.replica(name).cache)).toEqual([]);
     expect(trial.writer.volume.vdl - trial.replica(name).vdl).toBeLessThan(20);
   }
   // Nobody reads, so nobody asks storage for anything.

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { checked } from '../../../verify/checked.testkit.ts';
-import { freePage } from '../../database/pages/page.ts';
-import { pagesOf } from '../../database/pages/page-cache.ts';
-import { emptyHistory } from '../../database/reads/commit-history.ts';
+import { emptyPage } from '../../database/pages/page.ts';
+import { cachedPages } from '../../database/pages/page-cache.ts';
+import { EMPTY_COMMIT_HISTORY } from '../../database/reads/commit-history.ts';
 import type { Delivery, Effect } from '../../engine/effect.ts';
 import { seatsOf } from '../access/seats.ts';
 import type { Attached, Stream } from '../messages/messages.ts';
@@ -65,7 +65,7 @@ const fresh = (): Replica =>
     writer: 'W',
     lsn: 0,
     settings: settings({ cachePages: 16 }),
-    warm: [freePage(0)],
+    warm: [emptyPage(0)],
     groups: [seatsOf(firstMembership({ quorumModel: '4/6', mutations: [] }, 0), 'R1', 4)],
   });
 
@@ -97,7 +97,7 @@ describe('the stream at a replica', () => {
       [4, 2, 2],
       [6, 3, 3],
     ]);
-    expect(pagesOf(replica.cache).map(({ no, lsn }) => [no, lsn])).toEqual([[0, 6]]);
+    expect(cachedPages(replica.cache).map(({ no, lsn }) => [no, lsn])).toEqual([[0, 6]]);
   });
 
   it('gives the same in whatever order its parts arrive, some of them twice', () => {
@@ -120,7 +120,7 @@ describe('the stream at a replica', () => {
     vdlAtUs: 0,
     tails: [0],
     geometry: { type: 'GEOMETRY', epoch: 1, groups: [] },
-    history: emptyHistory,
+    history: EMPTY_COMMIT_HISTORY,
     records: log.slice(0, 3),
   };
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Lsn } from '../../database/ids.ts';
-import { freePage } from '../../database/pages/page.ts';
+import { emptyPage } from '../../database/pages/page.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
 import type { Delivery, Effect, RuleResult } from '../../engine/effect.ts';
 import type { Ack, GossipFill, Refused, Write } from '../messages/messages.ts';
@@ -64,7 +64,7 @@ class Figure {
         membership: firstMembership({ quorumModel: '4/6', mutations: [] }, groupOf(member)),
         writer: 'W',
         firstPage: 0,
-        pages: [freePage(0)],
+        pages: [emptyPage(0)],
         lsn: FIRST,
         builtLimit: 4,
         mutations: [],

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { Key, Row, TxnId, Value } from '../../database/ids.ts';
 import { applyDelta } from '../../database/pages/delta.ts';
-import { freePage, type Page } from '../../database/pages/page.ts';
+import { emptyPage, type Page } from '../../database/pages/page.ts';
 import { millis } from '../../engine/time.ts';
 import type { AuroraEvent } from '../aurora-happening.ts';
 import { latest, upToOf } from '../backup/object-store.ts';
@@ -37,7 +37,7 @@ class Book {
 
   /** A page by the records alone. */
   pageAt(no: number, upTo: number): Page {
-    let page = this.trial.kernel.network.cluster.pages.get(no) ?? freePage(no);
+    let page = this.trial.kernel.network.cluster.pages.get(no) ?? emptyPage(no);
     for (const { page: target, lsn, delta } of this.issued)
       if (target === no && lsn <= upTo) page = applyDelta(page, no, lsn, delta);
     return page;

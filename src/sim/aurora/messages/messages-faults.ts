@@ -1,10 +1,10 @@
-import type { Simulated } from '../../database/statements/system.ts';
+import type { FaultInjection } from '../../database/statements/system.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 
 /** A fault that `ALTER SYSTEM SIMULATE` has asked for, with those whom it meets. */
 export interface SimulatedFault {
-  readonly is: Simulated['is'];
+  readonly is: FaultInjection['is'];
   /** Segments, or replicas. */
   readonly targets: readonly ActorId[];
   /** So many in a million of the requests to them are lost. */

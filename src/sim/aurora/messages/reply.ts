@@ -1,5 +1,5 @@
 import type { SessionId } from '../../database/ids.ts';
-import { clientOf } from '../../database/statements/connections.ts';
+import { clientOfSession } from '../../database/statements/connections.ts';
 import type { QueryResult } from '../../database/statements/statement.ts';
 import { type Effect, send } from '../../engine/effect.ts';
 import type { Reply } from './messages.ts';
@@ -24,7 +24,10 @@ export function replyWithResult(
   result: QueryResult,
   endsTransaction = false,
 ): Effect {
-  return send(clientOf(session), withStatus({ ...NOTHING, session, result }, endsTransaction));
+  return send(
+    clientOfSession(session),
+    withStatus({ ...NOTHING, session, result }, endsTransaction),
+  );
 }
 
 /** A sentence that says why a statement was not run: this is not the instance to ask. */
@@ -35,16 +38,19 @@ export function refusedAt(
   canForward = false,
 ): Effect {
   const reply: Reply = { ...NOTHING, session, problem, refused, lost: refused !== 'read-only' };
-  return send(clientOf(session), canForward ? { ...reply, canForward } : reply);
+  return send(clientOfSession(session), canForward ? { ...reply, canForward } : reply);
 }
 
 /** The connection is gone, and with it the answer. */
 export function disconnected(session: SessionId, problem: string): Effect {
   const reply: Reply = { ...NOTHING, session, problem, lost: true };
-  return send(clientOf(session), reply);
+  return send(clientOfSession(session), reply);
 }
 
 /** A sentence that says why there is no result. */
 export function unanswered(session: SessionId, problem: string, endsTransaction = false): Effect {
-  return send(clientOf(session), withStatus({ ...NOTHING, session, problem }, endsTransaction));
+  return send(
+    clientOfSession(session),
+    withStatus({ ...NOTHING, session, problem }, endsTransaction),
+  );
 }

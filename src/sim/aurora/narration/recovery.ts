@@ -1,6 +1,6 @@
 import { formatCount } from '../../../text/format.ts';
 import { messageName } from '../../../text/message-names.ts';
-import { clientOf } from '../../database/statements/connections.ts';
+import { clientOfSession } from '../../database/statements/connections.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import type { FailoverStep, RecoveryNote } from '../notes/notes-recovery.ts';
 import type { RecoveryPhase } from '../volume/view-change.ts';
@@ -99,8 +99,8 @@ export const RECOVERY: Tellers<RecoveryNote['type']> = {
     glyph: state === 'found' ? 'heal' : 'wait',
     sentence:
       state === 'found'
-        ? `${clientOf(session)} connects to ${nameOf(endpoint)}`
-        : `${clientOf(session)} loses its connection to ${nameOf(endpoint)} and looks up the writer`,
+        ? `${clientOfSession(session)} connects to ${nameOf(endpoint)}`
+        : `${clientOfSession(session)} loses its connection to ${nameOf(endpoint)} and looks up the writer`,
     why:
       state === 'found'
         ? 'The client resolved the cluster endpoint again.'

@@ -1,6 +1,6 @@
 import { formatCount } from '../../../text/format.ts';
 import { type SessionId, SYSTEM_TXN, type TxnId } from '../../database/ids.ts';
-import { clientOf } from '../../database/statements/connections.ts';
+import { clientOfSession } from '../../database/statements/connections.ts';
 import type { SqlNote } from '../notes/notes-sql.ts';
 import { RULES } from './rules.ts';
 import type { Tellers } from './told.ts';
@@ -9,7 +9,7 @@ import { withText } from './words.ts';
 /** A session as its client is called on screen; recovery's own are negative. */
 export function sessionName(session: SessionId | null): string {
   if (session === null) return 'app';
-  return session < 0 ? 'Recovery' : clientOf(session);
+  return session < 0 ? 'Recovery' : clientOfSession(session);
 }
 
 /** A transaction as it is called on screen; number 0 owns splits and purge. */

@@ -1,4 +1,4 @@
-import type { Simulated } from '../../database/statements/system.ts';
+import type { FaultInjection } from '../../database/statements/system.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { HostId } from '../volume/topology.ts';
@@ -54,7 +54,7 @@ export type FaultNote =
     }
   | {
       readonly type: 'simulated-fault';
-      readonly is: Simulated['is'];
+      readonly is: FaultInjection['is'];
       readonly state: 'begun' | 'over';
       /** Segments, or replicas. */
       readonly targets: readonly ActorId[];

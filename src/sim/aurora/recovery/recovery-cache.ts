@@ -1,7 +1,7 @@
 import type { Lsn } from '../../database/ids.ts';
 import { applyDelta } from '../../database/pages/delta.ts';
 import type { Page } from '../../database/pages/page.ts';
-import { type PageCache, renewed } from '../../database/pages/page-cache.ts';
+import { mapCachedPages, type PageCache } from '../../database/pages/page-cache.ts';
 import type { LogRecord } from '../volume/record.ts';
 
 /** What is at hand of a group's log, and where it ends. */
@@ -22,7 +22,7 @@ export function refreshed(
   groupOf: (page: number) => number,
 ): PageCache {
   const pending = groups.map((group, id) => missedBy(group, current[id] ?? 0));
-  return renewed(cache, (page) => {
+  return mapCachedPages(cache, (page) => {
     const records = pending[groupOf(page.no)] ?? null;
     return records === null ? null : upToDate(page, records);
   });

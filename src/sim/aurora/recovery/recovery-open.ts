@@ -1,11 +1,11 @@
 import { databaseWith, openDatabase } from '../../database/database.ts';
 import type { PageNo } from '../../database/ids.ts';
-import { admit } from '../../database/install.ts';
+import { admitToCache } from '../../database/install.ts';
 import { CATALOG_PAGE, groupOf } from '../../database/pages/layout.ts';
 import type { Page } from '../../database/pages/page.ts';
-import { cached } from '../../database/pages/page-cache.ts';
-import { recovered, undoPagesIn } from '../../database/recovery.ts';
-import { runSoon } from '../../database/turn.ts';
+import { peekPage } from '../../database/pages/page-cache.ts';
+import { listUndoPages, recoverOpenTransactions } from '../../database/recovery.ts';
+import { scheduleSession } from '../../database/turn.ts';
 import {
   arm,
   type Delivery,
@@ -88,14 +88,14 @@ function want(
   effects: Effect[],
 ): void {
   const recovery = recoveryOf(writer);
-  const fromCache = pages.flatMap((no) => cached(writer.db.cache, no) ?? []);
+  const fromCache = pages.flatMap((no) => peekPage(writer.db.cache, no) ?? []);
   writer.recovery = {
     ...recovery,
     neededPages: [...recovery.neededPages, ...pages],
     pages: [...recovery.pages, ...fromCache],
   };
   for (const no of pages)
-    if (cached(writer.db.cache, no) === undefined) fetchPage(writer, no, null, atUs, effects);
+    if (peekPage(writer.db.cache, no) === undefined) fetchPage(writer, no, null, atUs, effects);
   goOn(writer, atUs, effects);
 }
 
@@ -104,7 +104,7 @@ function goOn(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]): void {
   const { neededPages, pages } = recoveryOf(writer);
   const catalog = pageOf(pages, CATALOG_PAGE);
   if (catalog === undefined || pages.length < neededPages.length) return;
-  const undo = undoPagesIn(writer.db.layout, catalog);
+  const undo = listUndoPages(writer.db.layout, catalog);
   const missing = undo.filter((no) => !neededPages.includes(no));
   if (missing.length > 0) want(writer, missing, atUs, effects);
   else effects.push(arm('phase', 0, signal('OPENED')));
@@ -123,7 +123,7 @@ export function undoPageArrived(
   if (read === undefined || pageOf(recovery.pages, read.page) !== undefined) return [writer, []];
   const next = cloneWriter(writer);
   next.reads = writer.reads.filter(({ request }) => request !== read.request);
-  next.db = admit(writer.db, message.page, writer.volume.vdl);
+  next.db = admitToCache(writer.db, message.page, writer.volume.vdl);
   next.recovery = { ...recovery, pages: [...recovery.pages, message.page] };
   const effects = admission(writer, read, { message, atUs });
   goOn(next, atUs, effects);
@@ -141,7 +141,7 @@ export function opened(writer: Writer, { atUs }: Delivery<Signal<'OPENED'>>): Ru
   const catalog = pageOf(pages, CATALOG_PAGE);
   if (catalog === undefined) return [writer, []];
   const undo = pages.filter(({ no }) => no !== CATALOG_PAGE);
-  const { db, sessions } = recovered(writer.db, catalog, undo);
+  const { db, sessions } = recoverOpenTransactions(writer.db, catalog, undo);
   const effects: Effect[] = [
     note({
       type: 'volume-opened',
@@ -168,7 +168,7 @@ export function opened(writer: Writer, { atUs }: Delivery<Signal<'OPENED'>>): Ru
     }),
   );
   sendVolumeReady(next, effects);
-  effects.push(...sessions.map(runSoon));
+  effects.push(...sessions.map(scheduleSession));
   durableMoved(next, effects);
   next.untold = [...next.groups].map((group) => group.id);
   next.unread = [];

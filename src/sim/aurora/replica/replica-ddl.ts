@@ -4,7 +4,7 @@
  * counts if it has read the table, as it would hold a metadata lock in MySQL (protocol choice).
  */
 import type { PageNo } from '../../database/ids.ts';
-import type { Delta } from '../../database/pages/delta.ts';
+import type { PageDelta } from '../../database/pages/delta.ts';
 import type { Effect } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { disconnected } from '../messages/reply.ts';
@@ -19,14 +19,15 @@ const DDL = {
   'drop-table': 'DROP TABLE',
 } as const;
 
-const isDdl = (delta: Delta): delta is Extract<Delta, { readonly kind: keyof typeof DDL }> =>
-  delta.kind in DDL;
+const isDdl = (
+  delta: PageDelta,
+): delta is Extract<PageDelta, { readonly kind: keyof typeof DDL }> => delta.kind in DDL;
 
 const uses = ({ txn, work }: ReplicaSession, root: PageNo): boolean =>
   work?.scan?.table.root === root || (txn?.tables.includes(root) ?? false);
 
 /** Closes the connections that use a table if `delta`, a change of the catalog page, is DDL on it. */
-export function applyDdl(replica: Mutable<Replica>, delta: Delta, effects: Effect[]): void {
+export function applyDdl(replica: Mutable<Replica>, delta: PageDelta, effects: Effect[]): void {
   if (!isDdl(delta) || !playsBy(replica.settings.engine, 'DDL ends replica transactions')) return;
   const { kind, name: table, root } = delta;
   const ddl = DDL[kind];

@@ -2,10 +2,16 @@ import type { PageNo, SessionId } from '../../database/ids.ts';
 import { applyDelta } from '../../database/pages/delta.ts';
 import { groupOf } from '../../database/pages/layout.ts';
 import type { Page } from '../../database/pages/page.ts';
-import { cached, evictToFit, held, pagesOf, touched } from '../../database/pages/page-cache.ts';
-import { advanceSelect, startSelect } from '../../database/reads/read.ts';
+import {
+  cachedPages,
+  evictToFit,
+  peekPage,
+  putPage,
+  touchPage,
+} from '../../database/pages/page-cache.ts';
+import { advanceRead, startReplicaRead } from '../../database/reads/read.ts';
 import { FIRST_CONSOLE_SESSION } from '../../database/statements/connections.ts';
-import { type RunSession, runIn } from '../../database/turn.ts';
+import { type RunSessionTimer, scheduleSessionAfter } from '../../database/turn.ts';
 import { type Delivery, disarm, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -75,7 +81,7 @@ export function readHere(
     effects.push(replyWithResult(id, { kind: 'done', changed: 0, ...outcome }));
     return [withSession(replica, session), effects];
   }
-  const started = startSelect(statement, existing.database, { atUs, lastId: 0 });
+  const started = startReplicaRead(statement, existing.database, { atUs, lastId: 0 });
   if (!started.ok) {
     const isLed =
       id >= FIRST_CONSOLE_SESSION && playsBy(replica.settings.engine, 'writes forwarded');
@@ -93,7 +99,7 @@ export function readHere(
   const session = { ...withView(reader, statement, replica.vdl), work: started.value };
   const next = withSession(replica, session);
   const waitUs = reserveVcpu(next, statement, atUs);
-  if (waitUs > 0) return [next, [...effects, runIn(id, waitUs)]];
+  if (waitUs > 0) return [next, [...effects, scheduleSessionAfter(id, waitUs)]];
   return [progress(next, session, atUs, effects), effects];
 }
 
@@ -116,7 +122,7 @@ function reportLostTransaction(
 /** A vCPU is free for a statement that had to wait. */
 export function runRead(
   replica: Replica,
-  { message, atUs }: Delivery<RunSession>,
+  { message, atUs }: Delivery<RunSessionTimer>,
 ): RuleResult<Replica> {
   const session = replica.sessions.find(({ id }) => id === message.session);
   const effects: Effect[] = [];
@@ -140,14 +146,18 @@ function progress(
   if (session.work === null) return replica;
   const used: PageNo[] = [];
   const getPage = (no: PageNo): Page | undefined => {
-    const page = cached(replica.cache, no);
+    const page = peekPage(replica.cache, no);
     if (page !== undefined && !used.includes(no)) used.push(no);
     return page;
   };
-  const view = { lsn: session.view, own: session.txn?.writerTxn ?? null, history: replica.history };
+  const view = {
+    lsn: session.view,
+    ownTxn: session.txn?.writerTxn ?? null,
+    history: replica.history,
+  };
   const { statement } = session.work;
-  const step = advanceSelect(session.work, getPage, view);
-  const cache = used.reduce(touched, replica.cache);
+  const step = advanceRead(session.work, getPage, view);
+  const cache = used.reduce(touchPage, replica.cache);
   const next = cloneReplica(replica);
   next.cache = cache;
   next.hits += used.length;
@@ -303,13 +313,13 @@ export function pageArrived(
 function admitted(replica: Replica, page: Page, effects: Effect[]): Replica {
   const roomy = evictToFit(replica.cache, 1, replica.vdl, []) ?? replica.cache;
   if (roomy !== replica.cache)
-    for (const { no, lsn } of pagesOf(replica.cache))
-      if (cached(roomy, no) === undefined)
+    for (const { no, lsn } of cachedPages(replica.cache))
+      if (peekPage(roomy, no) === undefined)
         effects.push(
           note({ type: 'evicted', instance: replica.id, page: no, lsn, vdl: replica.vdl }),
         );
   const next = cloneReplica(replica);
-  next.cache = held(roomy, page);
+  next.cache = putPage(roomy, page);
   return next;
 }
 

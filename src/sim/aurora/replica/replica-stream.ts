@@ -1,8 +1,8 @@
 import type { Lsn } from '../../database/ids.ts';
 import { applyDelta } from '../../database/pages/delta.ts';
 import { CATALOG_PAGE, groupOf } from '../../database/pages/layout.ts';
-import { cached, emptyCache, held, type PageCache } from '../../database/pages/page-cache.ts';
-import { forget, observe } from '../../database/reads/commit-history.ts';
+import { emptyCache, type PageCache, peekPage, putPage } from '../../database/pages/page-cache.ts';
+import { pruneCommitHistory, updateCommitHistory } from '../../database/reads/commit-history.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
 import type { Vector } from '../../engine/containers/vector.ts';
 import {
@@ -169,7 +169,7 @@ function endOfMtr(
 function applyRecord(replica: Mutable<Replica>, record: LogRecord, effects: Effect[]): void {
   const { lsn, page, group: id } = record;
   replica.groups = withTail(replica.groups, id, lsn);
-  replica.history = observe(replica.history, record);
+  replica.history = updateCommitHistory(replica.history, record);
   if (page === CATALOG_PAGE) lazyReplicaDdl.module.applyDdl(replica, record.delta, effects);
   if (record.kind === 'commit')
     effects.push(note({ type: 'commit-noticed', replica: replica.id, txn: record.txn, lsn }));
@@ -177,14 +177,14 @@ function applyRecord(replica: Mutable<Replica>, record: LogRecord, effects: Effe
     replica.reads = replica.reads.map((read) =>
       read.page === page ? { ...read, meanwhile: [...read.meanwhile, record] } : read,
     );
-  const image = cached(replica.cache, page);
+  const image = peekPage(replica.cache, page);
   if (image === undefined || image.lsn >= lsn) {
     effects.push(note({ type: 'replica-skipped', replica: replica.id, lsn, page }));
     replica.skipped++;
     return;
   }
   effects.push(note({ type: 'replica-applied', replica: replica.id, lsn, page }));
-  replica.cache = held(replica.cache, applyDelta(image, page, lsn, record.delta));
+  replica.cache = putPage(replica.cache, applyDelta(image, page, lsn, record.delta));
   replica.applied++;
 }
 
@@ -217,7 +217,7 @@ export function sendFeedback(replica: Replica): RuleResult<Replica> {
   const next = cloneReplica(replica);
   next.feedbackDue = waits;
   // Whoever still reads here sees these commits: they need not be told apart any more.
-  next.history = forget(replica.history, feedback.readPoint);
+  next.history = pruneCommitHistory(replica.history, feedback.readPoint);
   return [next, effects];
 }
 

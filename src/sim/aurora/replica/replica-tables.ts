@@ -1,6 +1,6 @@
 import { CATALOG_PAGE } from '../../database/pages/layout.ts';
 import { catalogBodyOf } from '../../database/pages/page.ts';
-import { cached } from '../../database/pages/page-cache.ts';
+import { peekPage } from '../../database/pages/page-cache.ts';
 import { findTable } from '../../database/reads/plan.ts';
 import { Lazy } from '../../engine/lazy.ts';
 import type { Replica, ReplicaSession } from './replica.ts';
@@ -12,7 +12,7 @@ export const lazyReplicaDdl = new Lazy<typeof import('./replica-ddl.ts')>();
 export function withOpenedTable(replica: Replica, session: ReplicaSession): ReplicaSession {
   const { txn, work } = session;
   if (txn === null || work?.statement.kind !== 'select' || work.scan !== null) return session;
-  const page = cached(replica.cache, CATALOG_PAGE);
+  const page = peekPage(replica.cache, CATALOG_PAGE);
   const table = page && findTable(catalogBodyOf(page), work.statement.table, work.database);
   if (!table?.ok || txn.tables.includes(table.value.root)) return session;
   return { ...session, txn: { ...txn, tables: [...txn.tables, table.value.root] } };

@@ -1,6 +1,6 @@
 import { DEFAULT_ISOLATION } from '../../database/database.ts';
 import type { Lsn } from '../../database/ids.ts';
-import { levelSet } from '../../database/start.ts';
+import { isolationSetMessage } from '../../database/start.ts';
 import type { IsolationLevel, Statement } from '../../database/statements/statement.ts';
 import { type EngineVersion, playsBy } from '../settings/engine-version.ts';
 import type { Replica, ReplicaSession } from './replica.ts';
@@ -76,7 +76,7 @@ function setIsolation(
     !session.allowsReadCommitted &&
     playsBy(engine, 'replicas stay at repeatable read');
   if (isIgnored) return { session, says: STAYS_REPEATABLE, ignored: true };
-  return { session: { ...session, isolation: level }, says: levelSet(level) };
+  return { session: { ...session, isolation: level }, says: isolationSetMessage(level) };
 }
 
 function setReadCommitted(

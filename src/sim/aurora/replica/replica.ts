@@ -1,8 +1,8 @@
 import type { Lsn, PageNo, SessionId, TxnId } from '../../database/ids.ts';
 import type { Page } from '../../database/pages/page.ts';
-import { emptyCache, held, type PageCache } from '../../database/pages/page-cache.ts';
-import { type CommitHistory, emptyHistory } from '../../database/reads/commit-history.ts';
-import type { ReadWork } from '../../database/reads/read.ts';
+import { emptyCache, type PageCache, putPage } from '../../database/pages/page-cache.ts';
+import { type CommitHistory, EMPTY_COMMIT_HISTORY } from '../../database/reads/commit-history.ts';
+import type { ReadState } from '../../database/reads/read.ts';
 import type { IsolationLevel } from '../../database/statements/statement.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
 import { Vector } from '../../engine/containers/vector.ts';
@@ -47,7 +47,7 @@ export interface ReplicaSession {
   readonly txn: ReadTransaction | null;
   /** Its transaction was cut off, and it has not been told yet. A string is the error to report instead of the usual one. */
   readonly lost: boolean | string;
-  readonly work: ReadWork | null;
+  readonly work: ReadState | null;
   /** The read view of the statement under way. */
   readonly view: Lsn;
 }
@@ -144,8 +144,8 @@ export function newReplica(input: ReplicaInput): Replica {
     writer,
     epoch: 1,
     ranges: [],
-    cache: input.warm.slice(0, cachePages).reduce(held, emptyCache(cachePages)),
-    history: emptyHistory,
+    cache: input.warm.slice(0, cachePages).reduce(putPage, emptyCache(cachePages)),
+    history: EMPTY_COMMIT_HISTORY,
     vdl: lsn,
     writerVdl: lsn,
     writerVdlAtUs: 0,

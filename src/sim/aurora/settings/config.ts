@@ -1,4 +1,4 @@
-import { UNDO_ENTRIES } from '../../database/pages/page.ts';
+import { UNDO_ENTRIES_PER_PAGE } from '../../database/pages/page.ts';
 import type { VolumeSpec } from '../../database/volume.ts';
 import type { WorkloadConfig } from '../../database/workload.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -87,7 +87,7 @@ export const settingsOf = ({ engine: _, ...settings }: ClusterConfig): ClusterSe
 /** How much a cluster bears, and how it deals with what goes wrong, unless a scenario says otherwise. */
 export const HARDINESS = {
   vcpus: 32,
-  undoEntries: UNDO_ENTRIES,
+  undoEntries: UNDO_ENTRIES_PER_PAGE,
   duplicatePpm: 0,
   latencyPermille: 1_000,
   quorumModel: '4/6',

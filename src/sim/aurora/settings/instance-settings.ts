@@ -1,7 +1,7 @@
 import type { DatabaseOptions } from '../../database/database.ts';
 import type { Lsn } from '../../database/ids.ts';
-import type { Comparing } from '../../database/statements/table.ts';
-import { UNDO_LIMIT } from '../../database/transactions/undo-space.ts';
+import type { ComparisonOptions } from '../../database/statements/table.ts';
+import { MAX_UNDO_ENTRIES } from '../../database/transactions/undo-space.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { ClusterConfig } from './config.ts';
 import { type EngineVersion, playsBy } from './engine-version.ts';
@@ -35,7 +35,7 @@ export interface InstanceSettings
 
 /** How far undo may grow, in entries. */
 export const undoLimitIn = (engine: EngineVersion): number =>
-  playsBy(engine, 'undo grows') ? UNDO_LIMIT : 0;
+  playsBy(engine, 'undo grows') ? MAX_UNDO_ENTRIES : 0;
 
 /** What a writer opens a volume of so many groups with, at first and after a recovery. */
 export const databaseOptions = (settings: InstanceSettings, groups: number): DatabaseOptions => ({
@@ -52,7 +52,7 @@ export const databaseOptions = (settings: InstanceSettings, groups: number): Dat
 });
 
 /** What the catalogue of a new volume says. */
-export const comparingIn = (engine: EngineVersion): Comparing => ({
+export const comparingIn = (engine: EngineVersion): ComparisonOptions => ({
   ...(engine > 2 && { collated: true }),
   ...(playsBy(engine, 'statements by the manual') && { exactTimes: true }),
 });

@@ -1,7 +1,13 @@
 import type { Key, Row, UndoPointer, Value } from '../../database/ids.ts';
-import type { Child, EndMark, Page, UndoEntry, UndoRecords } from '../../database/pages/page.ts';
-import { chainPages } from '../../database/pages/undo-chain.ts';
-import type { DatabaseEntry, Dropped } from '../../database/statements/table.ts';
+import type {
+  ChildPointer,
+  Page,
+  TxnEndMark,
+  UndoEntry,
+  UndoRecords,
+} from '../../database/pages/page.ts';
+import { undoChainPages } from '../../database/pages/undo-chain.ts';
+import type { DatabaseEntry, DroppedTree } from '../../database/statements/table.ts';
 import { finalizeHash, hashText, mixHash } from '../../engine/random/chance.ts';
 
 /**
@@ -23,7 +29,7 @@ function overBody(hash: number, { body }: Page): number {
     case 'branch':
       return body.children.reduce(overChild, overNumber(mixHash(hash, 3), body.level));
     case 'undo':
-      return chainPages(body).reduce(overUndo, mixHash(hash, 4));
+      return undoChainPages(body).reduce(overUndo, mixHash(hash, 4));
     case 'space':
       return overNumber(mixHash(hash, 5), body.used);
     case 'catalogue':
@@ -64,7 +70,7 @@ function overRow(hash: number, row: Row): number {
   return next;
 }
 
-const overChild = (hash: number, { from, page }: Child): number =>
+const overChild = (hash: number, { from, page }: ChildPointer): number =>
   overNumber(overKey(hash, from), page);
 
 const overUndo = (hash: number, { entries, ends }: UndoRecords): number =>
@@ -77,14 +83,14 @@ function overEntry(hash: number, entry: UndoEntry): number {
   return entry.before === null ? mixHash(next, 9) : overRow(next, entry.before);
 }
 
-const overEnd = (hash: number, { txn, lsn, outcome }: EndMark): number =>
+const overEnd = (hash: number, { txn, lsn, outcome }: TxnEndMark): number =>
   mixHash(overNumber(overNumber(hash, txn), lsn), outcome === 'committed' ? 1 : 0);
 
 /** The catalogue changes rarely and is deep: its text form will do. */
 const overDatabase = (hash: number, database: DatabaseEntry): number =>
   mixHash(hash, hashText(JSON.stringify(database)));
 
-const overDropped = (hash: number, dropped: readonly Dropped[]): number =>
+const overDropped = (hash: number, dropped: readonly DroppedTree[]): number =>
   dropped.reduce((sum, { root, txn }) => overNumber(overNumber(sum, root), txn), hash);
 
 /**

@@ -1,6 +1,6 @@
 import type { Lsn } from '../../database/ids.ts';
 import { applyDelta } from '../../database/pages/delta.ts';
-import { freePage, type Page } from '../../database/pages/page.ts';
+import { emptyPage, type Page } from '../../database/pages/page.ts';
 import { playsBy } from '../settings/engine-version.ts';
 import type { LogRecord } from '../volume/record.ts';
 import { isAsWritten } from './block-check.ts';
@@ -17,7 +17,7 @@ export function indexAt(stored: StoredPage | undefined, upTo: Lsn): number {
 /** The newest stored version of a page at or below an LSN, whether it is sound or not. */
 export const versionAt = (segment: Segment, pageIndex: number, upTo: Lsn): Page => {
   const stored = segment.pages[pageIndex];
-  return stored?.versions[indexAt(stored, upTo)] ?? freePage(segment.firstPage + pageIndex);
+  return stored?.versions[indexAt(stored, upTo)] ?? emptyPage(segment.firstPage + pageIndex);
 };
 
 /** Whether a stored version still has the sum it was written with (SIGMOD'17 §3.3 step 8). */
@@ -43,7 +43,8 @@ export function soundAt(segment: Segment, pageIndex: number, upTo: Lsn): Page | 
   if (isOnlyNewer(segment, stored, upTo)) return null;
   const index = indexAt(stored, upTo);
   const version = stored?.versions[index];
-  if (stored === undefined || version === undefined) return freePage(segment.firstPage + pageIndex);
+  if (stored === undefined || version === undefined)
+    return emptyPage(segment.firstPage + pageIndex);
   return isSound(stored, index) ? version : null;
 }
 

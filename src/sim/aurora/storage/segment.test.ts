@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { openDatabase } from '../../database/database.ts';
 import type { Lsn } from '../../database/ids.ts';
-import { freePage } from '../../database/pages/page.ts';
+import { emptyPage } from '../../database/pages/page.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
 import type { Delivery, Effect } from '../../engine/effect.ts';
 import { seatsOf } from '../access/seats.ts';
@@ -38,7 +38,7 @@ const empty = (group = 0, slot: Slot = 'a'): Segment =>
     membership: membership(group),
     writer: 'W',
     firstPage: group * PAGES,
-    pages: Array.from({ length: PAGES }, (_, i) => freePage(group * PAGES + i)),
+    pages: Array.from({ length: PAGES }, (_, i) => emptyPage(group * PAGES + i)),
     lsn: 0,
     builtLimit: 4,
     mutations: [],
@@ -146,7 +146,7 @@ describe('a segment', () => {
       blocks: {
         floor: 10,
         tail: 10,
-        pages: folded.pages.map(({ versions }) => versions[0] ?? freePage(0)),
+        pages: folded.pages.map(({ versions }) => versions[0] ?? emptyPage(0)),
       },
     };
     const done: DiskDone = { type: 'DISK_DONE', job: { kind: 'fill', fill }, tookUs: 0 };
@@ -297,7 +297,7 @@ describe('a page that was mended with an image from above the floor', () => {
   const collected = (segment: Segment, lsn: Lsn) =>
     collect({ ...segment, pgmrpl: lsn, allCompleteTo: lsn }, turn('collect'))[0];
   const whole = collected(hold(empty(), chainOf([1, 2, 5, 6, 9])), 2);
-  const image = soundImage(whole, 1, 9) ?? freePage(1);
+  const image = soundImage(whole, 1, 9) ?? emptyPage(1);
   const mended = hold(
     { ...whole, pages: whole.pages.with(1, storedAs(image)) },
     chainOf([1, 2, 5, 6, 9, 13]).slice(-1),
@@ -315,7 +315,7 @@ describe('a page that was mended with an image from above the floor', () => {
 
   it('is not there as of before, while one that was never used is empty', () => {
     expect(soundImage(mended, 1, 6)).toBeNull();
-    expect(soundImage(mended, 3, 6)).toEqual(freePage(3));
+    expect(soundImage(mended, 3, 6)).toEqual(emptyPage(3));
   });
 
   it('is handed to no peer as of the floor', () => {

@@ -2,8 +2,8 @@
 
 import { formatList } from '../../../text/format.ts';
 import type { SessionId } from '../../database/ids.ts';
-import { clientOf } from '../../database/statements/connections.ts';
-import type { Disks } from '../../database/statements/system.ts';
+import { clientOfSession } from '../../database/statements/connections.ts';
+import type { DiskFaultTarget } from '../../database/statements/system.ts';
 import { messageResult } from '../../database/transactions/outcome.ts';
 import { type ActorId, type Effect, send } from '../../engine/effect.ts';
 import { deriveRandom } from '../../engine/random/chance.ts';
@@ -78,7 +78,7 @@ export function simulate(
           result: messageResult('No fault was injected, because the failure rate is 0%.'),
         }
       : { ...NOTHING, session, result: messageResult(`For ${forS} s, ${what}.`), fault };
-  return ok([send(clientOf(session), reply)]);
+  return ok([send(clientOfSession(session), reply)]);
 }
 
 function replicasNamed(server: Server, name: string | null): Result<readonly ActorId[]> {
@@ -92,7 +92,10 @@ function replicasNamed(server: Server, name: string | null): Result<readonly Act
   return err(`Replica ${name} does not exist. Available replicas: ${all.join(', ')}.`);
 }
 
-function segmentsIn({ groups, settings }: Server, disks: Disks): Result<readonly SegmentId[]> {
+function segmentsIn(
+  { groups, settings }: Server,
+  disks: DiskFaultTarget,
+): Result<readonly SegmentId[]> {
   const members = [...groups].map((group) => group.members);
   if (disks === null) return ok(members.flat());
   const { of, index } = disks;

@@ -1,9 +1,9 @@
 import type { Value } from '../../database/ids.ts';
 import { buildResult, planResult } from '../../database/reads/answer.ts';
-import { satisfies } from '../../database/reads/check.ts';
-import { planChecks } from '../../database/reads/where.ts';
+import { matchesFilters } from '../../database/reads/check.ts';
+import { planFilters } from '../../database/reads/where.ts';
 import type { ColumnType } from '../../database/statements/column-type.ts';
-import { clockText } from '../../database/statements/date-text.ts';
+import { simTimeToDateTime } from '../../database/statements/date-text.ts';
 import type { Select } from '../../database/statements/select.ts';
 import type { QueryResult } from '../../database/statements/statement.ts';
 import type { Table } from '../../database/statements/table.ts';
@@ -44,7 +44,7 @@ const rowOf = (id: ActorId, role: Server['role'], atUs: Micros | null, lagUs: Mi
   id,
   lagUs,
   role === 'writer' ? 'MASTER_SESSION_ID' : `session of ${id}`,
-  atUs === null ? null : clockText(atUs),
+  atUs === null ? null : simTimeToDateTime(atUs),
 ];
 
 /** What a replica told is out of date after so long. */
@@ -106,11 +106,13 @@ export function replicaStatus(
   atUs: Micros,
   pending: StatusQuery | undefined,
 ): Result<QueryResult> {
-  const checks = planChecks(REPLICA_HOST_STATUS, select.where);
+  const checks = planFilters(REPLICA_HOST_STATUS, select.where);
   if (!checks.ok) return checks;
   const plan = planResult(REPLICA_HOST_STATUS, select);
   if (!plan.ok) return plan;
-  const rows = hostStatusRows(server, atUs, pending).filter((row) => satisfies(row, checks.value));
+  const rows = hostStatusRows(server, atUs, pending).filter((row) =>
+    matchesFilters(row, checks.value),
+  );
   return ok(buildResult(plan.value, rows));
 }
 

@@ -1,4 +1,4 @@
-import { hasWork, openSession } from '../../database/database.ts';
+import { hasActiveStatement, openSession } from '../../database/database.ts';
 import { get } from '../../database/sorted-map.ts';
 import type { QueryResult } from '../../database/statements/statement.ts';
 import type { SystemStatement } from '../../database/statements/system.ts';
@@ -41,7 +41,8 @@ function connected(server: Server, query: Query): Server | null {
     return isClosed && !pendingQuery(server, query) ? null : server;
   }
   const { db, settings } = server;
-  if (get(db.sessions, session) !== undefined) return hasWork(db, session) ? null : server;
+  if (get(db.sessions, session) !== undefined)
+    return hasActiveStatement(db, session) ? null : server;
   return begins ? { ...server, db: openSession(db, session, settings.firstDatabase) } : null;
 }
 

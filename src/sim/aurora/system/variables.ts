@@ -1,12 +1,12 @@
 import { DEFAULT_ISOLATION } from '../../database/database.ts';
 import type { SessionId, Value } from '../../database/ids.ts';
 import { PAGE_BYTES } from '../../database/pages/page.ts';
-import { isLike } from '../../database/reads/like.ts';
-import { settled, valuesOf } from '../../database/reads/values.ts';
+import { matchesLike } from '../../database/reads/like.ts';
+import { evaluateSelectValues, selectValuesResult } from '../../database/reads/values.ts';
 import { get } from '../../database/sorted-map.ts';
-import type { QueryResult, Values } from '../../database/statements/statement.ts';
-import type { Variable } from '../../database/statements/system.ts';
-import { LOCK_WAIT_S } from '../../database/transactions/lock-wait.ts';
+import type { QueryResult, SelectValues } from '../../database/statements/statement.ts';
+import type { SystemVariable } from '../../database/statements/system.ts';
+import { DEFAULT_LOCK_WAIT_TIMEOUT_S } from '../../database/transactions/lock-wait.ts';
 import { err, ok, type Result } from '../../engine/result.ts';
 import type { Micros } from '../../engine/time.ts';
 import { playsBy } from '../settings/engine-version.ts';
@@ -50,7 +50,7 @@ function variablesOf(server: Server, id: SessionId | null): ReadonlyMap<string, 
       collation_server: 'utf8mb4_0900_ai_ci',
       default_storage_engine: 'InnoDB',
       innodb_buffer_pool_size: server.settings.cachePages * PAGE_BYTES,
-      innodb_lock_wait_timeout: lockWaitS ?? LOCK_WAIT_S,
+      innodb_lock_wait_timeout: lockWaitS ?? DEFAULT_LOCK_WAIT_TIMEOUT_S,
       innodb_page_size: PAGE_BYTES,
       innodb_read_only: isReplica,
       sql_mode: 'ONLY_FULL_GROUP_BY,STRICT_TRANS_TABLES,NO_ZERO_IN_DATE,NO_ZERO_DATE',
@@ -62,7 +62,11 @@ function variablesOf(server: Server, id: SessionId | null): ReadonlyMap<string, 
   );
 }
 
-function variableIn(server: Server, id: SessionId, { name, global }: Variable): Result<Value> {
+function variableIn(
+  server: Server,
+  id: SessionId,
+  { name, global }: SystemVariable,
+): Result<Value> {
   // MySQL 5.7 called it so.
   const today = name === 'tx_isolation' ? 'transaction_isolation' : name;
   const found = variablesOf(server, global ? null : id).get(today);
@@ -78,7 +82,7 @@ export function selectVariables(
   statement: Doing<'select-variables'>,
   atUs: Micros,
 ): Result<QueryResult> {
-  const columns: Values['columns'][number][] = [];
+  const columns: SelectValues['columns'][number][] = [];
   for (const { value, as } of statement.columns) {
     const resolved =
       typeof value === 'object' && value?.is === 'variable'
@@ -88,7 +92,11 @@ export function selectVariables(
     columns.push({ value: resolved.value, as });
   }
   const { database, lastId } = sessionAt(server, id);
-  return ok(valuesOf(settled({ kind: 'values', columns }, database, { atUs, lastId })));
+  return ok(
+    selectValuesResult(
+      evaluateSelectValues({ kind: 'values', columns }, database, { atUs, lastId }),
+    ),
+  );
 }
 
 export function showVariables(
@@ -97,7 +105,7 @@ export function showVariables(
   { like, global }: Doing<'show-variables'>,
 ): Result<QueryResult> {
   const rows = [...variablesOf(server, global ? null : id)]
-    .filter(([name]) => isLike(name, like, true))
+    .filter(([name]) => matchesLike(name, like, true))
     .map(([name, value]) => [name, typeof value === 'boolean' ? (value ? 'ON' : 'OFF') : value]);
   // No rows would say that MySQL has none.
   if (rows.length === 0)

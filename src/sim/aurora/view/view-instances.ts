@@ -1,9 +1,9 @@
 import { describeDelta } from '../../database/pages/describe-delta.ts';
-import { type PageCache, pagesOf } from '../../database/pages/page-cache.ts';
+import { cachedPages, type PageCache } from '../../database/pages/page-cache.ts';
 import { oldestReadPoint } from '../../database/purge.ts';
-import { outcomeOf } from '../../database/reads/commit-history.ts';
-import type { Session, Wait } from '../../database/session.ts';
-import { each as eachEntry, get } from '../../database/sorted-map.ts';
+import { commitLsnOf } from '../../database/reads/commit-history.ts';
+import type { Session, SessionWait } from '../../database/session.ts';
+import { forEachEntry as eachEntry, get } from '../../database/sorted-map.ts';
 import { isAtUndoLimit } from '../../database/transactions/undo-space.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { PendingRead } from '../access/page-fetch.ts';
@@ -42,7 +42,7 @@ function cacheView(
   pagesPerGroup: number,
   vdl: number,
 ): readonly CachedPageView[] {
-  return pagesOf(cache)
+  return cachedPages(cache)
     .map((page) => ({ page, used: get(cache.pages, page.no)?.used ?? 0 }))
     .sort((a, b) => b.used - a.used)
     .map(({ page: { no, lsn, body } }) => ({
@@ -154,7 +154,7 @@ function writerSessions(writer: Writer): readonly SessionView[] {
   return out;
 }
 
-const STALL_REASONS: Partial<Record<Wait['reason'], string>> = {
+const STALL_REASONS: Partial<Record<SessionWait['reason'], string>> = {
   'undo-full': 'the undo pages are full',
   'volume-growth': 'the volume has to grow',
   'cache-full': 'the buffer cache is full',
@@ -266,7 +266,7 @@ export function transactionViews(world: World): readonly TransactionView[] {
   const found = new Map<number, TransactionView>();
   eachEntry(writer.db.sessions, (session, { txn }) => {
     if (txn?.id === null || txn === null) return;
-    if (outcomeOf(writer.db.history, txn.id) !== null) return;
+    if (commitLsnOf(writer.db.history, txn.id) !== null) return;
     found.set(txn.id, { ...blank(txn.id, session), state: 'active' });
   });
   for (const { txn, session, lsn } of writer.commits)

@@ -1,4 +1,4 @@
-import { each } from '../../database/sorted-map.ts';
+import { forEachEntry } from '../../database/sorted-map.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import { failoverOrder } from '../control/failover-order.ts';
 import { readSet, writeSet } from '../volume/membership.ts';
@@ -93,7 +93,7 @@ function respondersInPhase(
 /** Transactions that a crash cut off and that are not undone yet. */
 export function undoLeft({ db }: Writer): number {
   let left = 0;
-  each(db.sessions, (session) => {
+  forEachEntry(db.sessions, (session) => {
     if (session < 0) left++;
   });
   return left;

@@ -1,5 +1,5 @@
 import type { Lsn } from '../../database/ids.ts';
-import type { Draft } from '../../database/pages/delta.ts';
+import type { DraftRecord } from '../../database/pages/delta.ts';
 
 /** A protection group's number, from 0: one 10 GB slice of the volume, kept as six segments. */
 export type GroupId = number;
@@ -8,7 +8,7 @@ export type GroupId = number;
  * One redo record: a change to one page, with its place in the volume's log and the three
  * back-pointers of SIGMOD'18 §2.2. Immutable, and shared by everything that holds it.
  */
-export interface LogRecord extends Draft {
+export interface LogRecord extends DraftRecord {
   readonly lsn: Lsn;
   readonly group: GroupId;
   /** Mini-transaction number; records of one MTR have contiguous LSNs (SIGMOD'17 §4.1). */

@@ -1,5 +1,5 @@
 import type { Lsn } from '../../database/ids.ts';
-import { clientOf } from '../../database/statements/connections.ts';
+import { clientOfSession } from '../../database/statements/connections.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
 import type { Vector } from '../../engine/containers/vector.ts';
 import {
@@ -170,6 +170,9 @@ export function commitReplyEffects(commit: WaitingCommit, atUs: Micros): readonl
   };
   return [
     note({ type: 'commit-returned', txn, lsn, session, waitedUs: atUs - sinceUs }),
-    send(session === null ? LOAD : clientOf(session), withStatus(reply, commit.endsTransaction)),
+    send(
+      session === null ? LOAD : clientOfSession(session),
+      withStatus(reply, commit.endsTransaction),
+    ),
   ];
 }

@@ -1,7 +1,7 @@
 import type { Database } from '../../database/database.ts';
-import { admit } from '../../database/install.ts';
+import { admitToCache } from '../../database/install.ts';
 import type { Page } from '../../database/pages/page.ts';
-import { cached, pagesOf } from '../../database/pages/page-cache.ts';
+import { cachedPages, peekPage } from '../../database/pages/page-cache.ts';
 import { type Effect, NO_EFFECTS } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { note } from '../notes/note.ts';
@@ -13,7 +13,7 @@ import type { Writer } from './writer.ts';
  */
 export function admitPage(writer: Mutable<Writer>, page: Page, effects: Effect[]): void {
   const { vdl } = writer.volume;
-  const db = admit(writer.db, page, vdl);
+  const db = admitToCache(writer.db, page, vdl);
   if (db.cache.size === writer.db.cache.size)
     effects.push(...notesForEvictedPages(writer.db, db, writer.id, vdl));
   writer.db = db;
@@ -37,8 +37,8 @@ function notesForEvictedPages(
   instance: string,
   vdl: number,
 ): readonly Effect[] {
-  return pagesOf(before.cache).flatMap(({ no, lsn }) =>
-    cached(after.cache, no) === undefined
+  return cachedPages(before.cache).flatMap(({ no, lsn }) =>
+    peekPage(after.cache, no) === undefined
       ? [note({ type: 'evicted', instance, page: no, lsn, vdl })]
       : [],
   );

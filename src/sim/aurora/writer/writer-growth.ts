@@ -1,4 +1,4 @@
-import { grown } from '../../database/writes/more-room.ts';
+import { onVolumeGrown } from '../../database/writes/more-room.ts';
 import { Vector } from '../../engine/containers/vector.ts';
 import {
   arm,
@@ -74,7 +74,7 @@ export function adoptGeometry(
   next.growing = false;
   next.unstreamed = true;
   streamSoon(next, effects);
-  next.db = grown(writer.db, groups.length);
+  next.db = onVolumeGrown(writer.db, groups.length);
   const details = { instance: writer.id, epoch, groups: groups.length };
   effects.push(note({ type: 'geometry-learnt', ...details }));
   // Whoever waited for a page goes on, also when another took the wake-up before.

@@ -1,7 +1,7 @@
 import type { Lsn, PageNo, SessionId } from '../../database/ids.ts';
-import type { Draft } from '../../database/pages/delta.ts';
+import type { DraftRecord } from '../../database/pages/delta.ts';
 import { groupOf } from '../../database/pages/layout.ts';
-import { cached } from '../../database/pages/page-cache.ts';
+import { peekPage } from '../../database/pages/page-cache.ts';
 import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -30,7 +30,7 @@ export const mayAllocate = (writer: Writer, records: number): boolean =>
  */
 export function issue(
   writer: Mutable<Writer>,
-  drafts: readonly Draft[],
+  drafts: readonly DraftRecord[],
   session: SessionId | null,
   atUs: Micros,
   effects: Effect[],
@@ -55,7 +55,7 @@ export function issue(
   return records;
 }
 
-function stamped(writer: Writer, drafts: readonly Draft[]): readonly LogRecord[] {
+function stamped(writer: Writer, drafts: readonly DraftRecord[]): readonly LogRecord[] {
   const { layout, cache } = writer.db;
   const tails = new Map<GroupId, Lsn>();
   const blocks = new Map<PageNo, Lsn>();
@@ -75,7 +75,7 @@ function stamped(writer: Writer, drafts: readonly Draft[]): readonly LogRecord[]
       cpl: isPoint || i === drafts.length - 1,
       prevVolumeLsn,
       prevSegmentLsn: tails.get(group) ?? writer.groups.at(group)?.points.tail ?? 0,
-      prevBlockLsn: blocks.get(draft.page) ?? cached(cache, draft.page)?.lsn ?? 0,
+      prevBlockLsn: blocks.get(draft.page) ?? peekPage(cache, draft.page)?.lsn ?? 0,
       epoch: writer.epoch,
     };
     prevVolumeLsn = lsn;

@@ -1,6 +1,6 @@
 import type { PageNo, SessionId } from '../../database/ids.ts';
 import { groupOf } from '../../database/pages/layout.ts';
-import { runSoon } from '../../database/turn.ts';
+import { scheduleSession } from '../../database/turn.ts';
 import { type Delivery, disarm, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -128,7 +128,7 @@ export function pageArrived(
   const effects = admission(writer, read, { message, atUs });
   next.reads = writer.reads.filter(({ request }) => request !== read.request);
   admitPage(next, message.page, effects);
-  effects.push(...read.sessions.map(runSoon));
+  effects.push(...read.sessions.map(scheduleSession));
   return [next, effects];
 }
 

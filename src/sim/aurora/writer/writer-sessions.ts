@@ -1,24 +1,28 @@
-import { advance, minded } from '../../database/advance.ts';
+import { advanceStatement, armLockWaitTimeout } from '../../database/advance.ts';
 import {
   type Database,
   databaseWith,
-  hasWork,
+  hasActiveStatement,
   openSession,
-  submit,
+  submitStatement,
 } from '../../database/database.ts';
 import type { SessionId } from '../../database/ids.ts';
-import { install } from '../../database/install.ts';
-import { pagesIn } from '../../database/pages/layout.ts';
-import { cached } from '../../database/pages/page-cache.ts';
+import { applyMtr } from '../../database/install.ts';
+import { pageIndexesInBitmap } from '../../database/pages/layout.ts';
+import { peekPage } from '../../database/pages/page-cache.ts';
 import { purgeStep } from '../../database/purge.ts';
-import { outcomeOf } from '../../database/reads/commit-history.ts';
-import type { Wait } from '../../database/session.ts';
+import { commitLsnOf } from '../../database/reads/commit-history.ts';
+import type { SessionWait } from '../../database/session.ts';
 import { get } from '../../database/sorted-map.ts';
 import { FIRST_CONSOLE_SESSION } from '../../database/statements/connections.ts';
-import { isDefinition } from '../../database/statements/definition.ts';
-import type { Progress } from '../../database/transactions/mini-transaction.ts';
-import { rollingBack } from '../../database/transactions/outcome.ts';
-import { type RunSession, runIn, runSoon } from '../../database/turn.ts';
+import { isDdlStatement } from '../../database/statements/definition.ts';
+import type { StatementProgress } from '../../database/transactions/mini-transaction.ts';
+import { abortTransaction } from '../../database/transactions/outcome.ts';
+import {
+  type RunSessionTimer,
+  scheduleSession,
+  scheduleSessionAfter,
+} from '../../database/turn.ts';
 import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
@@ -56,7 +60,7 @@ const BUSY = 'This connection is still running an earlier statement. Try again.'
 const ABANDONED =
   'The transaction of this session’s previous connection was rolled back. Run the statement again.';
 
-type Part<K extends Progress['kind']> = Extract<Progress, { readonly kind: K }>;
+type Part<K extends StatementProgress['kind']> = Extract<StatementProgress, { readonly kind: K }>;
 
 /** A statement arrives from a client. */
 export const startStatement = (writer: Writer, query: Delivery<Query>): RuleResult<Writer> =>
@@ -69,14 +73,14 @@ export function startHere(writer: Writer, { message, atUs }: Delivery<Query>): R
   const { session, statement, text, begins } = message;
   const existing = get(writer.db.sessions, session);
   if (!existing && !begins) return [writer, [refusedAt(session, NO_CONNECTION, 'no-connection')]];
-  if (hasWork(writer.db, session)) return [writer, [refusedAt(session, BUSY, 'busy')]];
+  if (hasActiveStatement(writer.db, session)) return [writer, [refusedAt(session, BUSY, 'busy')]];
   if (begins && existing?.txn && ownsTransactions(writer)) return closeAbandoned(writer, session);
   const db = existing ? writer.db : openSession(writer.db, session, writer.settings.firstDatabase);
   const effects: Effect[] = [note({ type: 'statement', instance: writer.id, session, text })];
   const next = cloneWriter(writer);
-  next.db = submit(db, session, statement);
+  next.db = submitStatement(db, session, statement);
   const waitUs = reserveVcpu(next, statement, atUs);
-  if (waitUs > 0) effects.push(runIn(session, waitUs));
+  if (waitUs > 0) effects.push(scheduleSessionAfter(session, waitUs));
   else progress(next, session, atUs, effects);
   return [next, effects];
 }
@@ -87,16 +91,20 @@ const ownsTransactions = ({ settings }: Writer): boolean =>
 /** The client gave up its previous connection inside a transaction. The new connection must not inherit that. */
 function closeAbandoned(writer: Writer, session: SessionId): RuleResult<Writer> {
   const next = cloneWriter(writer);
-  next.db = rollingBack(submit(writer.db, session, { kind: 'rollback' }), session, ABANDONED);
-  return [next, [runSoon(session)]];
+  next.db = abortTransaction(
+    submitStatement(writer.db, session, { kind: 'rollback' }),
+    session,
+    ABANDONED,
+  );
+  return [next, [scheduleSession(session)]];
 }
 
 /** Goes on with a statement after a wait for a vCPU, a mini-transaction, a page, a lock or LSNs. */
 export function runStatement(
   writer: Writer,
-  { message, atUs }: Delivery<RunSession>,
+  { message, atUs }: Delivery<RunSessionTimer>,
 ): RuleResult<Writer> {
-  if (!hasWork(writer.db, message.session)) return [writer, []];
+  if (!hasActiveStatement(writer.db, message.session)) return [writer, []];
   const effects: Effect[] = [];
   const next = cloneWriter(writer);
   progress(next, message.session, atUs, effects);
@@ -111,7 +119,7 @@ function progress(
   effects: Effect[],
 ): void {
   const { db: before, volume } = writer;
-  const step = advance(before, session, { vdl: volume.vdl, atUs });
+  const step = advanceStatement(before, session, { vdl: volume.vdl, atUs });
   count(writer, 'hits', step.db.cache.uses - before.cache.uses);
   if (step.kind === 'mtr') {
     putInLog(writer, step, session, atUs, effects);
@@ -125,14 +133,14 @@ function progress(
       return;
     case 'wait':
       effects.push(...waitNote(before, session, step.on));
-      writer.db = minded(step.db, session, atUs, effects);
+      writer.db = armLockWaitTimeout(step.db, session, atUs, effects);
       if (step.reason === 'volume-growth')
         lazyWriterGrowth.module.requestVolumeGrowth(writer, effects);
       if (step.on.reason === 'undo-full') probeSoon(writer, effects);
       return;
     case 'deadlock':
-      effects.push(deadlockNote(before, step), runSoon(step.victim));
-      writer.db = minded(step.db, session, atUs, effects);
+      effects.push(deadlockNote(before, step), scheduleSession(step.victim));
+      writer.db = armLockWaitTimeout(step.db, session, atUs, effects);
       break;
     case 'done':
       done(
@@ -172,15 +180,18 @@ function putInLog(
     return;
   }
   const txn = drafts[0]?.txn ?? 0;
-  if (txn !== 0 && outcomeOf(writer.db.history, txn) === undefined)
+  if (txn !== 0 && commitLsnOf(writer.db.history, txn) === undefined)
     effects.push(note({ type: 'transaction-begun', txn, session }));
   effects.push(...evictions(writer.db, step.db, writer.id, writer.volume.vdl));
   const records = issue(writer, drafts, session, atUs, effects);
   const rolledBack = records.find(({ kind, delta }) => kind === 'clr' && delta.kind === 'end');
   if (rolledBack !== undefined)
     effects.push(note({ type: 'rolled-back', txn: rolledBack.txn, session }));
-  writer.db = install(step.db, records);
-  effects.push(...evictions(step.db, writer.db, writer.id, writer.volume.vdl), runSoon(session));
+  writer.db = applyMtr(step.db, records);
+  effects.push(
+    ...evictions(step.db, writer.db, writer.id, writer.volume.vdl),
+    scheduleSession(session),
+  );
   wake(writer, effects);
 }
 
@@ -201,7 +212,7 @@ function stall(
   writer.stalled = [...writer.stalled.filter((id) => id !== session), session];
 }
 
-function waitNote(db: Database, session: SessionId, wait: Wait): readonly Effect[] {
+function waitNote(db: Database, session: SessionId, wait: SessionWait): readonly Effect[] {
   if (wait.reason !== 'row-lock') return [];
   const txnOf = (id: SessionId): number => get(db.sessions, id)?.txn?.id ?? 0;
   return [
@@ -226,7 +237,7 @@ const deadlockNote = (db: Database, { victim, sentence }: Part<'deadlock'>): Eff
 /** DDL commits the open transaction. Only console sessions run DDL. */
 function runsDdl(db: Database, session: SessionId): boolean {
   const work = session >= FIRST_CONSOLE_SESSION && get(db.sessions, session)?.work;
-  return work ? isDefinition(work.statement) : false;
+  return work ? isDdlStatement(work.statement) : false;
 }
 
 /** The reply goes at once, unless a commit has to wait for VDL (SIGMOD'17 §4.2.2). */
@@ -281,12 +292,12 @@ export function issueRaw(writer: Writer, { message, atUs }: Delivery<Raw>): Rule
   const effects: Effect[] = [];
   const drafts = pages.map((page) => ({ page, kind: 'commit', txn, delta }) as const);
   const next = cloneWriter(writer);
-  const missing = pages.find((page) => cached(next.db.cache, page) === undefined);
+  const missing = pages.find((page) => peekPage(next.db.cache, page) === undefined);
   if (missing !== undefined) {
     fetchPage(next, missing, null, atUs, effects);
     return [next, effects];
   }
-  const after = install(next.db, issue(next, drafts, null, atUs, effects));
+  const after = applyMtr(next.db, issue(next, drafts, null, atUs, effects));
   // It is called by its LSN, so no transaction that begins later may be.
   next.db = databaseWith(after, { nextTxn: Math.max(after.nextTxn, txn + 1) });
   queue(next, { lsn: txn, txn, session: null, sinceUs: atUs, result: null }, atUs, effects);
@@ -295,7 +306,9 @@ export function issueRaw(writer: Writer, { message, atUs }: Delivery<Raw>): Rule
 
 function purgeNote(records: readonly LogRecord[]): readonly Effect[] {
   const pages = records.flatMap(({ page, delta }) =>
-    delta.kind === 'free-pages' ? pagesIn(delta.freed).map((index) => page + index) : [],
+    delta.kind === 'free-pages'
+      ? pageIndexesInBitmap(delta.freed).map((index) => page + index)
+      : [],
   );
   if (pages.length > 0) return [note({ type: 'pages-freed', pages })];
   const [first] = records;
@@ -326,7 +339,7 @@ export function purge(writer: Writer, { atUs }: Delivery<Signal<'PURGE'>>): Rule
   if (!mayAllocate(writer, step.drafts.length)) return [writer, effects];
   const records = issue(next, step.drafts, null, atUs, effects);
   effects.push(...purgeNote(records));
-  next.db = install(step.db, records);
+  next.db = applyMtr(step.db, records);
   wake(next, effects);
   return [next, effects];
 }

@@ -1,5 +1,5 @@
-import { woken } from '../../database/advance.ts';
-import { runSoon } from '../../database/turn.ts';
+import { runnableSessions } from '../../database/advance.ts';
+import { scheduleSession } from '../../database/turn.ts';
 import { arm, type Effect } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
@@ -24,13 +24,13 @@ export function durableMoved(writer: Mutable<Writer>, effects: Effect[]): void {
   wake(writer, effects);
   if (writer.stalled.length === 0) return;
   effects.push(note({ type: 'allocation-resumed', limit: allocationCeiling(writer) }));
-  for (const session of writer.stalled) effects.push(runSoon(session));
+  for (const session of writer.stalled) effects.push(scheduleSession(session));
   writer.stalled = [];
 }
 
 /** Sessions whose wait is over go on. */
 export function wake({ db, volume }: Writer, effects: Effect[]): void {
-  for (const session of woken(db, volume.vdl)) effects.push(runSoon(session));
+  for (const session of runnableSessions(db, volume.vdl)) effects.push(scheduleSession(session));
 }
 
 /** A read view has ended: purge may now be able to free undo pages, and the pages of a dropped table. */

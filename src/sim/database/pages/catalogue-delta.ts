@@ -1,6 +1,6 @@
 import type { PageNo } from '../ids.ts';
-import type { Schema } from '../statements/schema.ts';
-import { type Column, type Dropped, sameName, type Table } from '../statements/table.ts';
+import type { TableSchema } from '../statements/schema.ts';
+import { type Column, type DroppedTree, isSameName, type Table } from '../statements/table.ts';
 import { type CatalogBody, NUMBER_BYTES } from './page.ts';
 
 /** Changes of the catalogue page. */
@@ -13,13 +13,13 @@ export type CatalogDelta =
       readonly name: string;
       readonly root: PageNo;
       readonly columns: readonly Column[];
-      readonly schema: Schema;
+      readonly schema: TableSchema;
     }
   /** What AUTO_INCREMENT gives next in the table with this root. */
   | { readonly kind: 'count-to'; readonly root: PageNo; readonly next: number }
-  | ({ readonly kind: 'drop-table'; readonly name: string } & Dropped)
+  | ({ readonly kind: 'drop-table'; readonly name: string } & DroppedTree)
   /** The table goes on with an empty tree. */
-  | ({ readonly kind: 'truncate-table'; readonly name: string; readonly to: PageNo } & Dropped)
+  | ({ readonly kind: 'truncate-table'; readonly name: string; readonly to: PageNo } & DroppedTree)
   | { readonly kind: 'drop-database'; readonly name: string }
   /** All pages of a dropped tree are free. */
   | { readonly kind: 'forget-tree'; readonly root: PageNo };
@@ -34,32 +34,32 @@ export function applyCatalogDelta(body: CatalogBody, delta: CatalogDelta): Catal
     case 'add-table': {
       const { database, table } = delta;
       const databases = body.databases.map((entry) =>
-        sameName(entry.name, database) ? { ...entry, tables: [...entry.tables, table] } : entry,
+        isSameName(entry.name, database) ? { ...entry, tables: [...entry.tables, table] } : entry,
       );
       return { ...body, databases };
     }
     case 'add-columns':
-      return withTable(body, delta.root, (table) => [
+      return updateTable(body, delta.root, (table) => [
         { ...table, columns: [...table.columns, ...delta.columns], schema: delta.schema },
       ]);
     case 'count-to':
-      return withTable(body, delta.root, (table) => [{ ...table, next: delta.next }]);
+      return updateTable(body, delta.root, (table) => [{ ...table, next: delta.next }]);
     case 'drop-table':
-      return withDropped(
-        withTable(body, delta.root, () => []),
+      return addDroppedTree(
+        updateTable(body, delta.root, () => []),
         delta,
       );
     case 'truncate-table': {
       const { root, to, txn } = delta;
-      return withDropped(
-        withTable(body, root, (table) => [emptied(table, to, txn)]),
+      return addDroppedTree(
+        updateTable(body, root, (table) => [truncateTable(table, to, txn)]),
         delta,
       );
     }
     case 'drop-database':
       return {
         ...body,
-        databases: body.databases.filter(({ name }) => !sameName(name, delta.name)),
+        databases: body.databases.filter(({ name }) => !isSameName(name, delta.name)),
       };
     case 'forget-tree':
       return { ...body, dropped: (body.dropped ?? []).filter(({ root }) => root !== delta.root) };
@@ -67,7 +67,7 @@ export function applyCatalogDelta(body: CatalogBody, delta: CatalogDelta): Catal
 }
 
 /** The catalogue with what `change` makes of one table's entry. */
-const withTable = (
+const updateTable = (
   body: CatalogBody,
   root: PageNo,
   change: (table: Table) => readonly Table[],
@@ -79,13 +79,13 @@ const withTable = (
   })),
 });
 
-const withDropped = (body: CatalogBody, { root, txn }: Dropped): CatalogBody => ({
+const addDroppedTree = (body: CatalogBody, { root, txn }: DroppedTree): CatalogBody => ({
   ...body,
   dropped: [...(body.dropped ?? []), { root, txn }],
 });
 
 /** The table with an empty tree, and with AUTO_INCREMENT from 1 on. */
-const emptied = (table: Table, root: PageNo, txn: number): Table => ({
+const truncateTable = (table: Table, root: PageNo, txn: number): Table => ({
   ...table,
   root,
   since: txn,
@@ -117,7 +117,7 @@ export function describeCatalogDelta(delta: CatalogDelta): string {
 }
 
 /** Its nominal size, without the record's header. */
-export function payloadBytes(delta: CatalogDelta): number {
+export function catalogDeltaBytes(delta: CatalogDelta): number {
   switch (delta.kind) {
     case 'add-database':
     case 'drop-database':

@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Row } from '../ids.ts';
 import type { Table } from '../statements/table.ts';
-import { applyDelta, type Delta } from './delta.ts';
+import { applyDelta, type PageDelta } from './delta.ts';
 import { deltaBytes, describeDelta } from './describe-delta.ts';
-import { emptyUndo, freePage, type Page, type UndoEntry } from './page.ts';
+import { EMPTY_UNDO_BODY, emptyPage, type Page, type UndoEntry } from './page.ts';
 
 const row = (key: number, deleted = false): Row => ({
   key,
@@ -25,7 +25,7 @@ const entry: UndoEntry = {
 };
 const table: Table = { name: 'orders', columns: [], key: 0, root: 5 };
 
-const deltas: readonly Delta[] = [
+const deltas: readonly PageDelta[] = [
   { kind: 'format-leaf', rows: [row(1), row(2)] },
   { kind: 'format-branch', level: 1, children: [{ from: null, page: 6 }] },
   { kind: 'put-row', row: row(123) },
@@ -45,10 +45,10 @@ const deltas: readonly Delta[] = [
   { kind: 'add-table', database: 'shop', table },
 ];
 
-const applied = (page: Page | undefined, ...changes: readonly Delta[]): Page =>
+const applied = (page: Page | undefined, ...changes: readonly PageDelta[]): Page =>
   changes.reduce<Page>(
     (image, delta, i) => applyDelta(image, 9, 100 + i, delta),
-    page ?? freePage(9),
+    page ?? emptyPage(9),
   );
 
 describe('a change to a page', () => {
@@ -76,7 +76,7 @@ describe('a change to a page', () => {
 
   it('is described in 60 characters at most, whatever its names', () => {
     const name = 'n'.repeat(64);
-    const long: Delta = { kind: 'add-table', database: name, table: { ...table, name } };
+    const long: PageDelta = { kind: 'add-table', database: name, table: { ...table, name } };
     expect(describeDelta(long).length).toBeLessThanOrEqual(60);
   });
 
@@ -92,7 +92,7 @@ describe('a change to a page', () => {
     expect(applyDelta(undefined, 3, 1042, { kind: 'end', txn: 7, outcome: 'committed' })).toEqual({
       no: 3,
       lsn: 1042,
-      body: { ...emptyUndo, ends: [{ txn: 7, lsn: 1042, outcome: 'committed' }] },
+      body: { ...EMPTY_UNDO_BODY, ends: [{ txn: 7, lsn: 1042, outcome: 'committed' }] },
     });
   });
 
@@ -115,7 +115,7 @@ describe('a change to a page', () => {
     ];
     const leaf = applied(undefined, { kind: 'format-leaf', rows: [row(1), row(5)] });
     const branch = applied(undefined, { kind: 'format-branch', level: 1, children });
-    const cut: Delta = { kind: 'cut-from', key: 5 };
+    const cut: PageDelta = { kind: 'cut-from', key: 5 };
     expect(applied(leaf, cut).body).toEqual({ kind: 'leaf', rows: [row(1)] });
     expect(applied(branch, cut).body).toMatchObject({ children: [{ from: null, page: 1 }] });
     const added = applied(branch, { kind: 'add-child', child: { from: 7, page: 4 } });
@@ -132,6 +132,6 @@ describe('a change to a page', () => {
 });
 
 it('one change applied to two pages makes two images', () => {
-  const reset: Delta = { kind: 'reset-undo' };
+  const reset: PageDelta = { kind: 'reset-undo' };
   expect([1, 2].map((no) => applyDelta(undefined, no, 100, reset).no)).toEqual([1, 2]);
 });

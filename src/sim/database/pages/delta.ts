@@ -1,45 +1,45 @@
 import { Lazy } from '../../engine/lazy.ts';
-import { isBefore, type Key, type Lsn, type PageNo, type Row, type TxnId } from '../ids.ts';
-import { type Schema, widened } from '../statements/schema.ts';
+import { isKeyBefore, type Key, type Lsn, type PageNo, type Row, type TxnId } from '../ids.ts';
+import { padRowToSchema, type TableSchema } from '../statements/schema.ts';
 import type { CatalogDelta } from './catalogue-delta.ts';
 import {
   type CatalogBody,
-  type Child,
-  type EndMark,
-  emptyUndo,
-  freePage,
+  type ChildPointer,
+  EMPTY_UNDO_BODY,
+  emptyPage,
   type Page,
   type PageBody,
+  type TxnEndMark,
   type UndoBody,
   type UndoEntry,
 } from './page.ts';
-import { extended, withoutOldest } from './undo-chain.ts';
+import { dropOldestUndoPage, extendUndoChain } from './undo-chain.ts';
 
 /** The built-in workload leaves the catalogue as it is. */
 export const lazyCatalogDeltas = new Lazy<typeof import('./catalogue-delta.ts')>();
 
 /** A small change to one page: what a redo record carries, and all that ever reaches storage. */
-export type Delta =
-  | { readonly kind: 'format-leaf'; readonly rows: readonly Row[]; readonly schema?: Schema }
+export type PageDelta =
+  | { readonly kind: 'format-leaf'; readonly rows: readonly Row[]; readonly schema?: TableSchema }
   /** Brings all rows of a leaf forward to a later version of their table's columns. */
-  | { readonly kind: 'upgrade-leaf'; readonly schema: Schema }
+  | { readonly kind: 'upgrade-leaf'; readonly schema: TableSchema }
   | {
       readonly kind: 'format-branch';
       readonly level: number;
-      readonly children: readonly Child[];
+      readonly children: readonly ChildPointer[];
     }
   | { readonly kind: 'put-row'; readonly row: Row }
   | { readonly kind: 'remove-row'; readonly key: Key }
   /** Drops every row, or child, at or after the key: the half that a split moved away. */
   | { readonly kind: 'cut-from'; readonly key: Key }
-  | { readonly kind: 'add-child'; readonly child: Child }
+  | { readonly kind: 'add-child'; readonly child: ChildPointer }
   | { readonly kind: 'format-space'; readonly used: number }
   | { readonly kind: 'use-page'; readonly index: number }
   /** Pages of the group are free again: bit i stands for its page i. */
   | { readonly kind: 'free-pages'; readonly freed: number }
   /** With `newPage`, the undo chain first grows by one page. */
   | { readonly kind: 'append-undo'; readonly entry: UndoEntry; readonly newPage?: true }
-  | { readonly kind: 'end'; readonly txn: TxnId; readonly outcome: EndMark['outcome'] }
+  | { readonly kind: 'end'; readonly txn: TxnId; readonly outcome: TxnEndMark['outcome'] }
   /** Empties the oldest page of an undo chain. */
   | { readonly kind: 'reset-undo' }
   /** Leaves the page as it is but for its LSN, so that it can be made for ever, of any page. */
@@ -53,15 +53,15 @@ export type Delta =
 export type RecordKind = 'data' | 'undo' | 'commit' | 'clr';
 
 /** A redo record as the database asks for it, before an LSN is stamped on it. */
-export interface Draft {
+export interface DraftRecord {
   readonly page: PageNo;
   readonly kind: RecordKind;
   readonly txn: TxnId;
-  readonly delta: Delta;
+  readonly delta: PageDelta;
 }
 
 /** A redo record with its LSN. */
-export interface Stamped extends Draft {
+export interface RecordWithLsn extends DraftRecord {
   readonly lsn: Lsn;
 }
 
@@ -71,57 +71,61 @@ export interface Stamped extends Draft {
  * touched it yet. Total and deterministic: a change that does not suit the page's content is applied to
  * an empty page of the kind it needs.
  */
-export function applyDelta(page: Page | undefined, no: PageNo, lsn: Lsn, delta: Delta): Page {
-  const at = lsn & (REMEMBERED - 1);
-  const entry = made[at];
-  if (entry?.delta === delta && entry.from === page && isOf(entry.image, no, lsn))
+export function applyDelta(page: Page | undefined, no: PageNo, lsn: Lsn, delta: PageDelta): Page {
+  const index = lsn & (IMAGE_CACHE_SIZE - 1);
+  const entry = imageCache[index];
+  if (entry?.delta === delta && entry.from === page && isImageAt(entry.image, no, lsn))
     return entry.image;
-  const image: Page = { no, lsn, body: bodyAfter((page ?? freePage(no)).body, lsn, delta) };
-  made[at] = { delta, from: page, image };
+  const image: Page = { no, lsn, body: applyToBody((page ?? emptyPage(no)).body, lsn, delta) };
+  imageCache[index] = { delta, from: page, image };
   return image;
 }
 
 /** A power of two: as many changes as a busy volume makes in a second, after which storage has applied them. */
-const REMEMBERED = 8_192;
+const IMAGE_CACHE_SIZE = 8_192;
 
 /**
  * What the newest changes made of which image. The writer, its replicas and six segments apply every record
  * to the same image: so it is made once, and all share the result. Found by LSN, which costs a tenth of what
  * a weak map does.
  */
-const made = Array.from<Made | undefined>({ length: REMEMBERED });
+const imageCache = Array.from<ImageCacheEntry | undefined>({ length: IMAGE_CACHE_SIZE });
 
-interface Made {
-  readonly delta: Delta;
+interface ImageCacheEntry {
+  readonly delta: PageDelta;
   readonly from: Page | undefined;
   readonly image: Page;
 }
 
-const isOf = (image: Page, no: PageNo, lsn: Lsn): boolean => image.lsn === lsn && image.no === no;
+const isImageAt = (image: Page, no: PageNo, lsn: Lsn): boolean =>
+  image.lsn === lsn && image.no === no;
 
-function bodyAfter(body: PageBody, lsn: Lsn, delta: Delta): PageBody {
+function applyToBody(body: PageBody, lsn: Lsn, delta: PageDelta): PageBody {
   switch (delta.kind) {
     case 'put-row':
-      return leafOf(withRow(rowsOf(body), delta.row), schemaOf(body));
+      return leafBody(upsertRow(rowsOf(body), delta.row), schemaOf(body));
     case 'append-undo':
-      return appended(delta.newPage ? extended(undoIn(body)) : undoIn(body), delta.entry);
+      return appendUndoEntry(
+        delta.newPage ? extendUndoChain(asUndoBody(body)) : asUndoBody(body),
+        delta.entry,
+      );
     case 'end':
-      return ended(undoIn(body), { txn: delta.txn, lsn, outcome: delta.outcome });
+      return appendEndMark(asUndoBody(body), { txn: delta.txn, lsn, outcome: delta.outcome });
     case 'format-leaf':
-      return leafOf(delta.rows, delta.schema);
+      return leafBody(delta.rows, delta.schema);
     case 'upgrade-leaf':
-      return leafOf(rowsOf(body), delta.schema);
+      return leafBody(rowsOf(body), delta.schema);
     case 'format-branch':
       return { kind: 'branch', level: delta.level, children: delta.children };
     case 'remove-row':
-      return leafOf(
+      return leafBody(
         rowsOf(body).filter(({ key }) => key !== delta.key),
         schemaOf(body),
       );
     case 'cut-from':
-      return cut(body, delta.key);
+      return removeKeysFrom(body, delta.key);
     case 'add-child':
-      return withChild(body, delta.child);
+      return insertChild(body, delta.child);
     case 'format-space':
       return { kind: 'space', used: delta.used };
     case 'use-page':
@@ -129,7 +133,7 @@ function bodyAfter(body: PageBody, lsn: Lsn, delta: Delta): PageBody {
     case 'free-pages':
       return { kind: 'space', used: (body.kind === 'space' ? body.used : 0) & ~delta.freed };
     case 'reset-undo':
-      return withoutOldest(undoIn(body));
+      return dropOldestUndoPage(asUndoBody(body));
     case 'touch':
       return body;
     default:
@@ -138,33 +142,33 @@ function bodyAfter(body: PageBody, lsn: Lsn, delta: Delta): PageBody {
 }
 
 /** All rows of a leaf are of its version, also one that a rollback brings back from before. */
-const leafOf = (rows: readonly Row[], schema: Schema | undefined): PageBody =>
+const leafBody = (rows: readonly Row[], schema: TableSchema | undefined): PageBody =>
   schema
-    ? { kind: 'leaf', rows: rows.map((row) => widened(row, schema)), schema }
+    ? { kind: 'leaf', rows: rows.map((row) => padRowToSchema(row, schema)), schema }
     : { kind: 'leaf', rows };
 
-const schemaOf = (body: PageBody): Schema | undefined =>
+const schemaOf = (body: PageBody): TableSchema | undefined =>
   body.kind === 'leaf' ? body.schema : undefined;
 const rowsOf = (body: PageBody): readonly Row[] => (body.kind === 'leaf' ? body.rows : []);
-const undoIn = (body: PageBody): UndoBody => (body.kind === 'undo' ? body : emptyUndo);
+const asUndoBody = (body: PageBody): UndoBody => (body.kind === 'undo' ? body : EMPTY_UNDO_BODY);
 const asCatalogBody = (body: PageBody): CatalogBody =>
   body.kind === 'catalogue' ? body : { kind: 'catalogue', databases: [], openGroups: 0 };
 
-function withRow(rows: readonly Row[], row: Row): readonly Row[] {
-  let at = 0;
+function upsertRow(rows: readonly Row[], row: Row): readonly Row[] {
+  let index = 0;
   for (const { key } of rows) {
-    if (!isBefore(key, row.key)) break;
-    at++;
+    if (!isKeyBefore(key, row.key)) break;
+    index++;
   }
-  return rows.toSpliced(at, rows[at]?.key === row.key ? 1 : 0, row);
+  return rows.toSpliced(index, rows[index]?.key === row.key ? 1 : 0, row);
 }
 
 // `toSpliced` makes a list of just the right length; one that is pushed to keeps room for half as many again.
-function appended({ entries, ends, overflow }: UndoBody, entry: UndoEntry): UndoBody {
+function appendUndoEntry({ entries, ends, overflow }: UndoBody, entry: UndoEntry): UndoBody {
   return undoBody(entries.toSpliced(entries.length, 0, entry), ends, overflow);
 }
 
-function ended({ entries, ends, overflow }: UndoBody, mark: EndMark): UndoBody {
+function appendEndMark({ entries, ends, overflow }: UndoBody, mark: TxnEndMark): UndoBody {
   return undoBody(entries, ends.toSpliced(ends.length, 0, mark), overflow);
 }
 
@@ -175,21 +179,21 @@ const undoBody = (
 ): UndoBody =>
   overflow ? { kind: 'undo', entries, ends, overflow } : { kind: 'undo', entries, ends };
 
-function cut(body: PageBody, from: Key): PageBody {
+function removeKeysFrom(body: PageBody, from: Key): PageBody {
   if (body.kind === 'branch') {
-    const children = body.children.filter((c) => c.from === null || isBefore(c.from, from));
+    const children = body.children.filter((c) => c.from === null || isKeyBefore(c.from, from));
     return { kind: 'branch', level: body.level, children };
   }
-  return leafOf(
-    rowsOf(body).filter(({ key }) => isBefore(key, from)),
+  return leafBody(
+    rowsOf(body).filter(({ key }) => isKeyBefore(key, from)),
     schemaOf(body),
   );
 }
 
-function withChild(body: PageBody, child: Child): PageBody {
+function insertChild(body: PageBody, child: ChildPointer): PageBody {
   const { level, children } = body.kind === 'branch' ? body : { level: 1, children: [] };
-  const comesBefore = (each: Child): boolean =>
-    child.from !== null && (each.from === null || isBefore(each.from, child.from));
-  const at = children.filter(comesBefore).length;
-  return { kind: 'branch', level, children: children.toSpliced(at, 0, child) };
+  const comesBefore = (each: ChildPointer): boolean =>
+    child.from !== null && (each.from === null || isKeyBefore(each.from, child.from));
+  const index = children.filter(comesBefore).length;
+  return { kind: 'branch', level, children: children.toSpliced(index, 0, child) };
 }

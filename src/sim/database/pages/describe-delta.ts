@@ -1,20 +1,22 @@
 import { formatCount, formatList, plural } from '../../../text/format.ts';
 import type { Row, Value } from '../ids.ts';
-import { type Delta, lazyCatalogDeltas } from './delta.ts';
-import { pagesIn } from './layout.ts';
+import { lazyCatalogDeltas, type PageDelta } from './delta.ts';
+import { pageIndexesInBitmap } from './layout.ts';
 import { NUMBER_BYTES, PAGE_BYTES, type UndoEntry } from './page.ts';
 
 const RECORD_HEADER_BYTES = 50;
 const ROW_HEADER_BYTES = 20;
-const DESCRIPTION_LIMIT = 60;
+const MAX_DESCRIPTION_LENGTH = 60;
 
 /** Describes a change in at most 60 characters: "row 123 written". */
-export function describeDelta(delta: Delta): string {
+export function describeDelta(delta: PageDelta): string {
   const text = deltaText(delta);
-  return text.length <= DESCRIPTION_LIMIT ? text : `${text.slice(0, DESCRIPTION_LIMIT - 1)}…`;
+  return text.length <= MAX_DESCRIPTION_LENGTH
+    ? text
+    : `${text.slice(0, MAX_DESCRIPTION_LENGTH - 1)}…`;
 }
 
-function deltaText(delta: Delta): string {
+function deltaText(delta: PageDelta): string {
   switch (delta.kind) {
     case 'put-row':
       return `row ${delta.row.key} ${delta.row.deleted ? 'marked as deleted' : 'written'}`;
@@ -43,7 +45,7 @@ function deltaText(delta: Delta): string {
     case 'upgrade-leaf':
       return `rows upgraded to schema version ${delta.schema.version}`;
     case 'free-pages':
-      return `${plural(pagesIn(delta.freed).length, 'page')} ${formatList(pagesIn(delta.freed).map(String))} of the protection group freed`;
+      return `${plural(pageIndexesInBitmap(delta.freed).length, 'page')} ${formatList(pageIndexesInBitmap(delta.freed).map(String))} of the protection group freed`;
     default:
       return lazyCatalogDeltas.module.describeCatalogDelta(delta);
   }
@@ -56,11 +58,11 @@ const undoEntryText = ({ key, before }: UndoEntry): string =>
  * Nominal size of the redo record of a change, in bytes, its header of about 50 bytes included. A record
  * never says more than the page it changes holds.
  */
-export function deltaBytes(delta: Delta): number {
+export function deltaBytes(delta: PageDelta): number {
   return RECORD_HEADER_BYTES + Math.min(PAGE_BYTES, payloadBytes(delta));
 }
 
-function payloadBytes(delta: Delta): number {
+function payloadBytes(delta: PageDelta): number {
   switch (delta.kind) {
     case 'put-row':
       return rowBytes(delta.row);
@@ -88,7 +90,7 @@ function payloadBytes(delta: Delta): number {
     case 'free-pages':
       return NUMBER_BYTES;
     default:
-      return lazyCatalogDeltas.module.payloadBytes(delta);
+      return lazyCatalogDeltas.module.catalogDeltaBytes(delta);
   }
 }
 

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { bootstrapVolume, DEFAULT_KEYS, DEFAULT_VOLUME } from '../volume.ts';
-import { type PrebuiltPage, shapeOf } from './first-pages.ts';
-import type { Layout } from './layout.ts';
+import { layoutKey, type PrebuiltPage } from './first-pages.ts';
+import type { VolumeLayout } from './layout.ts';
 import type { Page } from './page.ts';
 
 /** That of the runs which the page opens with: whoever opens another has what builds it. */
-const LAYOUTS: readonly Layout[] = [{ groups: 1, pagesPerGroup: 31 }];
+const LAYOUTS: readonly VolumeLayout[] = [{ groups: 1, pagesPerGroup: 31 }];
 
 /** Another volume that says the same: nothing is kept of it, so its statements run. */
 const SAME = structuredClone(DEFAULT_VOLUME);
@@ -19,7 +19,7 @@ function kept({ no, body }: Page): PrebuiltPage {
 it('first-pages.json says what running the statements makes', async () => {
   const layouts = LAYOUTS.map((layout) => {
     const pages = bootstrapVolume(SAME, layout).pages.map((page) => JSON.stringify(kept(page)));
-    return `"${shapeOf(layout)}": [\n${pages.join(',\n')}\n]`;
+    return `"${layoutKey(layout)}": [\n${pages.join(',\n')}\n]`;
   });
   await expect(`{\n${layouts.join(',\n')}\n}\n`).toMatchFileSnapshot('first-pages.json');
 });

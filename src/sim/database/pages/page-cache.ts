@@ -1,8 +1,8 @@
 import type { Lsn, PageNo } from '../ids.ts';
-import { each, get, put, remove, type SortedMap } from '../sorted-map.ts';
+import { forEachEntry, get, put, remove, type SortedMap } from '../sorted-map.ts';
 import type { Page } from './page.ts';
 
-interface Held {
+interface CacheEntry {
   readonly page: Page;
   /** When the page was last used, by the cache's own count. */
   readonly used: number;
@@ -16,7 +16,7 @@ export interface PageCache {
   readonly capacity: number;
   readonly size: number;
   readonly uses: number;
-  readonly pages: SortedMap<PageNo, Held>;
+  readonly pages: SortedMap<PageNo, CacheEntry>;
   /** Evicts by the inequality that the 2017 paper prints: for showing what that would do. */
   readonly asPrinted: boolean;
 }
@@ -31,28 +31,28 @@ export const emptyCache = (capacity: number, asPrinted = false): PageCache => ({
 });
 
 /** A page that is in the cache; looking at it does not count as use. */
-export function cached(cache: PageCache, no: PageNo): Page | undefined {
+export function peekPage(cache: PageCache, no: PageNo): Page | undefined {
   return get(cache.pages, no)?.page;
 }
 
 /** Marks a page as used just now. */
-export const touched = (cache: PageCache, no: PageNo): PageCache => allTouched(cache, [no]);
+export const touchPage = (cache: PageCache, no: PageNo): PageCache => touchPages(cache, [no]);
 
 /** Marks pages as used just now, in this order. */
-export function allTouched(cache: PageCache, used: readonly PageNo[]): PageCache {
+export function touchPages(cache: PageCache, used: readonly PageNo[]): PageCache {
   let { uses, pages } = cache;
   for (const no of used) {
-    const held = get(pages, no);
-    if (held === undefined || held.used === uses) continue;
+    const entry = get(pages, no);
+    if (entry === undefined || entry.used === uses) continue;
     uses++;
-    pages = put(pages, no, { page: held.page, used: uses });
+    pages = put(pages, no, { page: entry.page, used: uses });
   }
   const { capacity, size, asPrinted } = cache;
   return { capacity, size, uses, pages, asPrinted };
 }
 
 /** Keeps a page image, as the most recently used. The caller has made room for it. */
-export function held(cache: PageCache, page: Page): PageCache {
+export function putPage(cache: PageCache, page: Page): PageCache {
   const uses = cache.uses + 1;
   const isNew = get(cache.pages, page.no) === undefined;
   return {
@@ -64,7 +64,7 @@ export function held(cache: PageCache, page: Page): PageCache {
   };
 }
 
-function dropped(cache: PageCache, no: PageNo): PageCache {
+function evictPage(cache: PageCache, no: PageNo): PageCache {
   if (get(cache.pages, no) === undefined) return cache;
   const pages = remove(cache.pages, no);
   const { capacity, size, uses, asPrinted } = cache;
@@ -76,14 +76,18 @@ function dropped(cache: PageCache, no: PageNo): PageCache {
  * at or below the VDL. SIGMOD'17 §4.2.3 prints this inequality the other way round, which would drop
  * exactly the pages that storage cannot yet give back.
  */
-export function evictable(cache: PageCache, vdl: Lsn, keep: readonly PageNo[]): Page | null {
-  let oldest: Held | null = null;
-  each(cache.pages, (no, each) => {
+export function findEvictionVictim(
+  cache: PageCache,
+  vdl: Lsn,
+  keep: readonly PageNo[],
+): Page | null {
+  let oldest: CacheEntry | null = null;
+  forEachEntry(cache.pages, (no, each) => {
     const { lsn } = each.page;
     if ((cache.asPrinted ? lsn < vdl : lsn > vdl) || keep.includes(no)) return;
     if (oldest === null || each.used < oldest.used) oldest = each;
   });
-  return (oldest as Held | null)?.page ?? null;
+  return (oldest as CacheEntry | null)?.page ?? null;
 }
 
 /** The cache with room for `count` more pages, or null when too many of its pages must stay. */
@@ -93,20 +97,23 @@ export function evictToFit(
   vdl: Lsn,
   keep: readonly PageNo[],
 ): PageCache | null {
-  let roomy = cache;
-  while (roomy.size + count > roomy.capacity) {
-    const page = evictable(roomy, vdl, keep);
+  let next = cache;
+  while (next.size + count > next.capacity) {
+    const page = findEvictionVictim(next, vdl, keep);
     if (page === null) return null;
-    roomy = dropped(roomy, page.no);
+    next = evictPage(next, page.no);
   }
-  return roomy;
+  return next;
 }
 
-/** The cache with every page as `renew` makes it, each used when it was; where that is null, it is gone. */
-export function renewed(cache: PageCache, renew: (page: Page) => Page | null): PageCache {
+/** The cache with every page as `transform` makes it, each used when it was; where that is null, it is gone. */
+export function mapCachedPages(
+  cache: PageCache,
+  transform: (page: Page) => Page | null,
+): PageCache {
   let { pages, size } = cache;
-  each(cache.pages, (no, { page, used }) => {
-    const next = renew(page);
+  forEachEntry(cache.pages, (no, { page, used }) => {
+    const next = transform(page);
     pages = next === null ? remove(pages, no) : put(pages, no, { page: next, used });
     if (next === null) size--;
   });
@@ -115,9 +122,9 @@ export function renewed(cache: PageCache, renew: (page: Page) => Page | null): P
 }
 
 /** Every page in the cache, by page number. */
-export function pagesOf(cache: PageCache): readonly Page[] {
+export function cachedPages(cache: PageCache): readonly Page[] {
   const pages: Page[] = [];
-  each(cache.pages, (_, { page }) => {
+  forEachEntry(cache.pages, (_, { page }) => {
     pages.push(page);
   });
   return pages;

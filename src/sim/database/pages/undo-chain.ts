@@ -1,4 +1,4 @@
-import { emptyUndo, type UndoBody, type UndoEntry, type UndoRecords } from './page.ts';
+import { EMPTY_UNDO_BODY, type UndoBody, type UndoEntry, type UndoRecords } from './page.ts';
 
 /*
  * An undo page that cannot be purged in time grows into a chain: its full content becomes an overflow page, and
@@ -7,23 +7,23 @@ import { emptyUndo, type UndoBody, type UndoEntry, type UndoRecords } from './pa
  */
 
 /** Overflow pages are kept in chunks, so that a new image of a long chain shares nearly all of the old one. */
-const CHUNK_PAGES = 128;
+const PAGES_PER_CHUNK = 128;
 
 /** One page of a chain, and the slot of its first entry. */
-export interface ChainPage extends UndoRecords {
+export interface UndoChainPage extends UndoRecords {
   readonly firstSlot: number;
 }
 
 /** The slot that the next entry gets. */
-export const nextSlot = ({ entries, overflow }: UndoBody): number =>
+export const nextUndoSlot = ({ entries, overflow }: UndoBody): number =>
   (overflow?.endSlot ?? 0) + entries.length;
 
 /** How many entries are in overflow pages. */
-export const overflowEntries = ({ overflow }: UndoBody): number =>
+export const overflowEntryCount = ({ overflow }: UndoBody): number =>
   overflow === undefined ? 0 : overflow.endSlot - overflow.firstSlot;
 
 /** The entry in a slot; undefined once it is purged. */
-export function entryAt({ entries, overflow }: UndoBody, slot: number): UndoEntry | undefined {
+export function undoEntryAt({ entries, overflow }: UndoBody, slot: number): UndoEntry | undefined {
   if (overflow === undefined) return entries[slot];
   const { chunks, firstSlot, endSlot } = overflow;
   if (slot >= endSlot) return entries[slot - endSlot];
@@ -32,21 +32,25 @@ export function entryAt({ entries, overflow }: UndoBody, slot: number): UndoEntr
   // All overflow pages are full, and so are all chunks but the first and the last.
   const pageSize = oldest[0].entries.length;
   const index = Math.floor((slot - firstSlot) / pageSize);
-  const later = index - oldest.length;
+  const indexAfterFirstChunk = index - oldest.length;
   const page =
-    later < 0 ? oldest[index] : chunks[1 + Math.floor(later / CHUNK_PAGES)]?.[later % CHUNK_PAGES];
+    indexAfterFirstChunk < 0
+      ? oldest[index]
+      : chunks[1 + Math.floor(indexAfterFirstChunk / PAGES_PER_CHUNK)]?.[
+          indexAfterFirstChunk % PAGES_PER_CHUNK
+        ];
   return page?.entries[(slot - firstSlot) % pageSize];
 }
 
 /** The page that purge drops next. */
-export function oldestPage(body: UndoBody): ChainPage {
+export function oldestUndoPage(body: UndoBody): UndoChainPage {
   const { entries, ends } = body.overflow?.chunks[0]?.[0] ?? body;
   return { entries, ends, firstSlot: body.overflow?.firstSlot ?? 0 };
 }
 
 /** Every page of the chain, oldest first. Linear in its length: for recovery, restores and checksums. */
-export function chainPages(body: UndoBody): readonly ChainPage[] {
-  const { firstSlot, entries: oldest } = oldestPage(body);
+export function undoChainPages(body: UndoBody): readonly UndoChainPage[] {
+  const { firstSlot, entries: oldest } = oldestUndoPage(body);
   return [...(body.overflow?.chunks.flat() ?? []), body].map(({ entries, ends }, index) => ({
     entries,
     ends,
@@ -55,22 +59,22 @@ export function chainPages(body: UndoBody): readonly ChainPage[] {
 }
 
 /** The chain with a new, empty page at its end. */
-export function extended(body: UndoBody): UndoBody {
+export function extendUndoChain(body: UndoBody): UndoBody {
   const { chunks = [], firstSlot = 0 } = body.overflow ?? {};
   const page = { entries: body.entries, ends: body.ends };
   const last = chunks.at(-1);
   const longer =
-    last === undefined || last.length === CHUNK_PAGES
+    last === undefined || last.length === PAGES_PER_CHUNK
       ? [...chunks, [page]]
       : chunks.with(-1, [...last, page]);
-  const overflow = { chunks: longer, firstSlot, endSlot: nextSlot(body) };
+  const overflow = { chunks: longer, firstSlot, endSlot: nextUndoSlot(body) };
   return { kind: 'undo', entries: [], ends: [], overflow };
 }
 
 /** The chain without its oldest page. */
-export function withoutOldest({ entries, ends, overflow }: UndoBody): UndoBody {
+export function dropOldestUndoPage({ entries, ends, overflow }: UndoBody): UndoBody {
   const [oldest, ...rest] = overflow?.chunks[0] ?? [];
-  if (overflow === undefined || oldest === undefined) return emptyUndo;
+  if (overflow === undefined || oldest === undefined) return EMPTY_UNDO_BODY;
   const chunks = rest.length > 0 ? overflow.chunks.with(0, rest) : overflow.chunks.slice(1);
   const firstSlot = overflow.firstSlot + oldest.entries.length;
   return {

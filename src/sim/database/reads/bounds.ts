@@ -1,19 +1,19 @@
-import { isBefore, type Key } from '../ids.ts';
-import type { Comparison, Condition } from '../statements/select.ts';
-import { sameName, type Table } from '../statements/table.ts';
+import { isKeyBefore, type Key } from '../ids.ts';
+import type { ComparisonOperator, WhereCondition } from '../statements/select.ts';
+import { isSameName, type Table } from '../statements/table.ts';
 import type { KeyRange } from './tree.ts';
 
 /** A comparison that bounds a key, as all but `!=` do. */
-export interface Bound {
-  readonly is: Comparison;
+export interface KeyBound {
+  readonly is: ComparisonOperator;
   readonly value: Key;
 }
 
-const everything: KeyRange = { from: null, fromOpen: false, to: null, toOpen: false, next: null };
+const FULL_RANGE: KeyRange = { from: null, fromOpen: false, to: null, toOpen: false, next: null };
 
 /** The keys within all bounds; there may be none. */
-export function rangeWithin(bounds: readonly Bound[]): KeyRange {
-  let range = everything;
+export function rangeFromBounds(bounds: readonly KeyBound[]): KeyRange {
+  let range = FULL_RANGE;
   for (const { is, value } of bounds) {
     if (is === '=' || is === '>' || is === '>=') range = withLowerBound(range, value, is === '>');
     if (is === '=' || is === '<' || is === '<=') range = withUpperBound(range, value, is === '<');
@@ -22,13 +22,13 @@ export function rangeWithin(bounds: readonly Bound[]): KeyRange {
 }
 
 export function withLowerBound(range: KeyRange, from: Key, fromOpen: boolean): KeyRange {
-  if (range.from !== null && isBefore(from, range.from)) return range;
+  if (range.from !== null && isKeyBefore(from, range.from)) return range;
   const open = fromOpen || (range.from === from && range.fromOpen);
   return { ...range, from, fromOpen: open };
 }
 
 export function withUpperBound(range: KeyRange, to: Key, toOpen: boolean): KeyRange {
-  if (range.to !== null && isBefore(range.to, to)) return range;
+  if (range.to !== null && isKeyBefore(range.to, to)) return range;
   const open = toOpen || (range.to === to && range.toOpen);
   return { ...range, to, toOpen: open };
 }
@@ -36,14 +36,14 @@ export function withUpperBound(range: KeyRange, to: Key, toOpen: boolean): KeyRa
 /** The range of a WHERE that only bounds a key of whole numbers; null for any other. */
 export function simpleKeyRange(
   { columns, key }: Table,
-  where: readonly Condition[],
+  where: readonly WhereCondition[],
 ): KeyRange | null {
   const column = columns[key];
   if (column?.type.kind !== 'int' && column?.type.kind !== 'bigint') return null;
-  const isKeyBound = (condition: Condition): condition is Condition & Bound =>
+  const isKeyBound = (condition: WhereCondition): condition is WhereCondition & KeyBound =>
     'value' in condition &&
     typeof condition.value === 'number' &&
     condition.is !== '!=' &&
-    sameName(condition.column, column.name);
-  return where.every(isKeyBound) ? rangeWithin(where) : null;
+    isSameName(condition.column, column.name);
+  return where.every(isKeyBound) ? rangeFromBounds(where) : null;
 }

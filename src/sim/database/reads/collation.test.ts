@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { rankOf } from './collation.ts';
-import { isLike } from './like.ts';
+import { collationKey } from './collation.ts';
+import { matchesLike } from './like.ts';
 
 /** The root collation of Unicode, which MySQL's default is made from; without accents and case. */
 const root = new Intl.Collator('und', { sensitivity: 'base' });
@@ -19,7 +19,7 @@ it('has all of ASCII in the order of the collation', () => {
   const ascii = characters(0x20, 0x7f);
   for (const a of ascii)
     for (const b of ascii)
-      expect(`${a}${b} ${way(rankOf(a), rankOf(b))}`).toBe(
+      expect(`${a}${b} ${way(collationKey(a), collationKey(b))}`).toBe(
         `${a}${b} ${Math.sign(root.compare(a, b))}`,
       );
 });
@@ -27,7 +27,7 @@ it('has all of ASCII in the order of the collation', () => {
 it('takes the same Latin, Greek and Cyrillic letters for equal, but for a few that are rare', () => {
   const letters = characters(0x20, 0x500).filter((letter) => !RARE.includes(letter));
   const wrong = letters.filter((a) =>
-    letters.some((b) => (rankOf(a) === rankOf(b)) !== (root.compare(a, b) === 0)),
+    letters.some((b) => (collationKey(a) === collationKey(b)) !== (root.compare(a, b) === 0)),
   );
   expect(wrong.join('')).toBe('');
 });
@@ -39,8 +39,8 @@ it.each([
   ['ΟΔΟΣ', 'οδός'],
   ['Ёлка', 'елка'],
 ])('%s is %s', (a, b) => {
-  expect(rankOf(a)).toBe(rankOf(b));
-  expect(isLike(a, b, true)).toBe(a !== 'Straße' && a !== 'Ærø');
+  expect(collationKey(a)).toBe(collationKey(b));
+  expect(matchesLike(a, b, true)).toBe(a !== 'Straße' && a !== 'Ærø');
 });
 
 it.each([
@@ -49,5 +49,5 @@ it.each([
   ['🍰', '🍣'],
   ['', ' '],
 ])('“%s” is not “%s”', (a, b) => {
-  expect(rankOf(a)).not.toBe(rankOf(b));
+  expect(collationKey(a)).not.toBe(collationKey(b));
 });

@@ -3,10 +3,11 @@ import { isTextType } from '../statements/column-type.ts';
 import type { Table } from '../statements/table.ts';
 
 /** The order of ASCII in `utf8mb4_0900_ai_ci`; what is missing here counts for nothing there. */
-const ORDER = '\t\n\v\f\r _-,;:!?.\'"()[]{}@*/\\&#%`^+<=>|~$0123456789abcdefghijklmnopqrstuvwxyz';
+const ASCII_ORDER =
+  '\t\n\v\f\r _-,;:!?.\'"()[]{}@*/\\&#%`^+<=>|~$0123456789abcdefghijklmnopqrstuvwxyz';
 
 /** Letters that are others with a stroke, or two in one. */
-const ALIKE: Readonly<Record<string, string>> = {
+const LETTER_FOLDING: Readonly<Record<string, string>> = {
   ß: 'ss',
   æ: 'ae',
   œ: 'oe',
@@ -25,14 +26,14 @@ const ACCENTS = /(?<! |[Ии](?=\u0306))[\u0300-\u036f]+/g;
  * A text's rank in MySQL's default collation: those that it takes for equal have the same, and ranks are in
  * its order by code unit. Exact for ASCII, and but for the order for other Latin, Greek and Cyrillic letters.
  */
-export const rankOf = (text: string): string =>
+export const collationKey = (text: string): string =>
   text
     .normalize('NFKD')
     .replace(ACCENTS, '')
     .toLowerCase()
-    .replace(/[ßæœøđðłħς]/g, (letter) => ALIKE[letter] ?? letter)
+    .replace(/[ßæœøđðłħς]/g, (letter) => LETTER_FOLDING[letter] ?? letter)
     .replace(/[\0-\x7f]/g, (character) => {
-      const at = ORDER.indexOf(character);
+      const at = ASCII_ORDER.indexOf(character);
       return at < 0 ? '' : String.fromCharCode(at + 1);
     });
 
@@ -43,5 +44,5 @@ export function isCollated({ collated, columns, key }: Table, at: number): boole
 }
 
 /** What stands for a value in comparisons with others of its column. */
-export const ranked = <V extends Value>(value: V, collated: boolean): V | string =>
-  collated && typeof value === 'string' ? rankOf(value) : value;
+export const comparisonKey = <V extends Value>(value: V, collated: boolean): V | string =>
+  collated && typeof value === 'string' ? collationKey(value) : value;

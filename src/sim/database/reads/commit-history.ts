@@ -1,6 +1,6 @@
 import { type Lsn, SYSTEM_TXN, type TxnId } from '../ids.ts';
-import type { Draft } from '../pages/delta.ts';
-import { first, get, put, remove, type SortedMap } from '../sorted-map.ts';
+import type { DraftRecord } from '../pages/delta.ts';
+import { firstEntry, get, put, remove, type SortedMap } from '../sorted-map.ts';
 
 /**
  * What an instance knows of transactions that not every reader can take for granted: those active, and
@@ -14,10 +14,10 @@ export interface CommitHistory {
   readonly ends: SortedMap<Lsn, TxnId>;
 }
 
-export const emptyHistory: CommitHistory = { outcomes: null, ends: null };
+export const EMPTY_COMMIT_HISTORY: CommitHistory = { outcomes: null, ends: null };
 
 /** The commit LSN of a transaction, null while it is active or taken back, undefined once it is settled. */
-export function outcomeOf(history: CommitHistory, txn: TxnId): Lsn | null | undefined {
+export function commitLsnOf(history: CommitHistory, txn: TxnId): Lsn | null | undefined {
   return get(history.outcomes, txn);
 }
 
@@ -26,9 +26,9 @@ export function outcomeOf(history: CommitHistory, txn: TxnId): Lsn | null | unde
  * record commits it at that LSN. One that is taken back is seen by nobody, for as long as some reader
  * stands below its last compensating record, where pages still have what it wrote.
  */
-export function observe(
+export function updateCommitHistory(
   history: CommitHistory,
-  record: Pick<Draft, 'txn' | 'kind' | 'delta'> & { readonly lsn: Lsn },
+  record: Pick<DraftRecord, 'txn' | 'kind' | 'delta'> & { readonly lsn: Lsn },
 ): CommitHistory {
   const { txn, kind, lsn, delta } = record;
   if (txn === SYSTEM_TXN) return history;
@@ -36,21 +36,21 @@ export function observe(
   if (kind === 'commit') return { outcomes: put(outcomes, txn, lsn), ends: put(ends, lsn, txn) };
   if (delta.kind === 'end')
     return { outcomes: put(outcomes, txn, null), ends: put(ends, lsn, txn) };
-  return get(outcomes, txn) === null ? history : withActive(history, txn);
+  return get(outcomes, txn) === null ? history : withActiveTxn(history, txn);
 }
 
 /** The history with a transaction known to be active, such as one that a crash cut off. */
-export const withActive = ({ outcomes, ends }: CommitHistory, txn: TxnId): CommitHistory => ({
+export const withActiveTxn = ({ outcomes, ends }: CommitHistory, txn: TxnId): CommitHistory => ({
   outcomes: put(outcomes, txn, null),
   ends,
 });
 
-/** Forgets transactions that ended at or below `oldest`: all readers agree about them. */
-export function forget(history: CommitHistory, oldest: Lsn): CommitHistory {
+/** Forgets transactions that ended at or below `oldestReadLsn`: all readers agree about them. */
+export function pruneCommitHistory(history: CommitHistory, oldestReadLsn: Lsn): CommitHistory {
   let { outcomes, ends } = history;
   for (;;) {
-    const earliest = first(ends);
-    if (earliest === null || earliest.key > oldest) break;
+    const earliest = firstEntry(ends);
+    if (earliest === null || earliest.key > oldestReadLsn) break;
     ends = remove(ends, earliest.key);
     outcomes = remove(outcomes, earliest.value);
   }

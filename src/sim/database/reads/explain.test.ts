@@ -1,25 +1,28 @@
 import { describe, expect, it } from 'vitest';
 import type { Page } from '../pages/page.ts';
-import type { Condition } from '../statements/select.ts';
-import { insert, remove, World } from '../world.testkit.ts';
+import type { WhereCondition } from '../statements/select.ts';
+import { DatabaseHarness, insert, remove } from '../world.testkit.ts';
 import { parseExplainRows, type VisitedPage } from './explain.ts';
 
-const at = (is: '=' | '>=' | '<', value: number): Condition => ({ column: 'id', is, value });
+const at = (is: '=' | '>=' | '<', value: number): WhereCondition => ({ column: 'id', is, value });
 
-function asked(world: World, ...where: readonly Condition[]): readonly VisitedPage[] {
+function asked(
+  world: DatabaseHarness,
+  ...where: readonly WhereCondition[]
+): readonly VisitedPage[] {
   const table = { database: null, table: 'orders' };
-  const answer = world.ok(1, { kind: 'explain', of: { kind: 'delete', table, where } });
+  const answer = world.runOk(1, { kind: 'explain', of: { kind: 'delete', table, where } });
   return parseExplainRows(answer.kind === 'rows' ? answer.rows : []);
 }
 
 const rowsOf = ({ body }: Page) => (body.kind === 'leaf' ? body.rows : []);
-const pageWith = (world: World, key: number): number | undefined =>
+const pageWith = (world: DatabaseHarness, key: number): number | undefined =>
   world.leaves().find((leaf) => rowsOf(leaf).some((row) => row.key === key))?.no;
 
 describe('EXPLAIN', () => {
   it('leads down the tree to the page that has the row, and says who wrote it last', () => {
-    const world = new World().open(1);
-    world.ok(1, insert([1001, 'a pen']));
+    const world = new DatabaseHarness().open(1);
+    world.runOk(1, insert([1001, 'a pen']));
     const way = asked(world, at('=', 1001));
     expect(way.slice(0, -1).map(({ kind }) => kind)).toContain('branch');
     expect(way.at(-1)).toEqual({
@@ -32,22 +35,22 @@ describe('EXPLAIN', () => {
   });
 
   it('fetches the pages it lacks, and says which', () => {
-    const world = new World().open(1);
+    const world = new DatabaseHarness().open(1);
     expect(asked(world, at('=', 1010)).every(({ readFrom }) => readFrom === 'storage')).toBe(true);
     expect(asked(world, at('=', 1010)).every(({ readFrom }) => readFrom === 'cache')).toBe(true);
   });
 
   it('names the page where a row would be that is not there', () => {
-    const world = new World().open(1);
-    world.ok(1, insert([1001, 'a pen']));
+    const world = new DatabaseHarness().open(1);
+    world.runOk(1, insert([1001, 'a pen']));
     const page = pageWith(world, 1001);
-    world.ok(1, remove(1001));
+    world.runOk(1, remove(1001));
     const gone = { page, kind: 'leaf', rows: 0, transaction: null };
     expect(asked(world, at('=', 1001)).at(-1)).toMatchObject(gone);
   });
 
   it('names each page of a range once, in the order of the keys, through a cache that is too small', () => {
-    const world = new World({ cache: 16 }).open(1);
+    const world = new DatabaseHarness({ cache: 16 }).open(1);
     const leaves = world.leaves();
     const all = asked(world);
     expect(all.filter(({ kind }) => kind === 'leaf').map(({ page }) => page)).toEqual(
@@ -61,12 +64,12 @@ describe('EXPLAIN', () => {
   });
 
   it('goes to each key of a list, and names a page once that has several', () => {
-    const world = new World().open(1);
+    const world = new DatabaseHarness().open(1);
     const [first, , third] = world.leaves();
     const keys = [...rowsOf(first!).slice(0, 2), ...rowsOf(third!).slice(0, 1)].map(
       ({ key }) => key,
     );
-    const any = keys.map((key): readonly Condition[] => [at('=', Number(key))]);
+    const any = keys.map((key): readonly WhereCondition[] => [at('=', Number(key))]);
     const way = asked(world, { is: 'any', of: any }).filter(({ kind }) => kind === 'leaf');
     expect(way).toMatchObject([
       { page: first!.no, rows: 2 },
@@ -75,8 +78,8 @@ describe('EXPLAIN', () => {
   });
 
   it('is refused for what is not there', () => {
-    const world = new World().open(1);
+    const world = new DatabaseHarness().open(1);
     const of = { kind: 'delete', table: { database: null, table: 'parcels' }, where: [] } as const;
-    expect(world.refused(1, { kind: 'explain', of })).toContain('Table parcels does not exist');
+    expect(world.runFailing(1, { kind: 'explain', of })).toContain('Table parcels does not exist');
   });
 });

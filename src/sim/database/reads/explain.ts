@@ -4,8 +4,8 @@ import type { CatalogBody } from '../pages/page.ts';
 import type { Explain, QueryResult } from '../statements/statement.ts';
 import type { Table } from '../statements/table.ts';
 import { findTable } from './plan.ts';
-import type { Damage, GetPage, Miss } from './read-view.ts';
-import { type KeyRange, type LeafRows, rowsFrom } from './tree.ts';
+import type { GetPage, PageCorruption, PageMiss } from './read-view.ts';
+import { type KeyRange, type LeafRows, readLeafRows } from './tree.ts';
 import { planWhere } from './where.ts';
 
 /** A page on the way from a table's root to the rows that a statement looks at. */
@@ -23,7 +23,7 @@ export interface VisitedPage {
 const COLUMNS = ['page', 'kind', 'rows', 'transaction', 'read_from'];
 
 /** A search for pages under way: like any read it holds none of them. */
-export interface Survey {
+export interface ExplainScan {
   readonly table: Table;
   /** What is still to be gone through; null at the end. */
   readonly rest: KeyRange | null;
@@ -33,11 +33,11 @@ export interface Survey {
 }
 
 /** The part of a WHERE that concerns the key says which pages are looked at. */
-export function startSurvey(
+export function startExplainScan(
   { of }: Explain,
   catalog: CatalogBody,
   database: string | null,
-): Result<Survey> {
+): Result<ExplainScan> {
   const table = findTable(catalog, of.table, database);
   if (!table.ok) return table;
   const where = planWhere(table.value, of.where);
@@ -46,28 +46,28 @@ export function startSurvey(
 }
 
 /** A survey after one leaf more, or stopped at a page that is not at hand. */
-export function surveyOn(
-  survey: Survey,
+export function stepExplainScan(
+  scan: ExplainScan,
   range: KeyRange,
   getPage: GetPage,
-): { readonly survey: Survey; readonly stop: Miss | Damage | null } {
-  const leaf = rowsFrom(getPage, survey.table, range);
-  if (leaf.kind === 'damage') return { survey, stop: leaf };
+): { readonly scan: ExplainScan; readonly stop: PageMiss | PageCorruption | null } {
+  const leaf = readLeafRows(getPage, scan.table, range);
+  if (leaf.kind === 'damage') return { scan, stop: leaf };
   if (leaf.kind === 'miss') {
-    return { survey: { ...survey, fetched: [...survey.fetched, leaf.page] }, stop: leaf };
+    return { scan: { ...scan, fetched: [...scan.fetched, leaf.page] }, stop: leaf };
   }
-  const visited = newOn(leaf, survey);
-  const last = survey.pages.at(-1);
-  const [again] = visited;
+  const visited = newlyVisitedPages(leaf, scan);
+  const last = scan.pages.at(-1);
+  const [firstVisited] = visited;
   const pages =
-    last !== undefined && again !== undefined && last.page === again.page
-      ? [...survey.pages.slice(0, -1), together(last, again)]
-      : [...survey.pages, ...visited];
-  return { survey: { ...survey, rest: leaf.rest, pages }, stop: null };
+    last !== undefined && firstVisited !== undefined && last.page === firstVisited.page
+      ? [...scan.pages.slice(0, -1), mergeLeafVisits(last, firstVisited)]
+      : [...scan.pages, ...visited];
+  return { scan: { ...scan, rest: leaf.rest, pages }, stop: null };
 }
 
 /** A leaf that has rows of two ranges, as IN makes them. */
-const together = (before: VisitedPage, { rows, transaction }: VisitedPage): VisitedPage => ({
+const mergeLeafVisits = (before: VisitedPage, { rows, transaction }: VisitedPage): VisitedPage => ({
   ...before,
   rows: (before.rows ?? 0) + (rows ?? 0),
   transaction:
@@ -75,7 +75,10 @@ const together = (before: VisitedPage, { rows, transaction }: VisitedPage): Visi
 });
 
 /** Pages on the way to a leaf that earlier leaves have not led over. */
-function newOn({ path, rows }: LeafRows, { pages, fetched }: Survey): readonly VisitedPage[] {
+function newlyVisitedPages(
+  { path, rows }: LeafRows,
+  { pages, fetched }: ExplainScan,
+): readonly VisitedPage[] {
   const readFrom = (page: PageNo) => (fetched.includes(page) ? 'storage' : 'cache');
   const branches = path.branches.filter(({ no }) => pages.every(({ page }) => page !== no));
   const liveRows = rows.filter(({ deleted }) => !deleted);
@@ -94,16 +97,16 @@ function newOn({ path, rows }: LeafRows, { pages, fetched }: Survey): readonly V
       page: no,
       kind: 'leaf',
       rows: liveRows.length,
-      transaction: newest(liveRows),
+      transaction: newestTxn(liveRows),
       readFrom: readFrom(no),
     },
   ];
 }
 
-const newest = (rows: readonly Row[]): TxnId | null =>
+const newestTxn = (rows: readonly Row[]): TxnId | null =>
   rows.length === 0 ? null : Math.max(...rows.map(({ txn }) => txn));
 
-export const resultOfSurvey = ({ pages }: Survey): QueryResult => ({
+export const explainResult = ({ pages }: ExplainScan): QueryResult => ({
   kind: 'rows',
   columns: COLUMNS,
   rows: pages.map(({ page, kind, rows, transaction, readFrom }) => [

@@ -1,21 +1,21 @@
-import { isBefore, type Value } from '../ids.ts';
+import { isKeyBefore, type Value } from '../ids.ts';
 
 /** Below 0 when `a` comes first in ORDER BY, 0 when both are equal. NULL is lower than any value. */
-export function compared(a: Value, b: Value): number {
+export function compareValues(a: Value, b: Value): number {
   if (a === b) return 0;
   if (a === null || b === null) return a === null ? -1 : 1;
-  return isBefore(a, b) ? -1 : 1;
+  return isKeyBefore(a, b) ? -1 : 1;
 }
 
 /** The first of each kind. */
 export function distinctBy<T>(
   items: readonly T[],
-  kindOf: (item: T) => Value | readonly Value[],
+  keyOf: (item: T) => Value | readonly Value[],
 ): readonly T[] {
   const seen = new Map<string, T>();
   for (const item of items) {
-    const kind = JSON.stringify(kindOf(item));
-    if (!seen.has(kind)) seen.set(kind, item);
+    const key = JSON.stringify(keyOf(item));
+    if (!seen.has(key)) seen.set(key, item);
   }
   return [...seen.values()];
 }

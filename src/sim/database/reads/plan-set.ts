@@ -1,15 +1,20 @@
 import { err, ok, type Result } from '../../engine/result.ts';
 import type { Row, Value } from '../ids.ts';
 import { isNumberType } from '../statements/column-type.ts';
-import { converted, lazyValueConversion, shownOf, storedIn } from '../statements/column-value.ts';
-import type { Assignment, Term } from '../statements/statement.ts';
-import { type Column, sameName, type Table } from '../statements/table.ts';
-import { type Circumstances, evaluateForColumn } from './given.ts';
-import { columnIndex } from './plan.ts';
+import {
+  coerceToColumnType,
+  lazyValueConversion,
+  toDisplayValue,
+  toStoredValue,
+} from '../statements/column-value.ts';
+import type { ArithmeticExpr, Assignment } from '../statements/statement.ts';
+import { type Column, isSameName, type Table } from '../statements/table.ts';
+import { type EvalContext, evaluateForColumn } from './given.ts';
+import { findColumnIndex } from './plan.ts';
 import { lazyQueries } from './read.ts';
 
 /** An assignment with its columns found. */
-export interface Setter {
+export interface PlannedAssignment {
   readonly column: number;
   /** The column it begins from; null when the value is all. */
   readonly of: number | null;
@@ -17,84 +22,93 @@ export interface Setter {
   /** That column is of the row that was to be inserted. */
   readonly inserted?: true;
   /** What is calculated, in place of the above. */
-  readonly term?: Term;
+  readonly term?: ArithmeticExpr;
   /** ON UPDATE CURRENT_TIMESTAMP. */
   readonly renews?: true;
 }
 
 /** Finds the columns of SET and checks what can be checked before any row is seen. */
-export function planSet(
+export function planSetClause(
   table: Table,
   set: readonly Assignment[],
-  when: Circumstances,
-): Result<readonly Setter[]> {
-  const setters: Setter[] = [];
+  context: EvalContext,
+): Result<readonly PlannedAssignment[]> {
+  const setters: PlannedAssignment[] = [];
   for (const assignment of set) {
-    const setter = planAssignment(table, assignment, when);
+    const setter = planAssignment(table, assignment, context);
     if (!setter.ok) return setter;
     setters.push(setter.value);
   }
-  return ok(setters.length === 0 ? setters : [...setters, ...renewing(table, setters, when)]);
+  return ok(
+    setters.length === 0
+      ? setters
+      : [...setters, ...onUpdateTimestampSetters(table, setters, context)],
+  );
 }
 
 /** Columns with ON UPDATE CURRENT_TIMESTAMP, where SET leaves them out. */
-function renewing(
+function onUpdateTimestampSetters(
   table: Table,
-  setters: readonly Setter[],
-  { atUs }: Circumstances,
-): readonly Setter[] {
+  setters: readonly PlannedAssignment[],
+  { atUs }: EvalContext,
+): readonly PlannedAssignment[] {
   return table.columns.flatMap((column, at) => {
     if (!column.renews || setters.some((setter) => setter.column === at)) return [];
-    const now = storedIn(column, lazyValueConversion.module.clockText(atUs));
+    const now = toStoredValue(column, lazyValueConversion.module.simTimeToDateTime(atUs));
     return now.ok ? [{ column: at, of: null, value: now.value, renews: true as const }] : [];
   });
 }
 
-function planAssignment(table: Table, assignment: Assignment, when: Circumstances): Result<Setter> {
-  const at = columnIndex(table, assignment.column);
+function planAssignment(
+  table: Table,
+  assignment: Assignment,
+  context: EvalContext,
+): Result<PlannedAssignment> {
+  const at = findColumnIndex(table, assignment.column);
   if (!at.ok) return at;
   const column = table.columns[at.value];
   // `id = id` is how an upsert is told to do nothing.
   const isSelfAssignment =
-    'of' in assignment && assignment.plus === 0 && sameName(assignment.of, assignment.column);
-  if (column === undefined || (at.value === table.key && !(when.byManual && isSelfAssignment))) {
+    'of' in assignment && assignment.plus === 0 && isSameName(assignment.of, assignment.column);
+  if (column === undefined || (at.value === table.key && !(context.byManual && isSelfAssignment))) {
     return err(`The primary key cannot be changed: delete the row and insert a new one.`);
   }
   if ('term' in assignment) {
     const { term } = assignment;
-    const found = lazyQueries.module.checkTerm(table, term);
+    const found = lazyQueries.module.validateSetExpression(table, term);
     return found.ok ? ok({ column: at.value, of: null, value: null, term }) : found;
   }
-  if (!('value' in assignment)) return planCopy(table, assignment, at.value, column);
-  const input = evaluateForColumn(column, assignment.value, when);
-  const value = storedIn(
+  if (!('value' in assignment)) return planColumnCopy(table, assignment, at.value, column);
+  const input = evaluateForColumn(column, assignment.value, context);
+  const value = toStoredValue(
     column,
-    input === undefined ? shownOf(column.type, column.default) : input,
+    input === undefined ? toDisplayValue(column.type, column.default) : input,
     table.collated === true,
   );
   return value.ok ? ok({ column: at.value, of: null, value: value.value }) : value;
 }
 
 /** What begins from another column, or from the same one. */
-function planCopy(
+function planColumnCopy(
   table: Table,
   assignment: Exclude<Assignment, { readonly value: unknown } | { readonly term: unknown }>,
   at: number,
   column: Column,
-): Result<Setter> {
+): Result<PlannedAssignment> {
   const isInserted = 'inserted' in assignment;
   const name = isInserted ? assignment.inserted : assignment.of;
-  const of = columnIndex(table, name);
-  if (!of.ok) return of;
-  if (isInserted) return ok({ column: at, of: of.value, value: 0, inserted: true });
+  const sourceIndex = findColumnIndex(table, name);
+  if (!sourceIndex.ok) return sourceIndex;
+  if (isInserted) return ok({ column: at, of: sourceIndex.value, value: 0, inserted: true });
   const { plus } = assignment;
-  const source = table.columns[of.value] ?? column;
+  const source = table.columns[sourceIndex.value] ?? column;
   const problem = table.collated
     ? null
-    : lazyValueConversion.module.problemOfCopied(column, source, name);
+    : lazyValueConversion.module.validateLegacyColumnCopy(column, source, name);
   if (problem !== null) return err(problem);
   const types = [column.type, source.type];
-  if (plus === 0 || types.every(isNumberType)) return ok({ column: at, of: of.value, value: plus });
+  if (plus === 0 || types.every(isNumberType))
+    return ok({ column: at, of: sourceIndex.value, value: plus });
   return err(`Only numbers can be added: ${column.name} and ${name} must be numeric columns.`);
 }
 
@@ -102,26 +116,27 @@ function planCopy(
  * A row's values after SET, or why a column cannot hold them. `inserted`: those VALUES(…) speaks of. By the manual each
  * assignment sees those to its left, and null stands for a row that stays as it is.
  */
-export function afterSet(
+export function applySetClause(
   table: Table,
   row: Row,
-  setters: readonly Setter[],
+  setters: readonly PlannedAssignment[],
   byManual: boolean,
   inserted: readonly Value[] = row.values,
 ): Result<readonly Value[] | null> {
   const values = row.values.slice();
   for (const setter of setters) {
-    const next = setOne(table, setter, byManual, byManual ? values : row.values, inserted);
+    const next = evaluateSetter(table, setter, byManual, byManual ? values : row.values, inserted);
     if (!next.ok) return next;
     values[setter.column] = next.value;
   }
-  const isSame = ({ column, renews }: Setter) => renews || values[column] === row.values[column];
+  const isSame = ({ column, renews }: PlannedAssignment) =>
+    renews || values[column] === row.values[column];
   return ok(byManual && setters.every(isSame) ? null : values);
 }
 
-function setOne(
+function evaluateSetter(
   table: Table,
-  setter: Setter,
+  setter: PlannedAssignment,
   byManual: boolean,
   row: readonly Value[],
   inserted: readonly Value[],
@@ -131,17 +146,21 @@ function setOne(
   if (column === undefined || (of === null && term === undefined)) return ok(value);
   const input =
     term === undefined
-      ? ok(copied(table, setter, setter.inserted ? inserted : row))
-      : lazyQueries.module.termIn(table, term, row, inserted);
+      ? ok(copiedValue(table, setter, setter.inserted ? inserted : row))
+      : lazyQueries.module.evaluateSetExpression(table, term, row, inserted);
   if (!input.ok) return input;
-  return storedIn(column, byManual ? converted(column, input.value) : input.value);
+  return toStoredValue(column, byManual ? coerceToColumnType(column, input.value) : input.value);
 }
 
-function copied({ columns }: Table, { of, value }: Setter, from: readonly Value[]): Value {
+function copiedValue(
+  { columns }: Table,
+  { of, value }: PlannedAssignment,
+  from: readonly Value[],
+): Value {
   const source = of === null ? undefined : columns[of];
   if (of === null || source === undefined) return value;
   const old = from[of] ?? null;
   return value === 0
-    ? shownOf(source.type, old)
-    : lazyValueConversion.module.sumOf(source.type, old, value);
+    ? toDisplayValue(source.type, old)
+    : lazyValueConversion.module.addToStoredValue(source.type, old, value);
 }

@@ -1,20 +1,25 @@
 import { err, ok, type Result } from '../../engine/result.ts';
 import type { CatalogBody } from '../pages/page.ts';
 import type { TableName } from '../statements/table.ts';
-import { type Comparing, type DatabaseEntry, sameName, type Table } from '../statements/table.ts';
+import {
+  type ComparisonOptions,
+  type DatabaseEntry,
+  isSameName,
+  type Table,
+} from '../statements/table.ts';
 
-const list = (names: readonly string[]): string => names.join(', ') || 'none';
+const formatNames = (names: readonly string[]): string => names.join(', ') || 'none';
 
 /** The catalogue's entry of a database, or a sentence that names those there are. */
 export function findDatabase(catalog: CatalogBody, name: string): Result<DatabaseEntry> {
-  const found = catalog.databases.find((each) => sameName(each.name, name));
+  const found = catalog.databases.find((each) => isSameName(each.name, name));
   if (found !== undefined) return ok(found);
   const names = catalog.databases.map((each) => each.name);
-  return err(`Database ${name} does not exist. Available databases: ${list(names)}.`);
+  return err(`Database ${name} does not exist. Available databases: ${formatNames(names)}.`);
 }
 
 /** The database a statement means: the one it names, or the session's. */
-export function databaseOf(
+export function resolveDatabase(
   catalog: CatalogBody,
   named: string | null,
   current: string | null,
@@ -30,33 +35,33 @@ export function findTable(
   name: TableName,
   current: string | null,
 ): Result<Table> {
-  const database = databaseOf(catalog, name.database, current);
+  const database = resolveDatabase(catalog, name.database, current);
   if (!database.ok) return database;
-  const found = database.value.tables.find((each) => sameName(each.name, name.table));
+  const found = database.value.tables.find((each) => isSameName(each.name, name.table));
   if (found !== undefined) return ok(catalog.collated ? asCollated(found, catalog) : found);
-  const names = list(database.value.tables.map((each) => each.name));
+  const names = formatNames(database.value.tables.map((each) => each.name));
   return err(
     `Table ${name.table} does not exist in database ${database.value.name}. Available tables: ${names}.`,
   );
 }
 
-const collated = new WeakMap<Table, Table>();
+const collatedTables = new WeakMap<Table, Table>();
 
 /** The table as one whose text is collated: made once, because every statement asks for it. */
-function asCollated(table: Table, { exactTimes }: Comparing): Table {
-  let made = collated.get(table);
+function asCollated(table: Table, { exactTimes }: ComparisonOptions): Table {
+  let cached = collatedTables.get(table);
   // The tables that a volume begins with are shared by runs of all engines.
-  if (made === undefined || made.exactTimes !== exactTimes) {
-    made = { ...table, collated: true, ...(exactTimes && { exactTimes }) };
-    collated.set(table, made);
+  if (cached === undefined || cached.exactTimes !== exactTimes) {
+    cached = { ...table, collated: true, ...(exactTimes && { exactTimes }) };
+    collatedTables.set(table, cached);
   }
-  return made;
+  return cached;
 }
 
 /** Where a column stands in a table's rows, or a sentence that names those there are. */
-export function columnIndex(table: Table, name: string): Result<number> {
-  const at = table.columns.findIndex((column) => sameName(column.name, name));
+export function findColumnIndex(table: Table, name: string): Result<number> {
+  const at = table.columns.findIndex((column) => isSameName(column.name, name));
   if (at >= 0) return ok(at);
-  const names = list(table.columns.map((column) => column.name));
+  const names = formatNames(table.columns.map((column) => column.name));
   return err(`Table ${table.name} has no column ${name}. Available columns: ${names}.`);
 }

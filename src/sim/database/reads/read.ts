@@ -4,30 +4,30 @@ import { checkLoopLimit } from '../../engine/stall.ts';
 import type { Row, Value } from '../ids.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import { type CatalogBody, catalogBodyOf } from '../pages/page.ts';
-import { shownOf } from '../statements/column-value.ts';
-import type { Show } from '../statements/definition.ts';
-import { widened } from '../statements/schema.ts';
+import { toDisplayValue } from '../statements/column-value.ts';
+import type { ShowStatement } from '../statements/definition.ts';
+import { padRowToSchema } from '../statements/schema.ts';
 import type { QueryResult, Statement } from '../statements/statement.ts';
 import type { Table } from '../statements/table.ts';
 import type { ResultPlan } from './answer.ts';
-import type { Check } from './check.ts';
-import type { Survey } from './explain.ts';
-import type { Circumstances } from './given.ts';
+import type { RowFilter } from './check.ts';
+import type { ExplainScan } from './explain.ts';
+import type { EvalContext } from './given.ts';
 import { findDatabase, findTable } from './plan.ts';
 import {
-  type Damage,
   type GetPage,
-  type Miss,
+  type PageCorruption,
+  type PageMiss,
   type ReadView,
   visibleVersion,
 } from './read-view.ts';
-import { isSelected, select } from './selection.ts';
-import { after, type KeyRange, rowsFrom } from './tree.ts';
+import { isRowSelected, planRowSelection } from './selection.ts';
+import { type KeyRange, rangeAfterKey, readLeafRows } from './tree.ts';
 
 type Select = Extract<Statement, { readonly kind: 'select' }>;
 export type ReadStatement =
   | Extract<Statement, { readonly kind: 'select' | 'values' | 'explain' | 'use' }>
-  | Show;
+  | ShowStatement;
 
 /** What the built-in workload never asks for: it reads rows as they are. */
 export const lazyQueries = new Lazy<
@@ -40,14 +40,14 @@ export const lazyQueries = new Lazy<
 >();
 
 /** Rows found so far, the latest first: a list that grows by one and shares the rest. */
-interface Found {
+interface FoundRows {
   readonly values: readonly Value[];
-  readonly before: Found | null;
+  readonly before: FoundRows | null;
 }
 
 interface Scan {
   readonly table: Table;
-  readonly checks: readonly Check[];
+  readonly checks: readonly RowFilter[];
   /** null: the rows as they are. */
   readonly answer: ResultPlan | null;
   /** What is still to be read; null at the end. */
@@ -55,32 +55,32 @@ interface Scan {
   /** So many rows are enough; null when all have to be seen. */
   readonly enough: number | null;
   readonly count: number;
-  readonly found: Found | null;
+  readonly found: FoundRows | null;
 }
 
 /**
  * A reading statement under way. It holds no page: between two calls any page may leave the cache, so a
  * cache smaller than the table is enough.
  */
-export interface ReadWork {
+export interface ReadState {
   readonly statement: ReadStatement;
   readonly database: string | null;
   readonly scan: Scan | null;
   /** The same for an EXPLAIN. */
-  readonly survey?: Survey;
+  readonly survey?: ExplainScan;
 }
 
 export type ReadProgress =
   /** Fetch the page as of a point at or above the view's, then go on with `work`. */
-  | { readonly kind: 'miss'; readonly page: number; readonly work: ReadWork }
+  | { readonly kind: 'miss'; readonly page: number; readonly work: ReadState }
   | { readonly kind: 'done'; readonly result: QueryResult }
   | { readonly kind: 'failed'; readonly problem: string };
 
-type ReadStep = ReadProgress | { readonly kind: 'on'; readonly work: ReadWork };
+type ReadStep = ReadProgress | { readonly kind: 'on'; readonly work: ReadState };
 
-export const ONLY_INSTANCES = 'This statement runs only on the writer or a read replica.';
+export const INSTANCE_ONLY_ERROR = 'This statement runs only on the writer or a read replica.';
 
-export function isRead(statement: Statement): statement is ReadStatement {
+export function isReadStatement(statement: Statement): statement is ReadStatement {
   return /^(select|values|explain|use|describe|show-.*)$/.test(statement.kind);
 }
 
@@ -88,29 +88,31 @@ export function isRead(statement: Statement): statement is ReadStatement {
  * Starts a statement on a read replica, in the session's current database. A statement that writes, or
  * belongs to a writing transaction, is refused with a sentence.
  */
-export function startSelect(
+export function startReplicaRead(
   statement: Statement,
   database: string | null,
-  when: Circumstances,
-): Result<ReadWork> {
-  if (statement.kind === 'system') return err(ONLY_INSTANCES);
-  if (!isRead(statement)) {
+  context: EvalContext,
+): Result<ReadState> {
+  if (statement.kind === 'system') return err(INSTANCE_ONLY_ERROR);
+  if (!isReadStatement(statement)) {
     return err('This is a read replica: send writes to the writer endpoint.');
   }
   if (statement.kind === 'select' && statement.lock) {
     return err('Only the writer can lock rows: send this statement to the writer endpoint.');
   }
-  return ok(startRead(statement, database, when));
+  return ok(startRead(statement, database, context));
 }
 
 /** A statement that reads only, with nothing of it read yet. */
 export const startRead = (
   statement: ReadStatement,
   database: string | null,
-  when: Circumstances,
-): ReadWork => ({
+  context: EvalContext,
+): ReadState => ({
   statement:
-    statement.kind === 'values' ? lazyQueries.module.settled(statement, database, when) : statement,
+    statement.kind === 'values'
+      ? lazyQueries.module.evaluateSelectValues(statement, database, context)
+      : statement,
   database,
   scan: null,
 });
@@ -120,23 +122,23 @@ export const startRead = (
  * replicas; `view` must keep its `lsn` from call to call, while its history is always the current one.
  * `getPage` answers images at or above the view's LSN: undo leads back from there (SIGMOD'18 §3.4).
  */
-export function advanceSelect(start: ReadWork, getPage: GetPage, view: ReadView): ReadProgress {
+export function advanceRead(start: ReadState, getPage: GetPage, view: ReadView): ReadProgress {
   let work = start;
   for (let steps = 0; ; steps++) {
     checkLoopLimit(steps, 'a read');
-    const step = stepSelect(work, getPage, view);
+    const step = stepRead(work, getPage, view);
     if (step.kind !== 'on') return step;
     work = step.work;
   }
 }
 
 /** Reads one leaf further, or as far into it as the pages at hand allow. */
-export function stepSelect(work: ReadWork, getPage: GetPage, view: ReadView): ReadStep {
-  if (work.scan !== null) return scanOn(work, work.scan, getPage, view);
-  if (work.survey) return goThrough(work, work.survey, getPage);
+export function stepRead(work: ReadState, getPage: GetPage, view: ReadView): ReadStep {
+  if (work.scan !== null) return stepScan(work, work.scan, getPage, view);
+  if (work.survey) return stepExplain(work, work.survey, getPage);
   const { statement, database } = work;
   if (statement.kind === 'values')
-    return toReadProgress(ok(lazyQueries.module.valuesOf(statement)));
+    return toReadProgress(ok(lazyQueries.module.selectValuesResult(statement)));
   const page = getPage(CATALOG_PAGE);
   if (page === undefined) return { kind: 'miss', page: CATALOG_PAGE, work };
   const catalog = catalogBodyOf(page);
@@ -144,7 +146,7 @@ export function stepSelect(work: ReadWork, getPage: GetPage, view: ReadView): Re
     case 'use':
       return toReadProgress(selectDatabase(catalog, statement.database));
     case 'explain': {
-      const survey = lazyQueries.module.startSurvey(statement, catalog, database);
+      const survey = lazyQueries.module.startExplainScan(statement, catalog, database);
       return survey.ok
         ? { kind: 'on', work: { ...work, survey: survey.value } }
         : { kind: 'failed', problem: survey.problem };
@@ -156,7 +158,7 @@ export function stepSelect(work: ReadWork, getPage: GetPage, view: ReadView): Re
         : { kind: 'failed', problem: scan.problem };
     }
     default:
-      return toReadProgress(lazyQueries.module.shown(statement, catalog, database));
+      return toReadProgress(lazyQueries.module.executeShow(statement, catalog, database));
   }
 }
 
@@ -172,11 +174,11 @@ function selectDatabase(catalog: CatalogBody, name: string): Result<QueryResult>
   return ok({ kind: 'done', changed: 0, says: `Now using database ${found.value.name}.` });
 }
 
-function scanOn(work: ReadWork, scan: Scan, getPage: GetPage, view: ReadView): ReadStep {
+function stepScan(work: ReadState, scan: Scan, getPage: GetPage, view: ReadView): ReadStep {
   if (scan.rest === null || scan.count === scan.enough) {
-    return { kind: 'done', result: resultOf(scan) };
+    return { kind: 'done', result: scanResult(scan) };
   }
-  const step = nextLeaf(scan, scan.rest, getPage, view);
+  const step = scanLeaf(scan, scan.rest, getPage, view);
   if (step.stop?.kind === 'damage') return { kind: 'failed', problem: step.stop.problem };
   const { statement, database } = work;
   const next = { statement, database, scan: step.scan };
@@ -185,37 +187,37 @@ function scanOn(work: ReadWork, scan: Scan, getPage: GetPage, view: ReadView): R
     : { kind: 'on', work: next };
 }
 
-function goThrough(work: ReadWork, before: Survey, getPage: GetPage): ReadStep {
+function stepExplain(work: ReadState, before: ExplainScan, getPage: GetPage): ReadStep {
   if (before.rest === null)
-    return { kind: 'done', result: lazyQueries.module.resultOfSurvey(before) };
-  const { survey, stop } = lazyQueries.module.surveyOn(before, before.rest, getPage);
+    return { kind: 'done', result: lazyQueries.module.explainResult(before) };
+  const { scan, stop } = lazyQueries.module.stepExplainScan(before, before.rest, getPage);
   if (stop?.kind === 'damage') return { kind: 'failed', problem: stop.problem };
-  const next = { ...work, survey };
+  const next = { ...work, survey: scan };
   return stop ? { kind: 'miss', page: stop.page, work: next } : { kind: 'on', work: next };
 }
 
 /** A scan after one leaf, or as far into it as it came. */
-interface Through {
+interface LeafScanResult {
   readonly scan: Scan;
-  readonly stop: Miss | Damage | null;
+  readonly stop: PageMiss | PageCorruption | null;
 }
 
-function nextLeaf(start: Scan, range: KeyRange, getPage: GetPage, view: ReadView): Through {
-  const leaf = rowsFrom(getPage, start.table, range);
+function scanLeaf(start: Scan, range: KeyRange, getPage: GetPage, view: ReadView): LeafScanResult {
+  const leaf = readLeafRows(getPage, start.table, range);
   if (leaf.kind !== 'rows') return { scan: start, stop: leaf };
   let scan = start;
   for (const row of leaf.rows) {
     if (scan.count === scan.enough) break;
     const version = visibleVersion(view, row, getPage);
     if (version !== null && 'kind' in version) return { scan, stop: version };
-    scan = withRow(scan, row, version && widened(version, scan.table.schema));
+    scan = withRow(scan, row, version && padRowToSchema(version, scan.table.schema));
   }
   return { scan: { ...scan, rest: leaf.rest }, stop: null };
 }
 
 function withRow(scan: Scan, row: Row, version: Row | null): Scan {
-  const rest = scan.rest === null ? null : after(scan.rest, row.key);
-  if (version === null || !isSelected(version.values, scan.checks)) return { ...scan, rest };
+  const rest = scan.rest === null ? null : rangeAfterKey(scan.rest, row.key);
+  if (version === null || !isRowSelected(version.values, scan.checks)) return { ...scan, rest };
   const found = { values: version.values, before: scan.found };
   return { ...scan, rest, count: scan.count + 1, found };
 }
@@ -228,26 +230,26 @@ function startScan(
 ): Result<Scan> {
   const found = findTable(catalog, statement.table, database);
   const hasChanged = found.ok && (found.value.since || found.value.schema);
-  const table = hasChanged ? lazyQueries.module.seenTable(found.value, view) : found;
+  const table = hasChanged ? lazyQueries.module.visibleTable(found.value, view) : found;
   if (!table.ok) return table;
-  const where = select(table.value, statement.where);
+  const where = planRowSelection(table.value, statement.where);
   if (!where.ok) return where;
   const { columns, order, offset, distinct, limit } = statement;
-  const asTheyAre = columns === 'all' && !order && !offset && !distinct;
-  const answer = asTheyAre ? ok(null) : lazyQueries.module.planResult(table.value, statement);
+  const isSelectStar = columns === 'all' && !order && !offset && !distinct;
+  const answer = isSelectStar ? ok(null) : lazyQueries.module.planResult(table.value, statement);
   if (!answer.ok) return answer;
   return ok({
     table: table.value,
     checks: where.value.checks,
     answer: answer.value,
     rest: where.value.range,
-    enough: answer.value ? lazyQueries.module.enoughRows(answer.value) : limit,
+    enough: answer.value ? lazyQueries.module.scanRowLimit(answer.value) : limit,
     count: 0,
     found: null,
   });
 }
 
-function resultOf({ table, answer, found }: Scan): QueryResult {
+function scanResult({ table, answer, found }: Scan): QueryResult {
   const rows: (readonly Value[])[] = [];
   for (let each = found; each !== null; each = each.before) rows.push(each.values);
   rows.reverse();
@@ -256,6 +258,6 @@ function resultOf({ table, answer, found }: Scan): QueryResult {
   return {
     kind: 'rows',
     columns: columns.map(({ name }) => name),
-    rows: rows.map((row) => columns.map(({ type }, i) => shownOf(type, row[i] ?? null))),
+    rows: rows.map((row) => columns.map(({ type }, i) => toDisplayValue(type, row[i] ?? null))),
   };
 }

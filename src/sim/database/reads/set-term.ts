@@ -1,30 +1,30 @@
 import { ok, type Result } from '../../engine/result.ts';
 import type { Value } from '../ids.ts';
-import { calculated } from '../statements/arithmetic.ts';
-import type { Term } from '../statements/statement.ts';
-import { sameName, type Table } from '../statements/table.ts';
-import { shownOf } from '../statements/typed-value.ts';
-import { columnIndex } from './plan.ts';
+import { evaluateArithmetic } from '../statements/arithmetic.ts';
+import type { ArithmeticExpr } from '../statements/statement.ts';
+import { isSameName, type Table } from '../statements/table.ts';
+import { toDisplayValue } from '../statements/typed-value.ts';
+import { findColumnIndex } from './plan.ts';
 
 /** Finds the columns that a term of SET speaks of, or says which is missing. */
-export function checkTerm(table: Table, term: Term): Result<unknown> {
+export function validateSetExpression(table: Table, term: ArithmeticExpr): Result<unknown> {
   if (typeof term !== 'object' || term === null) return ok(null);
-  if (!('op' in term)) return columnIndex(table, 'of' in term ? term.of : term.inserted);
-  const left = checkTerm(table, term.left);
-  return left.ok ? checkTerm(table, term.right) : left;
+  if (!('op' in term)) return findColumnIndex(table, 'of' in term ? term.of : term.inserted);
+  const left = validateSetExpression(table, term.left);
+  return left.ok ? validateSetExpression(table, term.right) : left;
 }
 
 /** What it comes to for a row. */
-export const termIn = (
+export const evaluateSetExpression = (
   { columns }: Table,
-  term: Term,
+  term: ArithmeticExpr,
   row: readonly Value[],
   inserted: readonly Value[],
 ): Result<Value> =>
-  calculated(term, 'stored', (operand) => {
+  evaluateArithmetic(term, 'stored', (operand) => {
     const [name, values] = 'of' in operand ? [operand.of, row] : [operand.inserted, inserted];
-    const at = columns.findIndex((column) => sameName(column.name, name));
+    const at = columns.findIndex((column) => isSameName(column.name, name));
     const type = columns[at]?.type;
-    const value = type ? shownOf(type, values[at] ?? null) : null;
+    const value = type ? toDisplayValue(type, values[at] ?? null) : null;
     return { value, isDouble: type?.kind === 'double' };
   });

@@ -1,21 +1,24 @@
-import type { QueryResult, Values } from '../statements/statement.ts';
-import { type Circumstances, resolved } from './given.ts';
+import type { QueryResult, SelectValues } from '../statements/statement.ts';
+import { type EvalContext, evaluateValueExpr } from './given.ts';
 
 /** SELECT without a table, with what depends on the moment as it is now. */
-export const settled = (
-  { columns }: Values,
+export const evaluateSelectValues = (
+  { columns }: SelectValues,
   database: string | null,
-  when: Circumstances,
-): Values => ({
+  context: EvalContext,
+): SelectValues => ({
   kind: 'values',
   columns: columns.map(({ value, as }) => {
     if (typeof value !== 'object' || value === null) return { value, as };
-    return { value: value.is === 'database' ? database : (resolved(value, when) ?? null), as };
+    return {
+      value: value.is === 'database' ? database : (evaluateValueExpr(value, context) ?? null),
+      as,
+    };
   }),
 });
 
 /** What it answers, once it is settled. */
-export const valuesOf = ({ columns }: Values): QueryResult => ({
+export const selectValuesResult = ({ columns }: SelectValues): QueryResult => ({
   kind: 'rows',
   columns: columns.map(({ as }) => as),
   rows: [columns.map(({ value }) => (typeof value === 'object' ? null : value))],

@@ -11,14 +11,16 @@ export const lazyValueConversion = new Lazy<
 >();
 
 /** What a row keeps for a value as SQL writes it, or why the column cannot hold it. */
-export const storedIn = (column: Column, literal: Value, converts = true): Result<Value> =>
+export const toStoredValue = (column: Column, literal: Value, converts = true): Result<Value> =>
   isStoredAsIs(column, literal)
     ? ok(literal)
-    : lazyValueConversion.module.storedIn(column, literal, converts);
+    : lazyValueConversion.module.toStoredValue(column, literal, converts);
 
 /** What MySQL makes of a value before it looks whether the column can hold it. */
-export const converted = (column: Column, literal: Value): Value =>
-  isStoredAsIs(column, literal) ? literal : lazyValueConversion.module.converted(column, literal);
+export const coerceToColumnType = (column: Column, literal: Value): Value =>
+  isStoredAsIs(column, literal)
+    ? literal
+    : lazyValueConversion.module.coerceToColumnType(column, literal);
 
 function isStoredAsIs({ type }: Column, literal: Value): boolean {
   if (type.kind === 'bigint') return Number.isSafeInteger(literal) && !type.unsigned;
@@ -26,11 +28,11 @@ function isStoredAsIs({ type }: Column, literal: Value): boolean {
 }
 
 /** What a column's values are compared with for a value in a WHERE, or why there is nothing to compare. */
-export const comparableIn = (column: Column, literal: Key, converts: boolean): Result<Key> =>
+export const toComparableValue = (column: Column, literal: Key, converts: boolean): Result<Key> =>
   isStoredAsIs(column, literal)
     ? ok(literal)
-    : lazyValueConversion.module.comparableIn(column, literal, converts);
+    : lazyValueConversion.module.toComparableValue(column, literal, converts);
 
 /** What people see of what a row keeps. */
-export const shownOf = (type: Column['type'], value: Value): Value =>
-  type.kind === 'decimal' ? lazyValueConversion.module.shownOf(type, value) : value;
+export const toDisplayValue = (type: Column['type'], value: Value): Value =>
+  type.kind === 'decimal' ? lazyValueConversion.module.toDisplayValue(type, value) : value;

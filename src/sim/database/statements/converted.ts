@@ -1,15 +1,15 @@
 import type { Value } from '../ids.ts';
-import { roundToInteger, withoutExponent } from './arithmetic.ts';
+import { expandExponent, roundToInteger } from './arithmetic.ts';
 import { INTEGER_MAX_VALUES } from './column-type.ts';
-import { roundedTime } from './date-text.ts';
+import { roundDateTime } from './date-text.ts';
 import type { Column } from './table.ts';
 
 /** A day with other signs between its numbers, or none. */
-const dashed = (text: string): string =>
+const normalizeDateSeparators = (text: string): string =>
   text.replace(/^\s*(\d{4})(?:[/.](\d\d?)[/.](\d\d?)|(\d\d)(\d\d))(?!\d)/, '$1-$2$4-$3$5');
 
 /** What MySQL makes of a value before it looks whether the column can hold it. */
-export function converted({ type }: Column, value: Value): Value {
+export function coerceToColumnType({ type }: Column, value: Value): Value {
   if (value === null) return null;
   const text = String(value);
   switch (type.kind) {
@@ -19,12 +19,12 @@ export function converted({ type }: Column, value: Value): Value {
         : value;
     case 'date':
       // Only a time may follow the day.
-      return roundedTime(dashed(text), 0) ?? '';
+      return roundDateTime(normalizeDateSeparators(text), 0) ?? '';
     case 'datetime':
     case 'timestamp':
-      return roundedTime(dashed(text), type.fraction ?? 0) ?? '';
+      return roundDateTime(normalizeDateSeparators(text), type.fraction ?? 0) ?? '';
     case 'decimal':
-      return withoutExponent(text);
+      return expandExponent(text);
     default:
       return type.kind in INTEGER_MAX_VALUES || type.kind === 'boolean'
         ? roundToInteger(value)

@@ -1,41 +1,50 @@
-const DATE = /^(\d{4})-(\d{1,2})-(\d{1,2})$/;
-const TIME = /^(\d{1,2}):(\d{1,2})(?::(\d{1,2})(?:\.(\d{1,6}))?)?$/;
-const DAYS = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31] as const;
+const DATE_PATTERN = /^(\d{4})-(\d{1,2})-(\d{1,2})$/;
+const TIME_PATTERN = /^(\d{1,2}):(\d{1,2})(?::(\d{1,2})(?:\.(\d{1,6}))?)?$/;
+const DAYS_PER_MONTH = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31] as const;
 const SECOND_US = 1_000_000;
 
-const two = (part: number): string => String(part).padStart(2, '0');
+const padTwoDigits = (part: number): string => String(part).padStart(2, '0');
 
-const isLeap = (year: number): boolean => year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0);
+const isLeapYear = (year: number): boolean =>
+  year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0);
 
-const daysIn = (year: number, month: number): number =>
-  (DAYS[month - 1] ?? 0) + (month === 2 && isLeap(year) ? 1 : 0);
+const daysInMonth = (year: number, month: number): number =>
+  (DAYS_PER_MONTH[month - 1] ?? 0) + (month === 2 && isLeapYear(year) ? 1 : 0);
 
 /** A day as "2024-02-29"; null for what is none. */
-export function dateText(text: string): string | null {
-  const [, year = '', month, day] = DATE.exec(text.trim()) ?? [];
+export function normalizeDate(text: string): string | null {
+  const [, year = '', month, day] = DATE_PATTERN.exec(text.trim()) ?? [];
   const [m, d] = [Number(month), Number(day)];
-  if (!(m >= 1 && m <= 12 && d >= 1 && d <= daysIn(Number(year), m))) return null;
-  return `${year}-${two(m)}-${two(d)}`;
+  if (!(m >= 1 && m <= 12 && d >= 1 && d <= daysInMonth(Number(year), m))) return null;
+  return `${year}-${padTwoDigits(m)}-${padTwoDigits(d)}`;
 }
 
 /** A day and time as "2024-02-29 12:30:00", with so many digits of the second; null for what is none. */
-export function timeText(text: string, fraction: number): string | null {
-  const [day = '', time = '0:0', more] = text.trim().split(/[ T]+/);
-  const date = dateText(day);
-  const [, hour, minute, second = 0, rest = ''] = TIME.exec(time) ?? [];
+export function normalizeDateTime(text: string, fraction: number): string | null {
+  const [day = '', time = '0:0', trailing] = text.trim().split(/[ T]+/);
+  const date = normalizeDate(day);
+  const [, hour, minute, second = 0, fractionDigits = ''] = TIME_PATTERN.exec(time) ?? [];
   const [h, m, s] = [Number(hour), Number(minute), Number(second)];
-  if (date === null || more !== undefined || !(h < 24 && m < 60 && s < 60)) return null;
-  const parts = fraction === 0 ? '' : `.${rest.padEnd(fraction, '0').slice(0, fraction)}`;
-  return `${date} ${two(h)}:${two(m)}:${two(s)}${parts}`;
+  if (date === null || trailing !== undefined || !(h < 24 && m < 60 && s < 60)) return null;
+  const parts = fraction === 0 ? '' : `.${fractionDigits.padEnd(fraction, '0').slice(0, fraction)}`;
+  return `${date} ${padTwoDigits(h)}:${padTwoDigits(m)}:${padTwoDigits(s)}${parts}`;
 }
 
 /** The same with the digits that are too many rounded, not cut off. */
-export function roundedTime(text: string, fraction: number): string | null {
-  const exact = timeText(text, 6);
+export function roundDateTime(text: string, fraction: number): string | null {
+  const exact = normalizeDateTime(text, 6);
   if (exact === null || (exact[20 + fraction] ?? '0') < '5') return exact;
   const parts = exact.split(/\D/).map(Number);
   const [year = 0, month = 0] = parts;
-  const limits = [Number.POSITIVE_INFINITY, 13, daysIn(year, month) + 1, 24, 60, 60, SECOND_US];
+  const limits = [
+    Number.POSITIVE_INFINITY,
+    13,
+    daysInMonth(year, month) + 1,
+    24,
+    60,
+    60,
+    SECOND_US,
+  ];
   let carry = Number(`1e${6 - fraction}`);
   for (let at = 6; at >= 0; at--) {
     const [sum, limit] = [(parts[at] ?? 0) + carry, limits[at] ?? 0];
@@ -43,22 +52,22 @@ export function roundedTime(text: string, fraction: number): string | null {
     // Months and days begin at 1.
     parts[at] = carry ? Number(at <= 2) : sum;
   }
-  const rest = String(parts[6]).padStart(6, '0');
-  return `${parts.slice(0, 3).join('-')} ${parts.slice(3, 6).join(':')}.${rest}`;
+  const fractionDigits = String(parts[6]).padStart(6, '0');
+  return `${parts.slice(0, 3).join('-')} ${parts.slice(3, 6).join(':')}.${fractionDigits}`;
 }
 
 /**
  * What a clock shows inside a run, to the microsecond. A run has no date of its own: it begins as the year
  * 2000 does.
  */
-export function clockText(atUs: number): string {
+export function simTimeToDateTime(atUs: number): string {
   const seconds = Math.floor(atUs / SECOND_US);
   let [year, month, day] = [2000, 1, 1 + Math.floor(seconds / 86_400)];
-  while (day > daysIn(year, month)) {
-    day -= daysIn(year, month);
+  while (day > daysInMonth(year, month)) {
+    day -= daysInMonth(year, month);
     [year, month] = month === 12 ? [year + 1, 1] : [year, month + 1];
   }
   const [hour, minute] = [Math.floor(seconds / 3_600) % 24, Math.floor(seconds / 60) % 60];
-  const rest = String(atUs % SECOND_US).padStart(6, '0');
-  return `${year}-${two(month)}-${two(day)} ${two(hour)}:${two(minute)}:${two(seconds % 60)}.${rest}`;
+  const fractionDigits = String(atUs % SECOND_US).padStart(6, '0');
+  return `${year}-${padTwoDigits(month)}-${padTwoDigits(day)} ${padTwoDigits(hour)}:${padTwoDigits(minute)}:${padTwoDigits(seconds % 60)}.${fractionDigits}`;
 }

@@ -70,17 +70,17 @@ interface TruncateTable {
 }
 
 /** What takes tables away, or their rows. */
-export type Removal = DropDatabase | DropTables | TruncateTable;
+export type DropOrTruncate = DropDatabase | DropTables | TruncateTable;
 
 /** What changes the catalogue. */
-export type Definition = CreateDatabase | CreateTable | AlterTable | Removal;
+export type DdlStatement = CreateDatabase | CreateTable | AlterTable | DropOrTruncate;
 
 /** True for DDL: CREATE, ALTER, DROP and TRUNCATE. */
-export const isDefinition = ({ kind }: { readonly kind: string }): boolean =>
+export const isDdlStatement = ({ kind }: { readonly kind: string }): boolean =>
   /^(?:create|alter|drop|truncate)-/.test(kind);
 
 /** What only reads the catalogue. */
-export type Show =
+export type ShowStatement =
   | { readonly kind: 'show-databases'; readonly like?: string }
   | { readonly kind: 'show-tables'; readonly database?: string; readonly like?: string }
   /** DESCRIBE, and SHOW COLUMNS. */

@@ -1,78 +1,86 @@
 import type { ColumnType } from './column-type.ts';
-import type { AddedColumn, ColumnDefinition, CreateTable, Definition } from './definition.ts';
-import { literal, name, tableText } from './print-words.ts';
+import type { AddedColumn, ColumnDefinition, CreateTable, DdlStatement } from './definition.ts';
+import { printIdentifier, printLiteral, printTableName } from './print-words.ts';
 import type { Column, Table } from './table.ts';
-import { typeText } from './type-text.ts';
-import { shownOf } from './typed-value.ts';
+import { printColumnType } from './type-text.ts';
+import { toDisplayValue } from './typed-value.ts';
 
-export function printDefinition(statement: Definition): string {
+export function printDdl(statement: DdlStatement): string {
   switch (statement.kind) {
     case 'create-database':
-      return `CREATE DATABASE ${guard(statement.ifMissing)}${name(statement.name)}`;
+      return `CREATE DATABASE ${printIfNotExists(statement.ifMissing)}${printIdentifier(statement.name)}`;
     case 'create-table':
-      return createTable(statement);
+      return printCreateTable(statement);
     case 'alter-table':
-      return `ALTER TABLE ${tableText(statement.name)} ${statement.add.map(addedText).join(', ')}`;
+      return `ALTER TABLE ${printTableName(statement.name)} ${statement.add.map(printAddColumn).join(', ')}`;
     case 'drop-database':
-      return `DROP DATABASE ${ifExists(statement.ifThere)}${name(statement.name)}`;
+      return `DROP DATABASE ${printIfExists(statement.ifThere)}${printIdentifier(statement.name)}`;
     case 'drop-table':
-      return `DROP TABLE ${ifExists(statement.ifThere)}${statement.names.map(tableText).join(', ')}`;
+      return `DROP TABLE ${printIfExists(statement.ifThere)}${statement.names.map(printTableName).join(', ')}`;
     case 'truncate-table':
-      return `TRUNCATE TABLE ${tableText(statement.name)}`;
+      return `TRUNCATE TABLE ${printTableName(statement.name)}`;
   }
 }
 
-const addedText = (column: AddedColumn): string =>
-  `ADD COLUMN ${columnText(column)}${column.after === undefined ? '' : ` AFTER ${name(column.after)}`}`;
+const printAddColumn = (column: AddedColumn): string =>
+  `ADD COLUMN ${printColumn(column)}${column.after === undefined ? '' : ` AFTER ${printIdentifier(column.after)}`}`;
 
-const ifExists = (ifThere: boolean): string => (ifThere ? 'IF EXISTS ' : '');
+const printIfExists = (ifThere: boolean): string => (ifThere ? 'IF EXISTS ' : '');
 
-function createTable(statement: CreateTable): string {
+function printCreateTable(statement: CreateTable): string {
   const { name: table, columns, primaryKey, ifMissing, indexes = [] } = statement;
   const parts = [
-    ...columns.map(columnText),
-    `PRIMARY KEY (${name(primaryKey)})`,
-    ...indexes.map((index) => `KEY (${index.map(name).join(', ')})`),
+    ...columns.map(printColumn),
+    `PRIMARY KEY (${printIdentifier(primaryKey)})`,
+    ...indexes.map((index) => `KEY (${index.map(printIdentifier).join(', ')})`),
   ];
-  const text = `CREATE TABLE ${guard(ifMissing)}${tableText(table)} (${parts.join(', ')})`;
-  return [text, ...optionsOf(statement)].join(' ');
+  const text = `CREATE TABLE ${printIfNotExists(ifMissing)}${printTableName(table)} (${parts.join(', ')})`;
+  return [text, ...printTableOptions(statement)].join(' ');
 }
 
-function optionsOf({ countsFrom, collate, comment }: CreateTable): readonly string[] {
+function printTableOptions({ countsFrom, collate, comment }: CreateTable): readonly string[] {
   return [
     ...(countsFrom === undefined ? [] : [`AUTO_INCREMENT=${countsFrom}`]),
     ...(collate === undefined ? [] : [`COLLATE=${collate}`]),
-    ...(comment === undefined ? [] : [`COMMENT=${literal(comment)}`]),
+    ...(comment === undefined ? [] : [`COMMENT=${printLiteral(comment)}`]),
   ];
 }
 
-const guard = (ifMissing: boolean): string => (ifMissing ? 'IF NOT EXISTS ' : '');
+const printIfNotExists = (ifMissing: boolean): string => (ifMissing ? 'IF NOT EXISTS ' : '');
 
-function columnText(column: ColumnDefinition): string {
-  const { name: called, type, notNull, default: defaultValue, counts, renews, comment } = column;
+function printColumn(column: ColumnDefinition): string {
+  const {
+    name: columnName,
+    type,
+    notNull,
+    default: defaultValue,
+    counts,
+    renews,
+    comment,
+  } = column;
   const parts = [
-    name(called),
-    typeText(type),
+    printIdentifier(columnName),
+    printColumnType(type),
     ...(notNull ? ['NOT NULL'] : []),
-    ...(defaultValue === undefined ? [] : [`DEFAULT ${defaultText(defaultValue)}`]),
+    ...(defaultValue === undefined ? [] : [`DEFAULT ${printDefault(defaultValue)}`]),
     ...(renews ? ['ON UPDATE CURRENT_TIMESTAMP'] : []),
     ...(counts ? ['AUTO_INCREMENT'] : []),
-    ...(comment === undefined ? [] : [`COMMENT ${literal(comment)}`]),
+    ...(comment === undefined ? [] : [`COMMENT ${printLiteral(comment)}`]),
   ];
   return parts.join(' ');
 }
 
-const defaultText = (defaultValue: NonNullable<ColumnDefinition['default']> | null): string =>
+const printDefault = (defaultValue: NonNullable<ColumnDefinition['default']> | null): string =>
   typeof defaultValue === 'object' && defaultValue !== null
     ? 'CURRENT_TIMESTAMP'
-    : literal(defaultValue);
+    : printLiteral(defaultValue);
 
 /** The statement that makes a table like this one, for SHOW CREATE TABLE. */
-export function definitionOf({ name: table, columns, key, next, comment }: Table): CreateTable {
+export function toCreateTable({ name: table, columns, key, next, comment }: Table): CreateTable {
   return {
     kind: 'create-table',
     name: { database: null, table },
-    columns: columns.map(columnDefinitionOf),
+    columns: columns.map(toColumnDefinition),
     primaryKey: columns[key]?.name ?? '',
     ifMissing: false,
     ...(next === undefined || next === 1 ? {} : { countsFrom: next }),
@@ -80,10 +88,19 @@ export function definitionOf({ name: table, columns, key, next, comment }: Table
   };
 }
 
-function columnDefinitionOf(column: Column): ColumnDefinition {
-  const { name: called, type, nullable, default: value, stamps, counts, renews, comment } = column;
+function toColumnDefinition(column: Column): ColumnDefinition {
+  const {
+    name: columnName,
+    type,
+    nullable,
+    default: value,
+    stamps,
+    counts,
+    renews,
+    comment,
+  } = column;
   return {
-    name: called,
+    name: columnName,
     type,
     notNull: !nullable,
     ...(stamps ? { default: { is: 'now' } } : defaultOf(type, value)),
@@ -96,4 +113,5 @@ function columnDefinitionOf(column: Column): ColumnDefinition {
 const defaultOf = (
   type: ColumnType,
   value: Column['default'],
-): Pick<ColumnDefinition, 'default'> => (value === null ? {} : { default: shownOf(type, value) });
+): Pick<ColumnDefinition, 'default'> =>
+  value === null ? {} : { default: toDisplayValue(type, value) };

@@ -1,20 +1,32 @@
-import { literal, name, tableText } from './print-words.ts';
-import type { AnyOf, Condition, Order, Output, RowSelection, Select } from './select.ts';
-import type { Term } from './statement.ts';
+import { printIdentifier, printLiteral, printTableName } from './print-words.ts';
+import type {
+  OrCondition,
+  OrderByItem,
+  RowSelection,
+  Select,
+  SelectItem,
+  WhereCondition,
+} from './select.ts';
+import type { ArithmeticExpr } from './statement.ts';
 
 export function printSelect(select: Select): string {
   const { table, columns, where: conditions, order = [], limit, offset } = select;
   const distinct = select.distinct ? 'DISTINCT ' : '';
-  const from = `${printSelectList(columns)} FROM ${tableText(table)}${where(conditions)}`;
-  return `SELECT ${distinct}${from}${ordered(order, select)}${limitText(limit, offset)}${lockText(select)}`;
+  const from = `${printSelectList(columns)} FROM ${printTableName(table)}${printWhere(conditions)}`;
+  return `SELECT ${distinct}${from}${printOrderBy(order, select)}${printLimit(limit, offset)}${printLockClause(select)}`;
 }
 
-const LOCKS = { update: ' FOR UPDATE', share: ' LOCK IN SHARE MODE' } as const;
+const LOCK_CLAUSES = { update: ' FOR UPDATE', share: ' LOCK IN SHARE MODE' } as const;
 
-const lockText = ({ lock }: Select): string => (lock ? LOCKS[lock] : '');
+const printLockClause = ({ lock }: Select): string => (lock ? LOCK_CLAUSES[lock] : '');
 
-const ordered = (order: readonly Order[], select: Pick<Select, 'columns' | 'table'>): string =>
-  order.length === 0 ? '' : ` ORDER BY ${order.map((each) => orderText(each, select)).join(', ')}`;
+const printOrderBy = (
+  order: readonly OrderByItem[],
+  select: Pick<Select, 'columns' | 'table'>,
+): string =>
+  order.length === 0
+    ? ''
+    : ` ORDER BY ${order.map((each) => printOrderItem(each, select)).join(', ')}`;
 
 /** The rows that an UPDATE or DELETE changes. */
 export function printRowSelection({
@@ -23,93 +35,95 @@ export function printRowSelection({
   order = [],
   limit,
 }: RowSelection): string {
-  const by = ordered(order, { columns: 'all', table });
-  return `${where(conditions)}${by}${limitText(limit ?? null, undefined)}`;
+  const by = printOrderBy(order, { columns: 'all', table });
+  return `${printWhere(conditions)}${by}${printLimit(limit ?? null, undefined)}`;
 }
 
-export function termText(term: Term, isInner = false): string {
-  if (typeof term !== 'object' || term === null) return literal(term);
-  if ('of' in term) return name(term.of);
-  if ('inserted' in term) return `VALUES(${name(term.inserted)})`;
-  const text = `${termText(term.left, true)} ${term.op} ${termText(term.right, true)}`;
+export function printArithmetic(term: ArithmeticExpr, isInner = false): string {
+  if (typeof term !== 'object' || term === null) return printLiteral(term);
+  if ('of' in term) return printIdentifier(term.of);
+  if ('inserted' in term) return `VALUES(${printIdentifier(term.inserted)})`;
+  const text = `${printArithmetic(term.left, true)} ${term.op} ${printArithmetic(term.right, true)}`;
   return isInner ? `(${text})` : text;
 }
 
 function printSelectList(columns: Select['columns']): string {
   if (columns === 'all') return '*';
-  return columns === 'count' ? 'COUNT(*)' : columns.map(outputText).join(', ');
+  return columns === 'count' ? 'COUNT(*)' : columns.map(printSelectItem).join(', ');
 }
 
-function outputText(output: Output): string {
-  if (typeof output === 'string') return name(output);
+function printSelectItem(output: SelectItem): string {
+  if (typeof output === 'string') return printIdentifier(output);
   if ('all' in output) return '*';
-  const text = expressionText(output);
-  return output.as === undefined ? text : `${text} AS ${name(output.as)}`;
+  const text = printExpression(output);
+  return output.as === undefined ? text : `${text} AS ${printIdentifier(output.as)}`;
 }
 
-type Expression = Exclude<Output, string | { readonly all: true }>;
+type Expression = Exclude<SelectItem, string | { readonly all: true }>;
 
-function expressionText(output: Expression): string {
-  if ('value' in output) return literal(output.value);
-  if (!('of' in output)) return name(output.column);
+function printExpression(output: Expression): string {
+  if ('value' in output) return printLiteral(output.value);
+  if (!('of' in output)) return printIdentifier(output.column);
   const { of, column, distinct } = output;
-  const over = column === null ? '*' : name(column);
-  return `${of.toUpperCase()}(${distinct ? 'DISTINCT ' : ''}${over})`;
+  const argument = column === null ? '*' : printIdentifier(column);
+  return `${of.toUpperCase()}(${distinct ? 'DISTINCT ' : ''}${argument})`;
 }
 
 /** A column is named with its table where something selected bears its name: that would be meant. */
-function orderText(
-  { by, descending }: Order,
+function printOrderItem(
+  { by, descending }: OrderByItem,
   { columns, table }: Pick<Select, 'columns' | 'table'>,
 ): string {
-  const isTaken =
+  const isShadowedByAlias =
     typeof columns !== 'string' &&
     columns.some((output) => typeof output !== 'string' && 'as' in output && output.as === by);
-  const column = isTaken ? `${name(table.table)}.${name(by)}` : name(by);
+  const column = isShadowedByAlias
+    ? `${printIdentifier(table.table)}.${printIdentifier(by)}`
+    : printIdentifier(by);
   return descending ? `${column} DESC` : column;
 }
 
 /** SQL knows no OFFSET without a LIMIT. */
-function limitText(limit: number | null, offset: number | undefined): string {
+function printLimit(limit: number | null, offset: number | undefined): string {
   if (offset !== undefined) return ` LIMIT ${limit ?? Number.MAX_SAFE_INTEGER} OFFSET ${offset}`;
   return limit === null ? '' : ` LIMIT ${limit}`;
 }
 
 /** A WHERE with a space before it, or nothing. */
-function where(conditions: readonly Condition[]): string {
-  const [first, another] = conditions;
+function printWhere(conditions: readonly WhereCondition[]): string {
+  const [first, second] = conditions;
   if (first === undefined) return '';
-  const isAlone = another === undefined && first.is === 'any';
-  return ` WHERE ${isAlone ? anyText(first, false) : allText(conditions)}`;
+  const isAlone = second === undefined && first.is === 'any';
+  return ` WHERE ${isAlone ? printOr(first, false) : printAnd(conditions)}`;
 }
 
-const allText = (conditions: readonly Condition[]): string =>
-  conditions.length === 0 ? 'TRUE' : conditions.map(conditionText).join(' AND ');
+const printAnd = (conditions: readonly WhereCondition[]): string =>
+  conditions.length === 0 ? 'TRUE' : conditions.map(printCondition).join(' AND ');
 
-function conditionText(condition: Condition): string {
-  if (condition.is === 'any') return anyText(condition, true);
-  const column = name(condition.column);
+function printCondition(condition: WhereCondition): string {
+  if (condition.is === 'any') return printOr(condition, true);
+  const column = printIdentifier(condition.column);
   if (!('value' in condition)) return `${column} IS ${condition.is === 'null' ? '' : 'NOT '}NULL`;
-  return `${column} ${condition.is.toUpperCase().replace('-', ' ')} ${literal(condition.value)}`;
+  return `${column} ${condition.is.toUpperCase().replace('-', ' ')} ${printLiteral(condition.value)}`;
 }
 
-function anyText({ of }: AnyOf, inBrackets: boolean): string {
+function printOr({ of }: OrCondition, parenthesize: boolean): string {
   if (of.length === 0) return 'FALSE';
-  const list = listText(of);
+  const list = printInList(of);
   if (list !== null) return list;
-  const text = of.map(allText).join(' OR ');
-  return inBrackets ? `(${text})` : text;
+  const text = of.map(printAnd).join(' OR ');
+  return parenthesize ? `(${text})` : text;
 }
 
 /** Alternatives that are the values of one column, as IN; null when they are not. */
-function listText(of: AnyOf['of']): string | null {
+function printInList(alternatives: OrCondition['of']): string | null {
   const values: string[] = [];
   let column: string | null = null;
-  for (const [condition, another] of of) {
-    if (condition?.is !== '=' || another !== undefined) return null;
+  for (const [condition, second] of alternatives) {
+    if (condition?.is !== '=' || second !== undefined) return null;
     column ??= condition.column;
     if (condition.column !== column) return null;
-    values.push(literal(condition.value));
+    values.push(printLiteral(condition.value));
   }
-  return column === null ? null : `${name(column)} IN (${values.join(', ')})`;
+  return column === null ? null : `${printIdentifier(column)} IN (${values.join(', ')})`;
 }

@@ -1,6 +1,12 @@
 import { Lazy } from '../../engine/lazy.ts';
-import { literal, name, printValueExpr, tableText, valueText } from './print-words.ts';
-import type { Comparison, Condition, RowSelection, Select } from './select.ts';
+import {
+  printAliasedValue,
+  printIdentifier,
+  printLiteral,
+  printTableName,
+  printValueExpr,
+} from './print-words.ts';
+import type { ComparisonOperator, RowSelection, Select, WhereCondition } from './select.ts';
 import type { Assignment, IsolationLevel, Statement } from './statement.ts';
 
 /** How statements are written that the built-in workload never has. */
@@ -14,16 +20,16 @@ export const lazyStatementPrinters = new Lazy<
 export function printStatement(statement: Statement): string {
   switch (statement.kind) {
     case 'begin':
-      return beginText(statement);
+      return printBegin(statement);
     case 'commit':
     case 'rollback':
       return statement.kind.toUpperCase();
     case 'savepoint':
     case 'rollback-to':
     case 'release-savepoint':
-      return `${statement.kind.replace('-', ' ').toUpperCase()} ${name(statement.name)}`;
+      return `${statement.kind.replace('-', ' ').toUpperCase()} ${printIdentifier(statement.name)}`;
     case 'set-isolation':
-      return `SET SESSION TRANSACTION ISOLATION LEVEL ${levelText(statement.level)}`;
+      return `SET SESSION TRANSACTION ISOLATION LEVEL ${printIsolationLevel(statement.level)}`;
     case 'set-consistency':
       return `SET aurora_replica_read_consistency = '${statement.level}'`;
     case 'set-read-committed':
@@ -31,43 +37,43 @@ export function printStatement(statement: Statement): string {
     case 'set-lock-wait':
       return `SET innodb_lock_wait_timeout = ${statement.seconds}`;
     case 'system':
-      return lazyStatementPrinters.module.printSystem(statement);
+      return lazyStatementPrinters.module.printSystemStatement(statement);
     case 'show-databases':
-      return `SHOW DATABASES${likeText(statement.like)}`;
+      return `SHOW DATABASES${printLike(statement.like)}`;
     case 'show-tables':
-      return `SHOW TABLES${statement.database ? ` FROM ${name(statement.database)}` : ''}${likeText(statement.like)}`;
+      return `SHOW TABLES${statement.database ? ` FROM ${printIdentifier(statement.database)}` : ''}${printLike(statement.like)}`;
     case 'describe':
-      return `SHOW COLUMNS FROM ${tableText(statement.table)}`;
+      return `SHOW COLUMNS FROM ${printTableName(statement.table)}`;
     case 'show-create-table':
-      return `SHOW CREATE TABLE ${tableText(statement.table)}`;
+      return `SHOW CREATE TABLE ${printTableName(statement.table)}`;
     case 'use':
-      return `USE ${name(statement.database)}`;
+      return `USE ${printIdentifier(statement.database)}`;
     case 'create-database':
     case 'create-table':
     case 'alter-table':
     case 'drop-database':
     case 'drop-table':
     case 'truncate-table':
-      return lazyStatementPrinters.module.printDefinition(statement);
+      return lazyStatementPrinters.module.printDdl(statement);
     case 'insert':
-      return insert(statement);
+      return printInsert(statement);
     case 'update':
-      return `UPDATE ${tableText(statement.table)} SET ${assignments(statement.set)}${rowsOf(statement)}`;
+      return `UPDATE ${printTableName(statement.table)} SET ${printAssignments(statement.set)}${printSimpleWhere(statement)}`;
     case 'delete':
-      return `DELETE FROM ${tableText(statement.table)}${rowsOf(statement)}`;
+      return `DELETE FROM ${printTableName(statement.table)}${printSimpleWhere(statement)}`;
     case 'select':
-      return select(statement);
+      return printSimpleSelect(statement);
     case 'values':
-      return `SELECT ${statement.columns.map(valueText).join(', ')}`;
+      return `SELECT ${statement.columns.map(printAliasedValue).join(', ')}`;
     case 'explain':
       return `EXPLAIN ${printStatement(statement.of)}`;
   }
 }
 
-const likeText = (pattern: string | undefined): string =>
-  pattern === undefined ? '' : ` LIKE ${literal(pattern)}`;
+const printLike = (pattern: string | undefined): string =>
+  pattern === undefined ? '' : ` LIKE ${printLiteral(pattern)}`;
 
-function beginText({ readOnly, snapshot }: Only<'begin'>): string {
+function printBegin({ readOnly, snapshot }: StatementOfKind<'begin'>): string {
   const modes = [
     ...(snapshot ? ['WITH CONSISTENT SNAPSHOT'] : []),
     ...(readOnly ? ['READ ONLY'] : []),
@@ -76,49 +82,54 @@ function beginText({ readOnly, snapshot }: Only<'begin'>): string {
 }
 
 /** An isolation level as SQL writes it. */
-export const levelText = (level: IsolationLevel): string => level.replace('-', ' ').toUpperCase();
+export const printIsolationLevel = (level: IsolationLevel): string =>
+  level.replace('-', ' ').toUpperCase();
 
-function select(statement: Select): string {
+function printSimpleSelect(statement: Select): string {
   const { table, columns, where, limit, offset, order, distinct, lock } = statement;
   const isSimple = columns === 'all' && limit === null && !(offset || order || distinct || lock);
   if (!isSimple) return lazyStatementPrinters.module.printSelect(statement);
-  return `SELECT * FROM ${tableText(table)}${rowsOf({ table, where })}`;
+  return `SELECT * FROM ${printTableName(table)}${printSimpleWhere({ table, where })}`;
 }
 
-const isComparison = (condition: Condition): condition is Extract<Condition, { is: Comparison }> =>
+const isComparison = (
+  condition: WhereCondition,
+): condition is Extract<WhereCondition, { is: ComparisonOperator }> =>
   /^[!<=>]+$/.test(condition.is);
 
 /** A WHERE that only says which keys it wants; what else chooses rows is written by who knows more. */
-function rowsOf(statement: RowSelection): string {
+function printSimpleWhere(statement: RowSelection): string {
   const { where, order, limit } = statement;
   const bounds = where.filter(isComparison);
   if (where.length === 0 || bounds.length < where.length || order || limit !== undefined)
     return lazyStatementPrinters.module.printRowSelection(statement);
-  return ` WHERE ${bounds.map(({ column, is, value }) => `${name(column)} ${is} ${literal(value)}`).join(' AND ')}`;
+  return ` WHERE ${bounds.map(({ column, is, value }) => `${printIdentifier(column)} ${is} ${printLiteral(value)}`).join(' AND ')}`;
 }
 
-type Only<K extends Statement['kind']> = Extract<Statement, { readonly kind: K }>;
+type StatementOfKind<K extends Statement['kind']> = Extract<Statement, { readonly kind: K }>;
 
-function insert({ table, columns, rows, onDuplicate }: Only<'insert'>): string {
-  const names = columns === null ? '' : ` (${columns.map(name).join(', ')})`;
+function printInsert({ table, columns, rows, onDuplicate }: StatementOfKind<'insert'>): string {
+  const names = columns === null ? '' : ` (${columns.map(printIdentifier).join(', ')})`;
   const values = rows.map((row) => `(${row.map(printValueExpr).join(', ')})`).join(', ');
-  const into = `INTO ${tableText(table)}${names} VALUES ${values}`;
+  const into = `INTO ${printTableName(table)}${names} VALUES ${values}`;
   if (onDuplicate === 'replace') return `REPLACE ${into}`;
   if (onDuplicate === 'ignore') return `INSERT IGNORE ${into}`;
   const update =
-    onDuplicate.length > 0 ? ` ON DUPLICATE KEY UPDATE ${assignments(onDuplicate)}` : '';
+    onDuplicate.length > 0 ? ` ON DUPLICATE KEY UPDATE ${printAssignments(onDuplicate)}` : '';
   return `INSERT ${into}${update}`;
 }
 
-const assignments = (set: readonly Assignment[]): string => set.map(assignmentText).join(', ');
+const printAssignments = (set: readonly Assignment[]): string =>
+  set.map(printAssignment).join(', ');
 
-function assignmentText(assignment: Assignment): string {
-  const column = name(assignment.column);
+function printAssignment(assignment: Assignment): string {
+  const column = printIdentifier(assignment.column);
   if ('value' in assignment) return `${column} = ${printValueExpr(assignment.value)}`;
-  if ('inserted' in assignment) return `${column} = VALUES(${name(assignment.inserted)})`;
+  if ('inserted' in assignment)
+    return `${column} = VALUES(${printIdentifier(assignment.inserted)})`;
   if ('term' in assignment)
-    return `${column} = ${lazyStatementPrinters.module.termText(assignment.term)}`;
+    return `${column} = ${lazyStatementPrinters.module.printArithmetic(assignment.term)}`;
   const { of, plus } = assignment;
   const amount = String(plus);
-  return `${column} = ${name(of)} ${amount.startsWith('-') ? '-' : '+'} ${amount.replace('-', '')}`;
+  return `${column} = ${printIdentifier(of)} ${amount.startsWith('-') ? '-' : '+'} ${amount.replace('-', '')}`;
 }

@@ -4,7 +4,7 @@ import type { Row, Value } from '../ids.ts';
  * A version of a table's columns (SIGMOD'17 §7.3). The table has the newest, and each leaf the one that its rows are
  * kept in; both leave out the first.
  */
-export interface Schema {
+export interface TableSchema {
   readonly version: number;
   /**
    * For each column what the rows have that are older than it. Columns are only ever appended, so this leads here
@@ -13,10 +13,10 @@ export interface Schema {
   readonly fill: readonly Value[];
 }
 
-export const versionOf = (schema: Schema | undefined): number => schema?.version ?? 1;
+export const schemaVersionOf = (schema: TableSchema | undefined): number => schema?.version ?? 1;
 
 /** A row of an earlier version with the columns that have come since; any other as it is. */
-export const widened = (row: Row, schema: Schema | undefined): Row =>
+export const padRowToSchema = (row: Row, schema: TableSchema | undefined): Row =>
   schema && row.values.length < schema.fill.length
     ? { ...row, values: [...row.values, ...schema.fill.slice(row.values.length)] }
     : row;

@@ -1,5 +1,5 @@
 import type { Value } from '../ids.ts';
-import type { Definition, Show } from './definition.ts';
+import type { DdlStatement, ShowStatement } from './definition.ts';
 import type { RowSelection, Select } from './select.ts';
 import type { SystemStatement } from './system.ts';
 import type { TableName } from './table.ts';
@@ -7,14 +7,18 @@ import type { TableName } from './table.ts';
 /** What a statement gives for a column: a value, or one that is known only when it runs. */
 export type ValueExpr = Value | { readonly is: 'default' | 'now' | 'today' | 'last-id' };
 
-export type Operator = '+' | '-' | '*' | '/';
+export type ArithmeticOperator = '+' | '-' | '*' | '/';
 
 /** Arithmetic with values, the row's columns, and those that VALUES(…) names. */
-export type Term =
+export type ArithmeticExpr =
   | Value
   | { readonly of: string }
   | { readonly inserted: string }
-  | { readonly op: Operator; readonly left: Term; readonly right: Term };
+  | {
+      readonly op: ArithmeticOperator;
+      readonly left: ArithmeticExpr;
+      readonly right: ArithmeticExpr;
+    };
 
 /**
  * `column = value`, or `column = of + plus`, where what is added may be a decimal, as text. VALUES(…) in
@@ -24,7 +28,7 @@ export type Assignment =
   | { readonly column: string; readonly value: ValueExpr }
   | { readonly column: string; readonly of: string; readonly plus: number | string }
   | { readonly column: string; readonly inserted: string }
-  | { readonly column: string; readonly term: Term };
+  | { readonly column: string; readonly term: ArithmeticExpr };
 
 /**
  * Which commits the SELECTs of one transaction see: those at its first SELECT, or at each one's own start.
@@ -41,8 +45,8 @@ export type ReadConsistency = 'eventual' | 'session' | 'global';
 export type Statement =
   | Select
   | Explain
-  | Definition
-  | Show
+  | DdlStatement
+  | ShowStatement
   | SystemStatement
   | { readonly kind: 'use'; readonly database: string }
   | {
@@ -56,7 +60,7 @@ export type Statement =
     }
   | (RowSelection & { readonly kind: 'update'; readonly set: readonly Assignment[] })
   | (RowSelection & { readonly kind: 'delete' })
-  | Values
+  | SelectValues
   | {
       readonly kind: 'begin';
       readonly readOnly?: true;
@@ -77,7 +81,7 @@ export type Statement =
   | { readonly kind: 'rollback' };
 
 /** SELECT without a table. */
-export interface Values {
+export interface SelectValues {
   readonly kind: 'values';
   readonly columns: readonly {
     readonly value: ValueExpr | { readonly is: 'database' };

@@ -3,7 +3,7 @@ import type { Statement } from './statement.ts';
 type Rows = readonly (readonly (number | string | null)[])[];
 
 /** The statements that change rows of the table `orders`, in a named database or the session's own. */
-export function changesTo(database: string | null) {
+export function ordersTableStatements(database: string | null) {
   const table = { database, table: 'orders' };
   const where = (id: number) => [{ column: 'id', is: '=', value: id }] as const;
   const insert = (...rows: Rows): Statement => ({
@@ -13,7 +13,7 @@ export function changesTo(database: string | null) {
     rows,
     onDuplicate: [],
   });
-  const put = (id: number, item: string): Statement => ({
+  const upsert = (id: number, item: string): Statement => ({
     kind: 'insert',
     table,
     columns: null,
@@ -27,7 +27,7 @@ export function changesTo(database: string | null) {
     where: where(id),
   });
   const remove = (id: number): Statement => ({ kind: 'delete', table, where: where(id) });
-  return { insert, put, update, remove };
+  return { insert, upsert, update, remove };
 }
 
 export const begin: Statement = { kind: 'begin' };

@@ -2,26 +2,26 @@ import type { Value } from '../ids.ts';
 import type { Select } from './select.ts';
 
 /** `@@name`, or `@@GLOBAL.name`: what new sessions begin with. */
-export interface Variable {
+export interface SystemVariable {
   readonly is: 'variable';
   readonly name: string;
   readonly global?: true;
 }
 
 /** What `ALTER SYSTEM SIMULATE` can ask for (AWS documentation: Fault injection). */
-export type Simulated =
+export type FaultInjection =
   /** Of all replicas, or of one. */
   | { readonly is: 'replica-failure'; readonly replica: string | null }
-  | { readonly is: 'disk-failure'; readonly in: Disks }
+  | { readonly is: 'disk-failure'; readonly in: DiskFaultTarget }
   | {
       readonly is: 'disk-congestion';
-      readonly in: Disks;
+      readonly in: DiskFaultTarget;
       readonly fromMs: number;
       readonly toMs: number;
     };
 
 /** A protection group or a storage node by its number from 0; null for the whole volume. */
-export type Disks = { readonly of: 'disk' | 'node'; readonly index: number } | null;
+export type DiskFaultTarget = { readonly of: 'disk' | 'node'; readonly index: number } | null;
 
 /** What is asked of an instance about itself, or done to it: no page is looked at. */
 export type SystemStatement = { readonly kind: 'system' } & (
@@ -31,7 +31,7 @@ export type SystemStatement = { readonly kind: 'system' } & (
         readonly value:
           | Value
           | { readonly is: 'default' | 'now' | 'today' | 'last-id' | 'database' }
-          | Variable;
+          | SystemVariable;
         readonly as: string;
       }[];
     }
@@ -42,7 +42,7 @@ export type SystemStatement = { readonly kind: 'system' } & (
   | { readonly does: 'crash'; readonly what: 'instance' | 'dispatcher' | 'node' }
   | {
       readonly does: 'simulate';
-      readonly fault: Simulated;
+      readonly fault: FaultInjection;
       /** How much fails, in parts per million. */
       readonly ppm: number;
       readonly seconds: number;

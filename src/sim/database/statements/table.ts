@@ -1,6 +1,6 @@
 import type { Key, PageNo, TxnId, Value } from '../ids.ts';
 import type { ColumnType } from './column-type.ts';
-import type { Schema } from './schema.ts';
+import type { TableSchema } from './schema.ts';
 
 /** A table's name; without a database it is looked up in the session's current one. */
 export interface TableName {
@@ -28,7 +28,7 @@ export interface Column {
 }
 
 /** How the values of a whole volume are compared, which its catalogue says. */
-export interface Comparing {
+export interface ComparisonOptions {
   /**
    * Text is compared and values are converted as MySQL does it; without it by code unit and not at all, as in
    * volumes of engine 2.
@@ -39,7 +39,7 @@ export interface Comparing {
 }
 
 /** A table as the catalogue page holds it. */
-export interface Table extends Comparing {
+export interface Table extends ComparisonOptions {
   readonly name: string;
   readonly columns: readonly Column[];
   /** Index of the primary key in `columns`. */
@@ -51,7 +51,7 @@ export interface Table extends Comparing {
    * of before would take it for empty.
    */
   readonly since?: TxnId;
-  readonly schema?: Schema;
+  readonly schema?: TableSchema;
   /** What AUTO_INCREMENT gives next. */
   readonly next?: number;
   readonly comment?: string;
@@ -63,17 +63,17 @@ export interface DatabaseEntry {
 }
 
 /** A tree that is no table's any more: its pages are given back once nobody can read them. */
-export interface Dropped {
+export interface DroppedTree {
   readonly root: PageNo;
   /** Who dropped it. */
   readonly txn: TxnId;
 }
 
 /** A row's primary key; a key is never NULL. */
-export const keyOf = (table: Table, values: readonly Value[]): Key => values[table.key] ?? 0;
+export const primaryKeyOf = (table: Table, values: readonly Value[]): Key => values[table.key] ?? 0;
 
 /** Names are compared without regard to case. */
-export const sameName = (a: string, b: string): boolean =>
+export const isSameName = (a: string, b: string): boolean =>
   a === b || a.toLowerCase() === b.toLowerCase();
 
 /** Of one table. */

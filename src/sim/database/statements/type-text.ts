@@ -1,7 +1,7 @@
 import type { ColumnType } from './column-type.ts';
 
 /** A column type as SQL writes it: "VARCHAR(40)". */
-export function typeText(type: ColumnType): string {
+export function printColumnType(type: ColumnType): string {
   switch (type.kind) {
     case 'varchar':
     case 'char':

@@ -1,7 +1,7 @@
 import type { Key } from '../ids.ts';
 import { isTextType } from './column-type.ts';
 import type { Column } from './table.ts';
-import { typeText } from './type-text.ts';
+import { printColumnType } from './type-text.ts';
 
 /**
  * What volumes of engine 2 refuse, where those of today convert: a number for text, text for a number. Their
@@ -9,32 +9,32 @@ import { typeText } from './type-text.ts';
  */
 
 /** The longest VARCHAR there. */
-export const LONGEST_UNCONVERTED = 255;
+export const LEGACY_MAX_VARCHAR_LENGTH = 255;
 
 /** Why such a volume does not keep a value, or null when it may. */
-export function problemOfStored(column: Column, literal: Key): string | null {
-  if (!isOfOtherKind(column, literal)) return null;
+export function validateLegacyValue(column: Column, literal: Key): string | null {
+  if (!isTypeMismatch(column, literal)) return null;
   const { name, type } = column;
   return isTextType(type)
     ? `Column ${name} holds text: write the value in quotes, '${literal}'.`
-    : `Column ${name} is ${typeText(type)}: give it a whole number, not text.`;
+    : `Column ${name} is ${printColumnType(type)}: give it a whole number, not text.`;
 }
 
 /** Why it compares nothing with a value, or null when it may. */
-export function problemOfCompared(column: Column, literal: Key): string | null {
-  if (!isOfOtherKind(column, literal)) return null;
+export function validateLegacyComparison(column: Column, literal: Key): string | null {
+  if (!isTypeMismatch(column, literal)) return null;
   const { name, type } = column;
   const hint = isTextType(type) ? 'text in quotes' : 'a whole number';
-  return `Column ${name} is ${typeText(type)}: compare it with ${hint}.`;
+  return `Column ${name} is ${printColumnType(type)}: compare it with ${hint}.`;
 }
 
 /** Why it does not copy from one column to another, or null when it may. */
-export const problemOfCopied = (to: Column, from: Column, name: string): string | null =>
+export const validateLegacyColumnCopy = (to: Column, from: Column, name: string): string | null =>
   [to, from].some(({ type }) => type.kind === 'varchar')
     ? `Only numbers can be copied or added: ${to.name} and ${name} must be INT or BIGINT.`
     : null;
 
-function isOfOtherKind({ type }: Column, literal: Key): boolean {
+function isTypeMismatch({ type }: Column, literal: Key): boolean {
   if (type.kind === 'varchar') return typeof literal === 'number';
   const isInteger = (type.kind === 'int' || type.kind === 'bigint') && !type.unsigned;
   return isInteger && typeof literal === 'string';

@@ -1,7 +1,7 @@
-import { type Database, databaseWith, type Lock, sessionOf, withSession } from '../database.ts';
+import { type Database, databaseWith, type RowLock, sessionOf, withSession } from '../database.ts';
 import type { Key, SessionId } from '../ids.ts';
-import { type Session, sessionWith, transactionWith, type Wait } from '../session.ts';
-import { each, get, put, remove } from '../sorted-map.ts';
+import { type Session, type SessionWait, sessionWith, transactionWith } from '../session.ts';
+import { forEachEntry, get, put, remove } from '../sorted-map.ts';
 import type { Table } from '../statements/table.ts';
 
 const lockName = (table: Table, key: Key): string => `${table.root}/${key}`;
@@ -12,7 +12,7 @@ export function findRowLockConflict(
   id: SessionId,
   table: Table,
   key: Key,
-): Wait | null {
+): SessionWait | null {
   const name = lockName(table, key);
   const lock = get(db.locks, name);
   if (lock === undefined || lock.holder === id) return null;
@@ -20,16 +20,20 @@ export function findRowLockConflict(
 }
 
 /** Who else holds a lock of any row of a table, as something to wait for; null when nobody does. */
-export function lockOn(db: Database, id: SessionId, table: Table): Wait | null {
-  let wait: Wait | null = null;
-  each(db.locks, (name, { key }) => {
+export function findTableLockConflict(
+  db: Database,
+  id: SessionId,
+  table: Table,
+): SessionWait | null {
+  let wait: SessionWait | null = null;
+  forEachEntry(db.locks, (name, { key }) => {
     if (name.startsWith(`${table.root}/`)) wait ??= findRowLockConflict(db, id, table, key);
   });
   return wait;
 }
 
 /** Takes the exclusive lock of a row, free or already the session's own, to the end of its transaction. */
-export function locked(db: Database, session: Session, table: Table, key: Key): Database {
+export function acquireRowLock(db: Database, session: Session, table: Table, key: Key): Database {
   const name = lockName(table, key);
   if (session.txn === null || get(db.locks, name) !== undefined) return db;
   const locks = put(db.locks, name, { table: table.name, key, holder: session.id, queue: [] });
@@ -38,7 +42,7 @@ export function locked(db: Database, session: Session, table: Table, key: Key): 
 }
 
 /** Puts a session to sleep; one that waits for a row lock joins its queue. */
-export function asleep(db: Database, session: Session, wait: Wait): Database {
+export function suspendSession(db: Database, session: Session, wait: SessionWait): Database {
   const waiting = db.waiting.includes(session.id) ? db.waiting : [...db.waiting, session.id];
   const next = withSession(
     databaseWith(db, { waiting }),
@@ -51,7 +55,7 @@ export function asleep(db: Database, session: Session, wait: Wait): Database {
 }
 
 /** A session that no longer waits, and no longer stands in any queue. */
-export function awake(db: Database, id: SessionId): Database {
+export function wakeSession(db: Database, id: SessionId): Database {
   const session = sessionOf(db, id);
   if (session.waiting === null) return db;
   const { wait } = session.waiting;
@@ -64,16 +68,16 @@ export function awake(db: Database, id: SessionId): Database {
 }
 
 /** Ends a session's transaction in memory: its locks go to those who wait longest for them. */
-export function released(db: Database, id: SessionId): Database {
+export function releaseLocks(db: Database, id: SessionId): Database {
   const session = sessionOf(db, id);
   let next = withSession(db, sessionWith(session, { txn: null }));
   for (let each = session.txn?.locks ?? null; each !== null; each = each.before) {
-    next = handedOver(next, each.name);
+    next = grantToNextWaiter(next, each.name);
   }
   return next;
 }
 
-function handedOver(db: Database, name: string): Database {
+function grantToNextWaiter(db: Database, name: string): Database {
   const lock = get(db.locks, name);
   const [nextHolder, ...queue] = lock?.queue ?? [];
   if (lock === undefined || nextHolder === undefined)
@@ -90,5 +94,5 @@ function handedOver(db: Database, name: string): Database {
   );
 }
 
-const withLock = (db: Database, name: string, lock: Lock): Database =>
+const withLock = (db: Database, name: string, lock: RowLock): Database =>
   databaseWith(db, { locks: put(db.locks, name, lock) });

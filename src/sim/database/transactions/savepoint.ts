@@ -1,38 +1,47 @@
-import { type Database, inPhase, withSession } from '../database.ts';
-import { type Phase, type Session, sessionWith, transactionWith } from '../session.ts';
+import { type Database, withPhase, withSession } from '../database.ts';
+import { type Session, type StatementPhase, sessionWith, transactionWith } from '../session.ts';
 import type { Statement } from '../statements/statement.ts';
-import { sameName } from '../statements/table.ts';
-import { on, type Step } from './mini-transaction.ts';
-import { failed, messageResult } from './outcome.ts';
+import { isSameName } from '../statements/table.ts';
+import { continueStep, type StatementStep } from './mini-transaction.ts';
+import { failStatement, messageResult } from './outcome.ts';
 
-const reply = (message: string): Phase => ({ kind: 'reply', result: messageResult(message) });
+const replyPhase = (message: string): StatementPhase => ({
+  kind: 'reply',
+  result: messageResult(message),
+});
 
 /** SAVEPOINT and what leads back to one: only what is in memory changes, and rows by their undo. */
-export function save(
+export function runSavepointStatement(
   db: Database,
   session: Session,
   {
     kind,
     name,
   }: Extract<Statement, { readonly kind: 'savepoint' | 'rollback-to' | 'release-savepoint' }>,
-): Step {
+): StatementStep {
   const { txn } = session;
-  const into = (updated: Session, phase: Phase): Step =>
-    on(withSession(db, inPhase(updated, phase)));
-  if (!txn) return failed(db, session, 'No transaction is open: run BEGIN first.');
-  const at = txn.savepoints.findLastIndex((each) => sameName(each.name, name));
+  const enterPhase = (updated: Session, phase: StatementPhase): StatementStep =>
+    continueStep(withSession(db, withPhase(updated, phase)));
+  if (!txn) return failStatement(db, session, 'No transaction is open: run BEGIN first.');
+  const at = txn.savepoints.findLastIndex((each) => isSameName(each.name, name));
   const found = txn.savepoints[at];
-  const withPoints = (savepoints: typeof txn.savepoints): Session =>
+  const withSavepoints = (savepoints: typeof txn.savepoints): Session =>
     sessionWith(session, { txn: transactionWith(txn, { savepoints }) });
   if (kind === 'savepoint') {
     const others = txn.savepoints.filter((each) => each !== found);
-    return into(withPoints([...others, { name, at: txn.last }]), reply(`Savepoint ${name} set.`));
+    return enterPhase(
+      withSavepoints([...others, { name, at: txn.last }]),
+      replyPhase(`Savepoint ${name} set.`),
+    );
   }
-  if (found === undefined) return failed(db, session, `Savepoint ${name} does not exist.`);
+  if (found === undefined) return failStatement(db, session, `Savepoint ${name} does not exist.`);
   if (kind === 'release-savepoint') {
-    return into(withPoints(txn.savepoints.slice(0, at)), reply(`Savepoint ${name} released.`));
+    return enterPhase(
+      withSavepoints(txn.savepoints.slice(0, at)),
+      replyPhase(`Savepoint ${name} released.`),
+    );
   }
-  const onward = reply(`Rolled back to savepoint ${name}.`);
-  const undo: Phase = { kind: 'undo', to: found.at, whole: false, onward };
-  return into(withPoints(txn.savepoints.slice(0, at + 1)), undo);
+  const nextPhase = replyPhase(`Rolled back to savepoint ${name}.`);
+  const undo: StatementPhase = { kind: 'undo', to: found.at, whole: false, onward: nextPhase };
+  return enterPhase(withSavepoints(txn.savepoints.slice(0, at + 1)), undo);
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Row } from '../ids.ts';
-import { emptyUndo, type Page, type UndoEntry } from '../pages/page.ts';
-import { emptyHistory, withActive } from '../reads/commit-history.ts';
+import { EMPTY_UNDO_BODY, type Page, type UndoEntry } from '../pages/page.ts';
+import { EMPTY_COMMIT_HISTORY, withActiveTxn } from '../reads/commit-history.ts';
 import { visibleVersion } from '../reads/read-view.ts';
 
 it('reports a circular undo chain as damage', () => {
@@ -10,8 +10,8 @@ it('reports a circular undo chain as damage', () => {
     ...{ txn: 5, root: 9, key: 7, deletes: false, nth: 0, previous: null, home: 2 },
     before: row,
   };
-  const page: Page = { no: 2, lsn: 1, body: { ...emptyUndo, entries: [entry] } };
-  const view = { lsn: 1, own: null, history: withActive(emptyHistory, 5) };
+  const page: Page = { no: 2, lsn: 1, body: { ...EMPTY_UNDO_BODY, entries: [entry] } };
+  const view = { lsn: 1, ownTxn: null, history: withActiveTxn(EMPTY_COMMIT_HISTORY, 5) };
   expect(visibleVersion(view, row, () => page)).toEqual({
     kind: 'damage',
     problem: 'The undo records of row 7 form a cycle.',

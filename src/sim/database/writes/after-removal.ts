@@ -1,12 +1,12 @@
 import { type Database, databaseWith, withSession } from '../database.ts';
 import type { PageNo } from '../ids.ts';
-import type { Delta } from '../pages/delta.ts';
-import { type Phase, type Session, sessionWith } from '../session.ts';
-import { each } from '../sorted-map.ts';
-import { failed } from '../transactions/outcome.ts';
+import type { PageDelta } from '../pages/delta.ts';
+import { type Session, type StatementPhase, sessionWith } from '../session.ts';
+import { forEachEntry } from '../sorted-map.ts';
+import { failStatement } from '../transactions/outcome.ts';
 
 /** What follows from a change of the catalogue for purge, and for statements that were on their way. */
-export function afterRemoval(db: Database, delta: Delta): Database {
+export function onDropOrTruncate(db: Database, delta: PageDelta): Database {
   if (delta.kind === 'forget-tree') {
     return databaseWith(db, { dropped: db.dropped.filter(({ root }) => root !== delta.root) });
   }
@@ -15,22 +15,23 @@ export function afterRemoval(db: Database, delta: Delta): Database {
   const verb = delta.kind === 'drop-table' ? 'dropped' : 'truncated';
   const problem = `Table ${name} was ${verb} while this statement was in progress: run the statement again.`;
   let next = databaseWith(db, { dropped: [...db.dropped, { root, txn }] });
-  each(db.sessions, (_, session) => {
-    if (rootOf(session.work?.phase) === root) next = overtaken(next, session, problem);
+  forEachEntry(db.sessions, (_, session) => {
+    if (targetRootOf(session.work?.phase) === root)
+      next = interruptStatement(next, session, problem);
   });
   return next;
 }
 
 /** The tree whose rows a statement changes or locks. */
-function rootOf(phase: Phase | undefined): PageNo | null {
+function targetRootOf(phase: StatementPhase | undefined): PageNo | null {
   if (phase === undefined) return null;
   if (phase.kind === 'pick') return phase.onward.table.root;
   return 'table' in phase ? phase.table.root : null;
 }
 
 /** A statement that has not changed any row of a table that is gone, or the table would still be there. */
-function overtaken(db: Database, session: Session, problem: string): Database {
+function interruptStatement(db: Database, session: Session, problem: string): Database {
   const { waiting } = session;
   const woken = sessionWith(session, { waiting: waiting && { ...waiting, over: true } });
-  return failed(withSession(db, woken), woken, problem).db;
+  return failStatement(withSession(db, woken), woken, problem).db;
 }

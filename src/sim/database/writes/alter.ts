@@ -6,13 +6,13 @@ import { findTable } from '../reads/plan.ts';
 import type { Session } from '../session.ts';
 import { isNumberType, isTextType } from '../statements/column-type.ts';
 import type { AddedColumn, AlterTable } from '../statements/definition.ts';
-import { versionOf } from '../statements/schema.ts';
-import { type Column, MAX_TABLE_COLUMNS, sameName, type Table } from '../statements/table.ts';
-import { clockText, storedIn } from '../statements/typed-value.ts';
-import type { Step } from '../transactions/mini-transaction.ts';
-import { failed } from '../transactions/outcome.ts';
-import { defined, problemOfMoreColumns } from './create.ts';
-import { planColumn } from './plan-table.ts';
+import { schemaVersionOf } from '../statements/schema.ts';
+import { type Column, isSameName, MAX_TABLE_COLUMNS, type Table } from '../statements/table.ts';
+import { simTimeToDateTime, toStoredValue } from '../statements/typed-value.ts';
+import type { StatementStep } from '../transactions/mini-transaction.ts';
+import { failStatement } from '../transactions/outcome.ts';
+import { commitDdl, validateColumnCapacity } from './create.ts';
+import { planColumnDefinition } from './plan-table.ts';
 
 /**
  * ALTER TABLE … ADD COLUMN is one record for the catalogue, and looks at no page of the table (SIGMOD'17 §7.3). It
@@ -24,31 +24,34 @@ export function alterTable(
   catalog: CatalogBody,
   { name: tableName, add }: AlterTable,
   atUs: number,
-): Step {
+): StatementStep {
   const found = findTable(catalog, tableName, session.database);
-  if (!found.ok) return failed(db, session, found.problem);
-  const problem = problemOfMoreColumns(catalog, add.length);
-  if (problem !== null) return failed(db, session, problem);
+  if (!found.ok) return failStatement(db, session, found.problem);
+  const problem = validateColumnCapacity(catalog, add.length);
+  if (problem !== null) return failStatement(db, session, problem);
   const table = found.value;
   const columns: Column[] = [];
   const fill = [...(table.schema?.fill ?? table.columns.map(() => null))];
   for (const definition of add) {
-    const column = planAdded({ ...table, columns: [...table.columns, ...columns] }, definition);
-    if (!column.ok) return failed(db, session, column.problem);
-    const value = inOlderRows(column.value, atUs);
-    if (!value.ok) return failed(db, session, value.problem);
+    const column = planAddedColumn(
+      { ...table, columns: [...table.columns, ...columns] },
+      definition,
+    );
+    if (!column.ok) return failStatement(db, session, column.problem);
+    const value = backfillValue(column.value, atUs);
+    if (!value.ok) return failStatement(db, session, value.problem);
     columns.push({ ...column.value, since: db.nextTxn });
     fill.push(value.value);
   }
   const { name, root } = table;
-  const schema = { version: versionOf(table.schema) + 1, fill };
+  const schema = { version: schemaVersionOf(table.schema) + 1, fill };
   const messages = [
     `Table ${name} altered to schema version ${schema.version}. No rows were copied: each page is upgraded the next time it is modified.`,
     ...columns.flatMap((column) =>
       column.required ? `Every INSERT must now give a value for ${column.name}.` : [],
     ),
   ];
-  return defined(
+  return commitDdl(
     db,
     session,
     [],
@@ -57,20 +60,20 @@ export function alterTable(
   );
 }
 
-function planAdded({ name, columns, collated }: Table, added: AddedColumn): Result<Column> {
-  if (columns.some((each) => sameName(each.name, added.name)))
+function planAddedColumn({ name, columns, collated }: Table, added: AddedColumn): Result<Column> {
+  if (columns.some((each) => isSameName(each.name, added.name)))
     return err(`Table ${name} already has a column ${added.name}: choose another name.`);
   if (columns.length >= MAX_TABLE_COLUMNS)
     return err(`Too many columns: the limit is ${MAX_TABLE_COLUMNS} per table.`);
   const last = columns.at(-1)?.name ?? '';
-  if (!sameName(added.after ?? last, last))
+  if (!isSameName(added.after ?? last, last))
     return err(`Columns can be added only at the end, after ${last}: remove AFTER ${added.after}.`);
-  return planColumn(added, false, collated === true);
+  return planColumnDefinition(added, false, collated === true);
 }
 
 /** Without a default and without NULL it is what MySQL gives a type by itself; its day zero is no date. */
-function inOlderRows(column: Column, atUs: number): Result<Value> {
-  if (column.stamps) return storedIn(column, clockText(atUs), true);
+function backfillValue(column: Column, atUs: number): Result<Value> {
+  if (column.stamps) return toStoredValue(column, simTimeToDateTime(atUs), true);
   if (!column.required) return ok(column.default);
   if (isTextType(column.type)) return ok('');
   if (isNumberType(column.type)) return ok(0);

@@ -1,22 +1,33 @@
 import { err, ok, type Result } from '../../engine/result.ts';
-import { type Database, databaseWith, inPhase, withSession, withTransaction } from '../database.ts';
+import {
+  type Database,
+  databaseWith,
+  ensureTransaction,
+  withPhase,
+  withSession,
+} from '../database.ts';
 import { SYSTEM_TXN } from '../ids.ts';
-import type { Delta, Draft } from '../pages/delta.ts';
+import type { DraftRecord, PageDelta } from '../pages/delta.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import type { CatalogBody } from '../pages/page.ts';
 import { findDatabase, findTable } from '../reads/plan.ts';
 import type { GetPage } from '../reads/read-view.ts';
 import type { Session } from '../session.ts';
-import type { Removal } from '../statements/definition.ts';
+import type { DropOrTruncate } from '../statements/definition.ts';
 import type { Table } from '../statements/table.ts';
-import { waitsFor } from '../transactions/deadlock.ts';
-import { lockOn } from '../transactions/locks.ts';
-import { miniTransaction, missed, on, type Step } from '../transactions/mini-transaction.ts';
-import { failed, finished, messageResult } from '../transactions/outcome.ts';
-import { outOfPages, takePages } from './space.ts';
+import { waitForRowLock } from '../transactions/deadlock.ts';
+import { findTableLockConflict } from '../transactions/locks.ts';
+import {
+  continueStep,
+  miniTransactionStep,
+  pageMissStep,
+  type StatementStep,
+} from '../transactions/mini-transaction.ts';
+import { failStatement, finishStatement, messageResult } from '../transactions/outcome.ts';
+import { allocatePages, onVolumeFull } from './space.ts';
 
 /** What a removal concerns, and what is said of it. */
-interface Plan {
+interface RemovalPlan {
   readonly tables: readonly Table[];
   /** The database that goes with its tables. */
   readonly database: string | null;
@@ -27,39 +38,39 @@ interface Plan {
  * DROP and TRUNCATE: like CREATE a transaction of one mini-transaction. It waits for those who have changed
  * rows of the tables; their pages come back later, when nobody reads as of before.
  */
-export function removeTables(
+export function dropOrTruncate(
   before: Database,
   session: Session,
   catalog: CatalogBody,
-  statement: Removal,
+  statement: DropOrTruncate,
   getPage: GetPage,
-): Step {
+): StatementStep {
   const plan = planRemoval(catalog, statement, session.database);
-  if (!plan.ok) return failed(before, session, plan.problem);
+  if (!plan.ok) return failStatement(before, session, plan.problem);
   const { tables, database, message } = plan.value;
   if (tables.length === 0 && database === null)
-    return finished(before, session, messageResult(message));
+    return finishStatement(before, session, messageResult(message));
   // Locks that it waits for become its own, and a transaction's end gives them on.
-  const { db, session: txnSession } = withTransaction(before, session, false);
+  const { db, session: txnSession } = ensureTransaction(before, session, false);
   for (const table of tables) {
-    const wait = lockOn(db, txnSession.id, table);
-    if (wait !== null) return waitsFor(db, txnSession.id, wait);
+    const wait = findTableLockConflict(db, txnSession.id, table);
+    if (wait !== null) return waitForRowLock(db, txnSession.id, wait);
   }
   if (statement.kind === 'truncate-table')
-    return truncate(db, txnSession, tables, message, getPage);
+    return truncateTable(db, txnSession, tables, message, getPage);
   const drops = tables.map(
-    ({ root, name }): Delta => ({ kind: 'drop-table', root, name, txn: db.nextTxn }),
+    ({ root, name }): PageDelta => ({ kind: 'drop-table', root, name, txn: db.nextTxn }),
   );
-  const last: readonly Delta[] =
+  const last: readonly PageDelta[] =
     database === null ? [] : [{ kind: 'drop-database', name: database }];
-  return removed(db, txnSession, [], [...drops, ...last], message);
+  return commitRemoval(db, txnSession, [], [...drops, ...last], message);
 }
 
 function planRemoval(
   catalog: CatalogBody,
-  statement: Removal,
+  statement: DropOrTruncate,
   current: string | null,
-): Result<Plan> {
+): Result<RemovalPlan> {
   switch (statement.kind) {
     case 'truncate-table': {
       const table = findTable(catalog, statement.name, current);
@@ -92,9 +103,9 @@ function planRemoval(
 
 function planDrop(
   catalog: CatalogBody,
-  { names, ifThere }: Extract<Removal, { readonly kind: 'drop-table' }>,
+  { names, ifThere }: Extract<DropOrTruncate, { readonly kind: 'drop-table' }>,
   current: string | null,
-): Result<Plan> {
+): Result<RemovalPlan> {
   const tables: Table[] = [];
   const missing: string[] = [];
   for (const name of names) {
@@ -113,45 +124,46 @@ function planDrop(
 }
 
 /** The table gets a new, empty root, and the old tree is dropped. */
-function truncate(
+function truncateTable(
   db: Database,
   session: Session,
   tables: readonly Table[],
   message: string,
   getPage: GetPage,
-): Step {
-  const taken = takePages(db, getPage, 1);
-  if (taken.kind === 'miss') return missed(db, taken);
-  if (taken.kind === 'learned') return on(databaseWith(db, { free: taken.free }));
-  const [to] = taken.kind === 'taken' ? taken.pages : [];
-  if (taken.kind === 'full' || to === undefined) return outOfPages(db, session);
+): StatementStep {
+  const allocation = allocatePages(db, getPage, 1);
+  if (allocation.kind === 'miss') return pageMissStep(db, allocation);
+  if (allocation.kind === 'learned')
+    return continueStep(databaseWith(db, { free: allocation.free }));
+  const [to] = allocation.kind === 'taken' ? allocation.pages : [];
+  if (allocation.kind === 'full' || to === undefined) return onVolumeFull(db, session);
   const schema = tables[0]?.schema;
-  const leaf: Draft = {
+  const leaf: DraftRecord = {
     page: to,
     kind: 'data',
     txn: SYSTEM_TXN,
     delta: { kind: 'format-leaf', rows: [], ...(schema && { schema }) },
   };
-  const next = databaseWith(db, { free: taken.free });
+  const next = databaseWith(db, { free: allocation.free });
   const changes = tables.map(
-    ({ root, name }): Delta => ({ kind: 'truncate-table', root, name, to, txn: db.nextTxn }),
+    ({ root, name }): PageDelta => ({ kind: 'truncate-table', root, name, to, txn: db.nextTxn }),
   );
-  return removed(next, session, [...taken.drafts, leaf], changes, message);
+  return commitRemoval(next, session, [...allocation.drafts, leaf], changes, message);
 }
 
 /** The last change of the catalogue is the commit record; then the locks go. */
-function removed(
+function commitRemoval(
   db: Database,
   session: Session,
-  drafts: readonly Draft[],
-  changes: readonly Delta[],
+  drafts: readonly DraftRecord[],
+  changes: readonly PageDelta[],
   message: string,
-): Step {
+): StatementStep {
   const txn = db.nextTxn;
   const onward = { kind: 'reply', result: messageResult(message) } as const;
-  const done = inPhase(session, { kind: 'commit', onward });
+  const done = withPhase(session, { kind: 'commit', onward });
   const next = databaseWith(withSession(db, done), { nextTxn: txn + 1 });
-  const records = changes.map((delta, i): Draft => {
+  const records = changes.map((delta, i): DraftRecord => {
     const isLast = i === changes.length - 1;
     return {
       page: CATALOG_PAGE,
@@ -160,5 +172,5 @@ function removed(
       delta,
     };
   });
-  return miniTransaction(db, next, session, [...drafts, ...records]);
+  return miniTransactionStep(db, next, session, [...drafts, ...records]);
 }

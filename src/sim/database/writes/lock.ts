@@ -1,37 +1,52 @@
-import { type Database, inPhase, sessionOf, withSession, withTransaction } from '../database.ts';
+import {
+  type Database,
+  ensureTransaction,
+  sessionOf,
+  withPhase,
+  withSession,
+} from '../database.ts';
 import type { Value } from '../ids.ts';
-import { goesByManual } from '../manual.ts';
+import { usesMysqlSemantics } from '../manual.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import { catalogBodyOf } from '../pages/page.ts';
-import { buildResult, enoughRows, planResult } from '../reads/answer.ts';
-import { satisfies } from '../reads/check.ts';
+import { buildResult, planResult, scanRowLimit } from '../reads/answer.ts';
+import { matchesFilters } from '../reads/check.ts';
 import { findTable } from '../reads/plan.ts';
-import { type GetPage, miss } from '../reads/read-view.ts';
-import { rowsFrom } from '../reads/tree.ts';
+import { type GetPage, pageMiss } from '../reads/read-view.ts';
+import { readLeafRows } from '../reads/tree.ts';
 import { planWhere } from '../reads/where.ts';
-import type { Phase, Session } from '../session.ts';
+import type { Session, StatementPhase } from '../session.ts';
 import type { Select } from '../statements/select.ts';
-import { waitsFor } from '../transactions/deadlock.ts';
-import { findRowLockConflict, locked } from '../transactions/locks.ts';
-import { missed, on, type Step } from '../transactions/mini-transaction.ts';
-import { failed, finished, READ_ONLY } from '../transactions/outcome.ts';
+import { waitForRowLock } from '../transactions/deadlock.ts';
+import { acquireRowLock, findRowLockConflict } from '../transactions/locks.ts';
+import {
+  continueStep,
+  pageMissStep,
+  type StatementStep,
+} from '../transactions/mini-transaction.ts';
+import { failStatement, finishStatement, READ_ONLY_TXN_ERROR } from '../transactions/outcome.ts';
 
-type Lock = Extract<Phase, { readonly kind: 'lock' }>;
+type LockPhase = Extract<StatementPhase, { readonly kind: 'lock' }>;
 
 /** Begins a SELECT that locks what it finds. */
-export function startLock(db: Database, session: Session, select: Select, getPage: GetPage): Step {
-  if (select.lock === 'update' && session.txn?.readOnly && goesByManual(db, session.id))
-    return failed(db, session, READ_ONLY);
+export function startLockingRead(
+  db: Database,
+  session: Session,
+  select: Select,
+  getPage: GetPage,
+): StatementStep {
+  if (select.lock === 'update' && session.txn?.readOnly && usesMysqlSemantics(db, session.id))
+    return failStatement(db, session, READ_ONLY_TXN_ERROR);
   const page = getPage(CATALOG_PAGE);
-  if (page === undefined) return missed(db, miss(CATALOG_PAGE));
+  if (page === undefined) return pageMissStep(db, pageMiss(CATALOG_PAGE));
   const table = findTable(catalogBodyOf(page), select.table, session.database);
-  if (!table.ok) return failed(db, session, table.problem);
+  if (!table.ok) return failStatement(db, session, table.problem);
   const where = planWhere(table.value, select.where);
-  if (!where.ok) return failed(db, session, where.problem);
+  if (!where.ok) return failStatement(db, session, where.problem);
   const answer = planResult(table.value, select);
-  if (!answer.ok) return failed(db, session, answer.problem);
+  if (!answer.ok) return failStatement(db, session, answer.problem);
   const { checks, range: rest } = where.value;
-  const phase: Lock = {
+  const phase: LockPhase = {
     kind: 'lock',
     table: table.value,
     checks,
@@ -39,34 +54,39 @@ export function startLock(db: Database, session: Session, select: Select, getPag
     found: [],
     rest,
   };
-  return on(withSession(db, inPhase(session, phase)));
+  return continueStep(withSession(db, withPhase(session, phase)));
 }
 
 /**
  * Takes it one leaf further. Like a change it reads the newest versions, and waits for the lock of any row in its
  * range that another transaction holds.
  */
-export function runLock(before: Database, session: Session, phase: Lock, getPage: GetPage): Step {
+export function runLockingRead(
+  before: Database,
+  session: Session,
+  phase: LockPhase,
+  getPage: GetPage,
+): StatementStep {
   const { table, checks, answer, found, rest } = phase;
-  const enough = enoughRows(answer);
-  if (rest === null || found.length === enough) {
-    return finished(before, session, buildResult(answer, found));
+  const rowLimit = scanRowLimit(answer);
+  if (rest === null || found.length === rowLimit) {
+    return finishStatement(before, session, buildResult(answer, found));
   }
-  const opened = withTransaction(before, session, false);
+  const opened = ensureTransaction(before, session, false);
   const { id } = opened.session;
-  const leaf = rowsFrom(getPage, table, rest);
-  if (leaf.kind === 'miss') return missed(opened.db, leaf);
-  if (leaf.kind === 'damage') return failed(opened.db, opened.session, leaf.problem);
+  const leaf = readLeafRows(getPage, table, rest);
+  if (leaf.kind === 'miss') return pageMissStep(opened.db, leaf);
+  if (leaf.kind === 'damage') return failStatement(opened.db, opened.session, leaf.problem);
   let { db } = opened;
   const all: (readonly Value[])[] = [...found];
   for (const { key, values, deleted } of leaf.rows) {
-    if (all.length === enough) break;
+    if (all.length === rowLimit) break;
     const wait = findRowLockConflict(db, id, table, key);
-    if (wait !== null) return waitsFor(db, id, wait);
-    if (deleted || !satisfies(values, checks)) continue;
-    db = locked(db, sessionOf(db, id), table, key);
+    if (wait !== null) return waitForRowLock(db, id, wait);
+    if (deleted || !matchesFilters(values, checks)) continue;
+    db = acquireRowLock(db, sessionOf(db, id), table, key);
     all.push(values);
   }
-  const next: Lock = { ...phase, found: all, rest: leaf.rest };
-  return on(withSession(db, inPhase(sessionOf(db, id), next)));
+  const next: LockPhase = { ...phase, found: all, rest: leaf.rest };
+  return continueStep(withSession(db, withPhase(sessionOf(db, id), next)));
 }

@@ -5,14 +5,14 @@ import { sessionWith } from '../session.ts';
  * The volume has this many groups from now on. Groups are only ever appended, so no page changes its
  * place. Sessions that waited for room may go on.
  */
-export function grown(db: Database, groups: number): Database {
+export function onVolumeGrown(db: Database, groups: number): Database {
   if (groups <= db.layout.groups) return db;
   const layout = { groups, pagesPerGroup: db.layout.pagesPerGroup };
-  return withFreePage(databaseWith(db, { layout }));
+  return wakeFreePageWaiters(databaseWith(db, { layout }));
 }
 
 /** There is a free page again for whom it may concern. */
-export function withFreePage(db: Database): Database {
+export function wakeFreePageWaiters(db: Database): Database {
   let next = db;
   for (const id of db.waiting) {
     const session = sessionOf(next, id);

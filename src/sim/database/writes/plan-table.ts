@@ -1,36 +1,43 @@
 import { err, ok, type Result } from '../../engine/result.ts';
 import { type ColumnType, INTEGER_MAX_VALUES, TYPE_LIMITS } from '../statements/column-type.ts';
 import type { ColumnDefinition, CreateTable } from '../statements/definition.ts';
-import { type Column, sameName, type Table } from '../statements/table.ts';
-import { typeText } from '../statements/type-text.ts';
-import { storedIn } from '../statements/typed-value.ts';
-import { LONGEST_UNCONVERTED } from '../statements/unconverted.ts';
+import { type Column, isSameName, type Table } from '../statements/table.ts';
+import { printColumnType } from '../statements/type-text.ts';
+import { toStoredValue } from '../statements/typed-value.ts';
+import { LEGACY_MAX_VARCHAR_LENGTH } from '../statements/unconverted.ts';
 
-const LONGEST_NAME = 64;
+const MAX_NAME_LENGTH = 64;
 
-export function problemOfName(name: string): string | null {
+export function validateName(name: string): string | null {
   if (name.length === 0) return 'A name cannot be empty.';
-  if (name.length <= LONGEST_NAME) return null;
-  return `The name ${name.slice(0, 12)}… is longer than ${LONGEST_NAME} characters: shorten it.`;
+  if (name.length <= MAX_NAME_LENGTH) return null;
+  return `The name ${name.slice(0, 12)}… is longer than ${MAX_NAME_LENGTH} characters: shorten it.`;
 }
 
 /** What the catalogue will say of a table, but for its root page; or what is wrong with it. */
-export function planTable(statement: CreateTable, converts: boolean): Result<Omit<Table, 'root'>> {
+export function planCreateTable(
+  statement: CreateTable,
+  converts: boolean,
+): Result<Omit<Table, 'root'>> {
   const { name, primaryKey, indexes = [], countsFrom, comment } = statement;
   const columns: Column[] = [];
   for (const definition of statement.columns) {
-    if (columns.some((each) => sameName(each.name, definition.name))) {
+    if (columns.some((each) => isSameName(each.name, definition.name))) {
       return err(`Column ${definition.name} is defined twice: rename one of them.`);
     }
-    const column = planColumn(definition, sameName(definition.name, primaryKey), converts);
+    const column = planColumnDefinition(
+      definition,
+      isSameName(definition.name, primaryKey),
+      converts,
+    );
     if (!column.ok) return column;
     columns.push(column.value);
   }
-  const key = columns.findIndex((column) => sameName(column.name, primaryKey));
+  const key = columns.findIndex((column) => isSameName(column.name, primaryKey));
   if (key < 0) return err(`Primary key column ${primaryKey} does not exist in this table.`);
   const missing = indexes
     .flat()
-    .find((each) => !columns.some((column) => sameName(column.name, each)));
+    .find((each) => !columns.some((column) => isSameName(column.name, each)));
   if (missing !== undefined) return err(`Key column ${missing} does not exist in this table.`);
   return ok({
     name: name.table,
@@ -41,13 +48,13 @@ export function planTable(statement: CreateTable, converts: boolean): Result<Omi
   });
 }
 
-export function planColumn(
+export function planColumnDefinition(
   definition: ColumnDefinition,
   isKey: boolean,
   converts: boolean,
 ): Result<Column> {
   const { name, type, default: defaultValue = null, counts, renews, comment } = definition;
-  const problem = problemOfName(name) ?? problemOfColumn(definition, isKey, converts);
+  const problem = validateName(name) ?? validateColumn(definition, isKey, converts);
   if (problem !== null) return err(problem);
   const nullable = !definition.notNull && !isKey;
   const stamps = typeof defaultValue === 'object' && defaultValue !== null;
@@ -63,22 +70,22 @@ export function planColumn(
     ...(comment === undefined ? {} : { comment }),
   };
   if (defaultValue === null || stamps) return ok(column);
-  const value = storedIn(column, defaultValue, converts);
+  const value = toStoredValue(column, defaultValue, converts);
   if (value.ok) return ok({ ...column, default: value.value });
   return err(`Invalid DEFAULT. ${value.problem}`);
 }
 
-function problemOfColumn(
+function validateColumn(
   definition: ColumnDefinition,
   isKey: boolean,
   converts: boolean,
 ): string | null {
   const { name, type, default: defaultValue, counts, renews } = definition;
-  const wrong = problemOfType(type, converts);
-  if (wrong !== null) return `Column ${name}: ${wrong}`;
+  const typeError = validateColumnType(type, converts);
+  if (typeError !== null) return `Column ${name}: ${typeError}`;
   const hasTime = type.kind === 'datetime' || type.kind === 'timestamp';
   if (!hasTime && (renews || (typeof defaultValue === 'object' && defaultValue !== null))) {
-    return `Column ${name} is ${typeText(type)}: CURRENT_TIMESTAMP works only with DATETIME and TIMESTAMP.`;
+    return `Column ${name} is ${printColumnType(type)}: CURRENT_TIMESTAMP works only with DATETIME and TIMESTAMP.`;
   }
   if (counts && !(isKey && type.kind in INTEGER_MAX_VALUES)) {
     return `Column ${name}: AUTO_INCREMENT works only on an integer primary key.`;
@@ -88,11 +95,11 @@ function problemOfColumn(
   return null;
 }
 
-function problemOfType(type: ColumnType, converts: boolean): string | null {
+function validateColumnType(type: ColumnType, converts: boolean): string | null {
   switch (type.kind) {
     case 'varchar':
     case 'char': {
-      const maxLength = converts ? TYPE_LIMITS[type.kind] : LONGEST_UNCONVERTED;
+      const maxLength = converts ? TYPE_LIMITS[type.kind] : LEGACY_MAX_VARCHAR_LENGTH;
       if (type.length >= 1 && type.length <= maxLength) return null;
       return `the length of a ${type.kind.toUpperCase()} must be from 1 to ${maxLength}.`;
     }

@@ -1,13 +1,13 @@
 import { type PageNo, SYSTEM_TXN } from '../ids.ts';
-import type { Draft } from '../pages/delta.ts';
-import { CATALOG_PAGE, groupOf, type Layout, spaceMapOf } from '../pages/layout.ts';
+import type { DraftRecord } from '../pages/delta.ts';
+import { CATALOG_PAGE, groupOf, spaceMapPageOf, type VolumeLayout } from '../pages/layout.ts';
 import type { Page } from '../pages/page.ts';
-import { type GetPage, type Miss, miss } from '../reads/read-view.ts';
-import { givingBack } from './space.ts';
+import { type GetPage, type PageMiss, pageMiss } from '../reads/read-view.ts';
+import { draftFreePages } from './space.ts';
 
-interface Reclaimed {
+interface ReclaimStep {
   readonly kind: 'drafts';
-  readonly drafts: readonly Draft[];
+  readonly drafts: readonly DraftRecord[];
 }
 
 /**
@@ -15,21 +15,25 @@ interface Reclaimed {
  * and is itself an empty leaf from then on, until the root is the last page. So a crash leaves a tree again,
  * and nothing is given back twice.
  */
-export function reclaim(layout: Layout, getPage: GetPage, root: PageNo): Reclaimed | Miss {
+export function reclaimDroppedTree(
+  layout: VolumeLayout,
+  getPage: GetPage,
+  root: PageNo,
+): ReclaimStep | PageMiss {
   const branch = lowestBranch(getPage, root);
   if (branch?.kind === 'miss') return branch;
   const pages = branch === null ? [root] : childrenOf(branch.page);
   const groups = [...new Set(pages.map((page) => groupOf(layout, page)))];
-  const missing = groups.map((group) => spaceMapOf(layout, group)).find((map) => !getPage(map));
-  if (missing !== undefined) return miss(missing);
-  if (branch === null && getPage(CATALOG_PAGE) === undefined) return miss(CATALOG_PAGE);
+  const missing = groups.map((group) => spaceMapPageOf(layout, group)).find((map) => !getPage(map));
+  if (missing !== undefined) return pageMiss(missing);
+  if (branch === null && getPage(CATALOG_PAGE) === undefined) return pageMiss(CATALOG_PAGE);
   const record = { kind: 'data', txn: SYSTEM_TXN } as const;
-  const last: Draft =
+  const last: DraftRecord =
     branch === null
       ? { ...record, page: CATALOG_PAGE, delta: { kind: 'forget-tree', root } }
       : { ...record, page: branch.page.no, delta: { kind: 'format-leaf', rows: [] } };
   const freeing = groups.map((group) =>
-    givingBack(
+    draftFreePages(
       layout,
       pages.filter((page) => groupOf(layout, page) === group),
     ),
@@ -44,9 +48,9 @@ const childrenOf = ({ body }: Page): readonly PageNo[] =>
 function lowestBranch(
   getPage: GetPage,
   no: PageNo,
-): { readonly kind: 'branch'; readonly page: Page } | Miss | null {
+): { readonly kind: 'branch'; readonly page: Page } | PageMiss | null {
   const page = getPage(no);
-  if (page === undefined) return miss(no);
+  if (page === undefined) return pageMiss(no);
   if (page.body.kind !== 'branch') return null;
   // Leaves themselves need not be read.
   for (const child of page.body.level > 1 ? childrenOf(page) : []) {

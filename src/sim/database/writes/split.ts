@@ -1,43 +1,56 @@
 import { type Database, databaseWith, withSession } from '../database.ts';
-import { isBefore, type Key, type PageNo, SYSTEM_TXN } from '../ids.ts';
-import type { Delta, Draft } from '../pages/delta.ts';
-import { BRANCH_CHILDREN, LEAF_ROWS } from '../pages/page.ts';
-import type { GetPage, Miss } from '../reads/read-view.ts';
-import type { BranchPage, LeafPage, Path } from '../reads/tree.ts';
+import { isKeyBefore, type Key, type PageNo, SYSTEM_TXN } from '../ids.ts';
+import type { DraftRecord, PageDelta } from '../pages/delta.ts';
+import { MAX_BRANCH_CHILDREN, MAX_LEAF_ROWS } from '../pages/page.ts';
+import type { GetPage, PageMiss } from '../reads/read-view.ts';
+import type { BranchPage, LeafPage, TreePath } from '../reads/tree.ts';
 import type { Session } from '../session.ts';
-import { miniTransaction, missed, on, type Step } from '../transactions/mini-transaction.ts';
-import { type Learned, outOfPages, type Taken, takePages, type VolumeFull } from './space.ts';
+import {
+  continueStep,
+  miniTransactionStep,
+  pageMissStep,
+  type StatementStep,
+} from '../transactions/mini-transaction.ts';
+import {
+  allocatePages,
+  type FreeSpaceUpdate,
+  onVolumeFull,
+  type PageAllocation,
+  type VolumeFull,
+} from './space.ts';
 
 type TreePage = BranchPage | LeafPage;
 
 /** Records of one split, and what is then known of free space. */
 interface Split {
   readonly kind: 'split';
-  readonly drafts: readonly Draft[];
+  readonly drafts: readonly DraftRecord[];
   readonly free: readonly number[];
 }
 
 const isFull = ({ body }: TreePage): boolean =>
-  body.kind === 'leaf' ? body.rows.length >= LEAF_ROWS : body.children.length >= BRANCH_CHILDREN;
+  body.kind === 'leaf'
+    ? body.rows.length >= MAX_LEAF_ROWS
+    : body.children.length >= MAX_BRANCH_CHILDREN;
 
 /** A row more does not fit into its leaf: one step towards room for it. */
 export function splitForInsert(
   db: Database,
   session: Session,
-  path: Path,
+  path: TreePath,
   key: Key,
   getPage: GetPage,
-): Step {
-  const plan = split(db, getPage, path, key);
+): StatementStep {
+  const plan = planSplit(db, getPage, path, key);
   switch (plan.kind) {
     case 'miss':
-      return missed(db, plan);
+      return pageMissStep(db, plan);
     case 'full':
-      return outOfPages(db, session);
+      return onVolumeFull(db, session);
     case 'learned':
-      return on(databaseWith(db, { free: plan.free }));
+      return continueStep(databaseWith(db, { free: plan.free }));
     case 'split':
-      return miniTransaction(
+      return miniTransactionStep(
         db,
         withSession(databaseWith(db, { free: plan.free }), session),
         session,
@@ -51,48 +64,50 @@ export function splitForInsert(
  * room, or the root. Called again until the leaf itself has room. One mini-transaction over several
  * pages, often in several protection groups, that readers see whole or not at all (SIGMOD'18 §3.3).
  */
-function split(
+function planSplit(
   db: Database,
   getPage: GetPage,
-  path: Path,
+  path: TreePath,
   key: Key,
-): Split | Learned | Miss | VolumeFull {
+): Split | FreeSpaceUpdate | PageMiss | VolumeFull {
   const pathPages: readonly TreePage[] = [...path.branches, path.leaf];
   let at = pathPages.length - 1;
   while (at > 0 && isFull(pathPages[at - 1] ?? path.leaf)) at--;
   const page = pathPages[at] ?? path.leaf;
   const parent = pathPages[at - 1];
-  const taken = takePages(db, getPage, parent === undefined ? 2 : 1);
-  if (taken.kind !== 'taken') return taken;
-  const half = halves(page, splitPoint(path, page, key));
+  const allocation = allocatePages(db, getPage, parent === undefined ? 2 : 1);
+  if (allocation.kind !== 'taken') return allocation;
+  const halves = splitHalves(page, splitPoint(path, page, key));
   const drafts =
-    parent === undefined ? splitRoot(page, half, taken) : splitOff(page, parent, half, taken);
-  return { kind: 'split', drafts: [...taken.drafts, ...drafts], free: taken.free };
+    parent === undefined
+      ? splitRoot(page, halves, allocation)
+      : splitNonRoot(page, parent, halves, allocation);
+  return { kind: 'split', drafts: [...allocation.drafts, ...drafts], free: allocation.free };
 }
 
 /** In the middle; three quarters along when keys come in ascending order, so that pages end fuller. */
-function splitPoint(path: Path, page: TreePage, key: Key): number {
+function splitPoint(path: TreePath, page: TreePage, key: Key): number {
   const size = page.body.kind === 'leaf' ? page.body.rows.length : page.body.children.length;
   const last = path.leaf.body.rows.at(-1);
-  const ascends = path.upper === null && last !== undefined && isBefore(last.key, key);
+  const ascends = path.upperBound === null && last !== undefined && isKeyBefore(last.key, key);
   return ascends ? Math.floor((size * 3) / 4) : Math.floor(size / 2);
 }
 
-interface Halves {
-  readonly lower: Delta;
-  readonly upper: Delta;
+interface SplitHalves {
+  readonly lower: PageDelta;
+  readonly upper: PageDelta;
   /** The lowest key of the upper half. */
-  readonly from: Key;
+  readonly separator: Key;
   readonly level: number;
 }
 
-function halves({ body }: TreePage, at: number): Halves {
+function splitHalves({ body }: TreePage, at: number): SplitHalves {
   if (body.kind === 'leaf') {
     // Rows move as they are, so both halves are of the leaf's schema version.
     return {
       lower: { ...body, kind: 'format-leaf', rows: body.rows.slice(0, at) },
       upper: { ...body, kind: 'format-leaf', rows: body.rows.slice(at) },
-      from: body.rows[at]?.key ?? 0,
+      separator: body.rows[at]?.key ?? 0,
       level: 0,
     };
   }
@@ -100,42 +115,46 @@ function halves({ body }: TreePage, at: number): Halves {
   return {
     lower: { kind: 'format-branch', level, children: children.slice(0, at) },
     upper: { kind: 'format-branch', level, children: children.slice(at) },
-    from: children[at]?.from ?? 0,
+    separator: children[at]?.from ?? 0,
     level,
   };
 }
 
-const draft = (page: PageNo, delta: Delta): Draft => ({
+const systemDraft = (page: PageNo, delta: PageDelta): DraftRecord => ({
   page,
   kind: 'data',
   txn: SYSTEM_TXN,
   delta,
 });
 
-function splitOff(
+function splitNonRoot(
   page: TreePage,
   parent: TreePage,
-  half: Halves,
-  { pages }: Taken,
-): readonly Draft[] {
-  const [fresh = page.no] = pages;
+  halves: SplitHalves,
+  { pages }: PageAllocation,
+): readonly DraftRecord[] {
+  const [sibling = page.no] = pages;
   return [
-    draft(fresh, half.upper),
-    draft(page.no, { kind: 'cut-from', key: half.from }),
-    draft(parent.no, { kind: 'add-child', child: { from: half.from, page: fresh } }),
+    systemDraft(sibling, halves.upper),
+    systemDraft(page.no, { kind: 'cut-from', key: halves.separator }),
+    systemDraft(parent.no, { kind: 'add-child', child: { from: halves.separator, page: sibling } }),
   ];
 }
 
 /** The root keeps its page number: what it held moves to two new pages. */
-function splitRoot(root: TreePage, half: Halves, { pages }: Taken): readonly Draft[] {
+function splitRoot(
+  root: TreePage,
+  halves: SplitHalves,
+  { pages }: PageAllocation,
+): readonly DraftRecord[] {
   const [lower = root.no, upper = root.no] = pages;
   const children = [
     { from: null, page: lower },
-    { from: half.from, page: upper },
+    { from: halves.separator, page: upper },
   ];
   return [
-    draft(lower, half.lower),
-    draft(upper, half.upper),
-    draft(root.no, { kind: 'format-branch', level: half.level + 1, children }),
+    systemDraft(lower, halves.lower),
+    systemDraft(upper, halves.upper),
+    systemDraft(root.no, { kind: 'format-branch', level: halves.level + 1, children }),
   ];
 }

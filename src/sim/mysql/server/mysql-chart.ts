@@ -1,5 +1,5 @@
 import { setup } from 'xstate';
-import type { RunSession } from '../../database/turn.ts';
+import type { RunSessionTimer } from '../../database/turn.ts';
 import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
 import { type Delivery, disarm, type RuleResult } from '../../engine/effect.ts';
 import type { Signal, SignalDelivery } from '../../engine/signal.ts';
@@ -68,7 +68,7 @@ const follow = (mysql: Mysql): RuleResult<Mysql> => [
 
 type MysqlEvent =
   | Delivery<Query>
-  | Delivery<RunSession>
+  | Delivery<RunSessionTimer>
   | Delivery<Raw>
   | Delivery<Written>
   | Delivery<Stage>

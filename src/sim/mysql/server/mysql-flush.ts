@@ -1,9 +1,9 @@
-import { woken } from '../../database/advance.ts';
+import { runnableSessions } from '../../database/advance.ts';
 import type { PageNo } from '../../database/ids.ts';
 import type { Page } from '../../database/pages/page.ts';
-import { cached } from '../../database/pages/page-cache.ts';
-import { each, remove } from '../../database/sorted-map.ts';
-import { runSoon } from '../../database/turn.ts';
+import { peekPage } from '../../database/pages/page-cache.ts';
+import { forEachEntry, remove } from '../../database/sorted-map.ts';
+import { scheduleSession } from '../../database/turn.ts';
 import { arm, type Effect } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
@@ -33,7 +33,7 @@ function isUrgent({ nextLsn, checkpoint, setup, stalled, db }: Mysql): boolean {
 
 function waitsForCache({ sessions, waiting }: Mysql['db']): boolean {
   let found = false;
-  each(sessions, (id, session) => {
+  forEachEntry(sessions, (id, session) => {
     found ||= waiting.includes(id) && session.waiting?.wait.reason === 'cache-full';
   });
   return found;
@@ -68,8 +68,8 @@ const RETRY_US = 2_000;
 
 function selectPagesToFlush({ dirty, db, logged, setup }: Mysql): readonly Page[] {
   const candidates: { readonly page: Page; readonly since: number }[] = [];
-  each(dirty, (no: PageNo, since) => {
-    const page = cached(db.cache, no);
+  forEachEntry(dirty, (no: PageNo, since) => {
+    const page = peekPage(db.cache, no);
     if (page !== undefined && page.lsn <= logged) candidates.push({ page, since });
   });
   return candidates
@@ -110,11 +110,12 @@ export function checkpointMoved(mysql: Mutable<Mysql>, lsn: number, effects: Eff
   if (lsn > mysql.checkpoint) {
     mysql.checkpoint = lsn;
   }
-  for (const session of woken(mysql.db, mysql.checkpoint)) effects.push(runSoon(session));
+  for (const session of runnableSessions(mysql.db, mysql.checkpoint))
+    effects.push(scheduleSession(session));
   if (mysql.stalled.length > 0 && hasLogSpace(mysql, 1)) {
     const records = mysql.nextLsn - 1 - mysql.checkpoint;
     effects.push(note({ type: 'log-free', records }));
-    for (const session of mysql.stalled) effects.push(runSoon(session));
+    for (const session of mysql.stalled) effects.push(scheduleSession(session));
     mysql.stalled = [];
   }
   flushSoon(mysql, effects);

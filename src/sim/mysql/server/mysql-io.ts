@@ -1,4 +1,4 @@
-import { each, get, put, remove } from '../../database/sorted-map.ts';
+import { forEachEntry, get, put, remove } from '../../database/sorted-map.ts';
 import { arm, disarm, type Effect, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
@@ -87,7 +87,7 @@ const giveUpLater = ({ setup }: Mysql): Effect => arm(GIVE_UP, setup.giveUpUs, s
 /** Whether any block is on its way to the standby and back. */
 function isStaging({ ios }: Mysql): boolean {
   let staging = false;
-  each(ios, (_, { local }) => {
+  forEachEntry(ios, (_, { local }) => {
     staging ||= local !== null;
   });
   return staging;
@@ -141,7 +141,7 @@ export function withoutStandby(
   effects: Effect[],
 ): readonly Io[] {
   const done: Io[] = [];
-  each(mysql.ios, (_, io) => {
+  forEachEntry(mysql.ios, (_, io) => {
     if (io.local !== null) done.push(io);
   });
   for (const io of done) {

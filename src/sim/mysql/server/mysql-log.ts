@@ -1,5 +1,5 @@
 import type { PageNo } from '../../database/ids.ts';
-import type { Draft, Stamped } from '../../database/pages/delta.ts';
+import type { DraftRecord, RecordWithLsn } from '../../database/pages/delta.ts';
 import { deltaBytes } from '../../database/pages/describe-delta.ts';
 import { get, put } from '../../database/sorted-map.ts';
 import type { Effect } from '../../engine/effect.ts';
@@ -14,7 +14,10 @@ import { writeBlock } from './mysql-io.ts';
 const BINLOG_TRANSACTION_BYTES = 180;
 
 /** Gives one mini-transaction its LSNs and puts it into the log buffer; its pages are dirty from now on. */
-export function stamp(mysql: Mutable<Mysql>, drafts: readonly Draft[]): readonly Stamped[] {
+export function stamp(
+  mysql: Mutable<Mysql>,
+  drafts: readonly DraftRecord[],
+): readonly RecordWithLsn[] {
   const records = drafts.map(({ page, kind, txn, delta }, i) => ({
     lsn: mysql.nextLsn + i,
     page,
@@ -65,7 +68,7 @@ export function writeLog(mysql: Mutable<Mysql>, atUs: Micros, effects: Effect[])
 }
 
 function extrasOf(
-  records: readonly Stamped[],
+  records: readonly RecordWithLsn[],
   transactions: number,
 ): Pick<CommitGroup, 'files' | 'binlogBytes'> {
   let binlogBytes = transactions * BINLOG_TRANSACTION_BYTES;

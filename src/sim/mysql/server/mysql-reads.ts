@@ -1,7 +1,7 @@
 import type { PageNo, SessionId } from '../../database/ids.ts';
-import { admit } from '../../database/install.ts';
-import { cached } from '../../database/pages/page-cache.ts';
-import { runSoon } from '../../database/turn.ts';
+import { admitToCache } from '../../database/install.ts';
+import { peekPage } from '../../database/pages/page-cache.ts';
+import { scheduleSession } from '../../database/turn.ts';
 import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
@@ -41,11 +41,11 @@ export function pageRead(mysql: Mysql, { message }: Delivery<PageRead>): RuleRes
   if (pending === undefined) return [mysql, []];
   const next = cloneInstance(mysql);
   next.reads = mysql.reads.filter((each) => each !== pending);
-  next.db = admit(mysql.db, page, mysql.checkpoint);
+  next.db = admitToCache(mysql.db, page, mysql.checkpoint);
   const effects: Effect[] = [];
   for (const session of pending.sessions) {
-    if (session !== null) effects.push(runSoon(session));
-    else if (cached(next.db.cache, page.no) !== undefined)
+    if (session !== null) effects.push(scheduleSession(session));
+    else if (peekPage(next.db.cache, page.no) !== undefined)
       effects.push({ kind: 'arm', timer: 'purge', delay: 0, message: signal('PURGE') });
   }
   wake(next, effects);

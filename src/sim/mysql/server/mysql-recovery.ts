@@ -1,11 +1,11 @@
-import { hasWork, openDatabase } from '../../database/database.ts';
+import { hasActiveStatement, openDatabase } from '../../database/database.ts';
 import type { PageNo } from '../../database/ids.ts';
-import { applyDelta, type Stamped } from '../../database/pages/delta.ts';
+import { applyDelta, type RecordWithLsn } from '../../database/pages/delta.ts';
 import { CATALOG_PAGE } from '../../database/pages/layout.ts';
 import type { Page } from '../../database/pages/page.ts';
-import { recovered, undoPagesIn } from '../../database/recovery.ts';
-import { each, get, put } from '../../database/sorted-map.ts';
-import { runSoon } from '../../database/turn.ts';
+import { listUndoPages, recoverOpenTransactions } from '../../database/recovery.ts';
+import { forEachEntry, get, put } from '../../database/sorted-map.ts';
+import { scheduleSession } from '../../database/turn.ts';
 import {
   arm,
   type Delivery,
@@ -44,7 +44,7 @@ const REFUSED = 'Cannot connect: this instance is down or still recovering.';
 export function crash(mysql: Mysql): RuleResult<Mysql> {
   const effects: Effect[] = [disarm('*')];
   const waiting = new Set([...mysql.commits, ...(mysql.group?.commits ?? [])].map(sessionOf));
-  each(mysql.db.sessions, (session, { work }) => {
+  forEachEntry(mysql.db.sessions, (session, { work }) => {
     if (session > 0 && (work !== null || waiting.has(session)))
       effects.push(unanswered(session, LOST, true));
   });
@@ -125,13 +125,13 @@ function goOn(mysql: Mutable<Mysql>, effects: Effect[]): void {
   effects.push(arm('replay', { table: 'applyRecord', permille }, signal('REPLAY')));
 }
 
-const runOf = ({ records, next }: Recovery): readonly Stamped[] =>
+const runOf = ({ records, next }: Recovery): readonly RecordWithLsn[] =>
   records.slice(next, next + RUN_RECORDS);
 
 /** Behind the last record: what it takes to know which transactions were cut off. */
 function undoPages({ setup }: Mysql, { pages }: Recovery): readonly PageNo[] {
   const catalog = get(pages, CATALOG_PAGE);
-  return catalog === undefined ? [CATALOG_PAGE] : undoPagesIn(setup, catalog);
+  return catalog === undefined ? [CATALOG_PAGE] : listUndoPages(setup, catalog);
 }
 
 /** One page of a run is here. */
@@ -180,7 +180,7 @@ function writeBack(
 ): void {
   const changed = new Set(recovery.records.map(({ page }) => page));
   const pages: Page[] = [];
-  each(recovery.pages, (no, page) => {
+  forEachEntry(recovery.pages, (no, page) => {
     if (changed.has(no)) pages.push(page);
   });
   const lsn = lastLsn(recovery);
@@ -219,17 +219,19 @@ export function open(mysql: Mysql, { atUs }: Delivery<Signal<'OPEN'>>): RuleResu
   if (recovery === null) return [mysql, effects];
   const lsn = lastLsn(recovery);
   const pages: Page[] = [];
-  each(recovery.pages, (_, page) => {
+  forEachEntry(recovery.pages, (_, page) => {
     pages.push(page);
   });
   const catalog = pages.find(({ no }) => no === CATALOG_PAGE);
   const start = emptyDatabase(mysql, lsn, pages);
   const undo = pages.filter(({ body }) => body.kind === 'undo');
   const back =
-    catalog === undefined ? { db: start, sessions: [] } : recovered(start, catalog, undo);
+    catalog === undefined
+      ? { db: start, sessions: [] }
+      : recoverOpenTransactions(start, catalog, undo);
   const next = withMemory(mysql, newMemory(back.db, lsn));
   for (const session of back.sessions)
-    if (hasWork(back.db, session)) effects.push(runSoon(session));
+    if (hasActiveStatement(back.db, session)) effects.push(scheduleSession(session));
   effects.push(
     note({
       type: 'recovered',

@@ -1,12 +1,17 @@
-import { advance, minded } from '../../database/advance.ts';
-import { databaseWith, hasWork, openSession, submit } from '../../database/database.ts';
+import { advanceStatement, armLockWaitTimeout } from '../../database/advance.ts';
+import {
+  databaseWith,
+  hasActiveStatement,
+  openSession,
+  submitStatement,
+} from '../../database/database.ts';
 import type { SessionId } from '../../database/ids.ts';
-import { install } from '../../database/install.ts';
-import { cached } from '../../database/pages/page-cache.ts';
+import { applyMtr } from '../../database/install.ts';
+import { peekPage } from '../../database/pages/page-cache.ts';
 import { oldestReadPoint, purgeStep } from '../../database/purge.ts';
 import { get } from '../../database/sorted-map.ts';
-import type { Progress } from '../../database/transactions/mini-transaction.ts';
-import { type RunSession, runSoon } from '../../database/turn.ts';
+import type { StatementProgress } from '../../database/transactions/mini-transaction.ts';
+import { type RunSessionTimer, scheduleSession } from '../../database/turn.ts';
 import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
@@ -20,7 +25,7 @@ import { commitSoon, hasLogSpace, stamp } from './mysql-log.ts';
 import { fetchPage } from './mysql-reads.ts';
 import { wake } from './mysql-wake.ts';
 
-type Part<K extends Progress['kind']> = Extract<Progress, { readonly kind: K }>;
+type Part<K extends StatementProgress['kind']> = Extract<StatementProgress, { readonly kind: K }>;
 
 const PURGE_PAUSE_US = 500;
 
@@ -31,12 +36,12 @@ export function startStatement(
 ): RuleResult<Mysql> {
   const { session, statement, text } = message;
   const { id, firstDatabase } = mysql.setup;
-  if (hasWork(mysql.db, session)) return [mysql, []];
+  if (hasActiveStatement(mysql.db, session)) return [mysql, []];
   const hasSession = get(mysql.db.sessions, session) !== undefined;
   const db = hasSession ? mysql.db : openSession(mysql.db, session, firstDatabase);
   const effects: Effect[] = [note({ type: 'statement', instance: id, session, text })];
   const next = cloneInstance(mysql);
-  next.db = submit(db, session, statement);
+  next.db = submitStatement(db, session, statement);
   progress(next, session, atUs, effects);
   return [next, effects];
 }
@@ -44,9 +49,9 @@ export function startStatement(
 /** Goes on with a statement after a mini-transaction, a page, a lock or room in the log. */
 export function runStatement(
   mysql: Mysql,
-  { message, atUs }: Delivery<RunSession>,
+  { message, atUs }: Delivery<RunSessionTimer>,
 ): RuleResult<Mysql> {
-  if (!hasWork(mysql.db, message.session)) return [mysql, []];
+  if (!hasActiveStatement(mysql.db, message.session)) return [mysql, []];
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
   progress(next, message.session, atUs, effects);
@@ -61,7 +66,7 @@ function progress(
   effects: Effect[],
 ): void {
   const { db: before, checkpoint, committed } = mysql;
-  const step = advance(before, session, { vdl: checkpoint, readable: committed, atUs });
+  const step = advanceStatement(before, session, { vdl: checkpoint, readable: committed, atUs });
   count(mysql, 'hits', step.db.cache.uses - before.cache.uses);
   if (step.kind === 'mtr') {
     putInLog(mysql, step, session, effects);
@@ -75,11 +80,11 @@ function progress(
     case 'wait':
       if (step.on.reason === 'cache-full') effects.push(note({ type: 'cache-full', session }));
       flushSoon(mysql, effects);
-      mysql.db = minded(step.db, session, atUs, effects);
+      mysql.db = armLockWaitTimeout(step.db, session, atUs, effects);
       return;
     case 'deadlock':
-      effects.push(runSoon(step.victim));
-      mysql.db = minded(step.db, session, atUs, effects);
+      effects.push(scheduleSession(step.victim));
+      mysql.db = armLockWaitTimeout(step.db, session, atUs, effects);
       break;
     case 'done':
       done(mysql, session, step, atUs, effects);
@@ -105,8 +110,8 @@ function putInLog(
     flushSoon(mysql, effects);
     return;
   }
-  mysql.db = install(db, stamp(mysql, drafts));
-  effects.push(runSoon(session));
+  mysql.db = applyMtr(db, stamp(mysql, drafts));
+  effects.push(scheduleSession(session));
   flushSoon(mysql, effects);
   wake(mysql, effects);
 }
@@ -133,14 +138,14 @@ function done(
 export function writeRaw(mysql: Mysql, { message, atUs }: Delivery<Raw>): RuleResult<Mysql> {
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
-  if (cached(mysql.db.cache, message.page) === undefined) {
+  if (peekPage(mysql.db.cache, message.page) === undefined) {
     fetchPage(next, message.page, null, effects);
     return [next, effects];
   }
   if (!hasLogSpace(mysql, 1)) return [mysql, []];
   const txn = mysql.nextLsn;
   const draft = { page: message.page, kind: 'commit', txn, delta: { kind: 'touch' } } as const;
-  const after = install(mysql.db, stamp(next, [draft]));
+  const after = applyMtr(mysql.db, stamp(next, [draft]));
   // It is called by its LSN, so no transaction that begins later may be.
   next.db = databaseWith(after, { nextTxn: Math.max(after.nextTxn, txn + 1) });
   commitSoon(next, { lsn: txn, txn, session: null, sinceUs: atUs, result: null }, atUs, effects);
@@ -173,7 +178,7 @@ export function purge(mysql: Mysql): RuleResult<Mysql> {
   }
   purgeSoon(next, effects);
   if (!hasLogSpace(mysql, step.drafts.length)) return [next, effects];
-  next.db = install(step.db, stamp(next, step.drafts));
+  next.db = applyMtr(step.db, stamp(next, step.drafts));
   flushSoon(next, effects);
   wake(next, effects);
   return [next, effects];

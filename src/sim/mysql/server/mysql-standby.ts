@@ -1,4 +1,4 @@
-import { each, get, remove } from '../../database/sorted-map.ts';
+import { forEachEntry, get, remove } from '../../database/sorted-map.ts';
 import {
   arm,
   type Delivery,
@@ -160,7 +160,7 @@ export function confirmed(mysql: Mysql, { message }: Delivery<Staged>): RuleResu
 /** The volume is back: what it has not answered is sent again. */
 export function repeatWrites(mysql: Mysql): RuleResult<Mysql> {
   const effects: Effect[] = [];
-  each(mysql.ios, (id, { block, local }) => {
+  forEachEntry(mysql.ios, (id, { block, local }) => {
     if (local === null) effects.push(toVolume(mysql, id, block));
   });
   for (const { page } of mysql.reads)

@@ -1,9 +1,9 @@
-import { woken } from '../../database/advance.ts';
-import { runSoon } from '../../database/turn.ts';
+import { runnableSessions } from '../../database/advance.ts';
+import { scheduleSession } from '../../database/turn.ts';
 import type { Effect } from '../../engine/effect.ts';
 import type { Mysql } from './mysql.ts';
 
 /** Sessions whose wait is over go on. */
 export function wake({ db, checkpoint }: Mysql, effects: Effect[]): void {
-  for (const session of woken(db, checkpoint)) effects.push(runSoon(session));
+  for (const session of runnableSessions(db, checkpoint)) effects.push(scheduleSession(session));
 }

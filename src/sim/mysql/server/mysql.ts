@@ -1,8 +1,8 @@
 import type { Database } from '../../database/database.ts';
 import type { Lsn, PageNo, SessionId, TxnId } from '../../database/ids.ts';
-import type { Stamped } from '../../database/pages/delta.ts';
+import type { RecordWithLsn } from '../../database/pages/delta.ts';
 import type { Page } from '../../database/pages/page.ts';
-import { each, type SortedMap } from '../../database/sorted-map.ts';
+import { forEachEntry, type SortedMap } from '../../database/sorted-map.ts';
 import type { QueryResult } from '../../database/statements/statement.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
@@ -58,7 +58,7 @@ interface PendingPage {
 export interface Recovery {
   readonly beganUs: Micros;
   readonly checkpoint: Lsn;
-  readonly records: readonly Stamped[];
+  readonly records: readonly RecordWithLsn[];
   /** Records applied so far. */
   readonly next: number;
   readonly pages: SortedMap<PageNo, Page>;
@@ -119,7 +119,7 @@ export interface InstanceMemory {
   readonly db: Database;
   readonly nextLsn: Lsn;
   /** Redo that no write has taken along yet: the log buffer. */
-  readonly buffer: readonly Stamped[];
+  readonly buffer: readonly RecordWithLsn[];
   /** On all volumes up to here, binary log included: new read views stand here. */
   readonly committed: Lsn;
   readonly logged: Lsn;
@@ -211,7 +211,7 @@ export function count(
 /** The first change that is on no page of a volume yet; what recovery would have to begin with. */
 export function oldestUnwritten({ dirty, flush, nextLsn }: InstanceMemory): Lsn {
   let oldest = nextLsn;
-  each(dirty, (_, since) => {
+  forEachEntry(dirty, (_, since) => {
     oldest = Math.min(oldest, since);
   });
   return Math.min(oldest, flush?.oldest ?? oldest);

@@ -2,7 +2,7 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { WRITER } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
-import type { Disks, Simulated } from '../../../sim/database/statements/system.ts';
+import type { DiskFaultTarget, FaultInjection } from '../../../sim/database/statements/system.ts';
 import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
 import type { Profile } from './profile.ts';
@@ -22,7 +22,7 @@ const statementActs = (
   },
 ];
 
-function disks(rng: SeededRng, cluster: ClusterConfig): Disks {
+function disks(rng: SeededRng, cluster: ClusterConfig): DiskFaultTarget {
   if (rng.permille(400)) return null;
   return rng.permille(500)
     ? { of: 'disk', index: rng.below(cluster.groups) }
@@ -31,7 +31,7 @@ function disks(rng: SeededRng, cluster: ClusterConfig): Disks {
 
 const simulate: f.Fault = (rng, cluster) => {
   const fromMs = rng.below(10);
-  const fault = rng.pick<Simulated>([
+  const fault = rng.pick<FaultInjection>([
     { is: 'replica-failure', replica: rng.pick([null, ...f.replicasOf(cluster)]) },
     { is: 'disk-failure', in: disks(rng, cluster) },
     { is: 'disk-congestion', in: disks(rng, cluster), fromMs, toMs: fromMs + rng.below(60) },

@@ -1,5 +1,5 @@
 import type { PageNo } from '../../../sim/database/ids.ts';
-import { versionOf } from '../../../sim/database/statements/schema.ts';
+import { schemaVersionOf } from '../../../sim/database/statements/schema.ts';
 import { formatList } from '../../../text/format.ts';
 import { useLeafSchemas } from '../hooks/use-leaf-schemas.ts';
 import { Figures } from './facts/figures.tsx';
@@ -11,7 +11,7 @@ export function PageSchema({ page }: { readonly page: PageNo }) {
   const leaf = all.find((each) => each.page === page);
   if (!leaf) return null;
   const { table, version, lacks } = leaf;
-  const newest = versionOf(table.schema);
+  const newest = schemaVersionOf(table.schema);
   const leaves = all.filter((each) => each.table === table);
   const forward = leaves.filter((each) => each.version === newest);
   return (

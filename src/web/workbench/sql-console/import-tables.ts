@@ -2,8 +2,8 @@ import { greatest, sum } from 'd3-array';
 import { dsvFormat } from 'd3-dsv';
 import type { AppParts } from '../../../app/app.ts';
 import { CLUSTER } from '../../../sim/aurora/volume/topology.ts';
-import { name } from '../../../sim/database/statements/print-words.ts';
-import { sameName } from '../../../sim/database/statements/table.ts';
+import { printIdentifier } from '../../../sim/database/statements/print-words.ts';
+import { isSameName } from '../../../sim/database/statements/table.ts';
 import { importCsvRows } from '../../../sql/import/csv.ts';
 import { importedDump } from '../../../sql/import/dump.ts';
 import type { Imported } from '../../../sql/import/tables.ts';
@@ -83,12 +83,12 @@ async function usedDatabase(
 ) {
   for (let number = 1; ; number++) {
     const database = number === 1 ? requestedName : `${requestedName}_${number}`;
-    const script = `CREATE DATABASE IF NOT EXISTS ${name(database)}; USE ${name(database)}; SHOW TABLES`;
+    const script = `CREATE DATABASE IF NOT EXISTS ${printIdentifier(database)}; USE ${printIdentifier(database)}; SHOW TABLES`;
     const refused = await run(page, id, script);
     const came = lastOutcome(page, id);
     const existing = (came?.kind === 'result' && came.tables.at(-1)?.rows.flat()) || [];
     const isTaken = tables.some(
-      (table) => table.isMade && existing.some((other) => sameName(`${other}`, table.name)),
+      (table) => table.isMade && existing.some((other) => isSameName(`${other}`, table.name)),
     );
     if (refused !== null || !isTaken) return { database, refused };
   }
@@ -129,7 +129,7 @@ export async function importTables(page: Around, fileName: string, text: string)
     refused === null
       ? await runTables(page, id, taken)
       : { whole: [], problems: [refused.message] };
-  if (imported[0]) setDraft(id, `SELECT * FROM ${name(imported[0].name)} LIMIT 10`);
+  if (imported[0]) setDraft(id, `SELECT * FROM ${printIdentifier(imported[0].name)} LIMIT 10`);
   const details = [...problems, ...leftOut];
   const rows = sum(imported, (table) => table.rows);
   const where = used === requestedName ? '' : ` into database ${used}`;

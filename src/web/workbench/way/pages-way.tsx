@@ -3,7 +3,7 @@ import { groupOfPage } from '../../../lessons/questions/newest-page.ts';
 import type { ClusterView, GroupView, HostView } from '../../../sim/aurora/view/view.ts';
 import type { Value } from '../../../sim/database/ids.ts';
 import { parseExplainRows, type VisitedPage } from '../../../sim/database/reads/explain.ts';
-import { versionOf } from '../../../sim/database/statements/schema.ts';
+import { schemaVersionOf } from '../../../sim/database/statements/schema.ts';
 import { nodeStatusWithSegments } from '../../../status/components/copies.ts';
 import { hostIn } from '../../../status/components/machines.ts';
 import { formatCount } from '../../../text/format.ts';
@@ -82,7 +82,7 @@ function OnePage({ leaf, branches, view }: OnePageProps) {
         <Rows leaf={leaf} />
         {altered ? (
           <p>
-            Schema version {altered.version} of {versionOf(altered.table.schema)}
+            Schema version {altered.version} of {schemaVersionOf(altered.table.schema)}
           </p>
         ) : null}
       </StepListItem>
@@ -139,7 +139,7 @@ function ManyPages({ leaves, view }: ManyPagesProps) {
   return (
     <table className={styles['rows']}>
       {altered ? (
-        <caption>The latest schema version is v{versionOf(altered.table.schema)}.</caption>
+        <caption>The latest schema version is v{schemaVersionOf(altered.table.schema)}.</caption>
       ) : null}
       <thead>
         <tr>

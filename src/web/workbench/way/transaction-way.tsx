@@ -10,7 +10,7 @@ import {
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import { partsOf } from '../../../sim/aurora/volume/topology.ts';
 import type { TxnId } from '../../../sim/database/ids.ts';
-import { clientOf } from '../../../sim/database/statements/connections.ts';
+import { clientOfSession } from '../../../sim/database/statements/connections.ts';
 import { useTransaction } from '../hooks/use-transaction.ts';
 import { RecordChanges } from './changes.tsx';
 import styles from './way.module.css';
@@ -74,7 +74,7 @@ function TimelineStages({ following }: { readonly following: Following }) {
       </Stage>
       <Stage kind="durable" of={following} />
       <Stage kind="returned" of={following}>
-        {session === null ? null : <p>to {clientOf(session)}</p>}
+        {session === null ? null : <p>to {clientOfSession(session)}</p>}
       </Stage>
       <Stage kind="replicas" of={following} />
       {failure ? <StepListItem title={FAILURE_LABELS[failure]} failed /> : null}

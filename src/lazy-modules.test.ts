@@ -9,7 +9,7 @@ import { describe, expect, it } from 'vitest';
 import { openTimeline } from './scenario/open.ts';
 import { SIX_COPIES } from './scenario/six-copies.ts';
 import type { Intervention } from './sim/aurora/intervention.ts';
-import { viewOf } from './sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from './sim/aurora/view/cluster-view.ts';
 import { Lazy } from './sim/engine/lazy.ts';
 import { endOfInstant, millis, type Position } from './sim/engine/time.ts';
 
@@ -160,7 +160,7 @@ it('the first picture runs, and can be broken, before the rest of the program ha
     const timeline = openTimeline({ scenario: SIX_COPIES, seed: 114, interventions });
     const views = [10, 100, 250, 2_000, 11_000].map((ms) => {
       timeline.seek(at(ms));
-      return viewOf(timeline.kernel);
+      return buildClusterView(timeline.kernel);
     });
     expect(views.map(({ restored }) => restored)).toEqual([null, null, null, null, null]);
     expect(views.at(-1)?.timeUs).toBe(millis(11_000));

@@ -7,18 +7,18 @@ import '../../src/scenario/load-all-modules.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import type { Run } from '../../src/scenario/run.ts';
-import { auroraModel } from '../../src/sim/aurora/aurora.ts';
-import type { Aurora } from '../../src/sim/aurora/aurora-happening.ts';
+import { createAuroraModel } from '../../src/sim/aurora/aurora.ts';
+import type { AuroraSystem } from '../../src/sim/aurora/aurora-happening.ts';
 import type { Intervention } from '../../src/sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../src/sim/aurora/settings/config.ts';
-import { viewOf } from '../../src/sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from '../../src/sim/aurora/view/cluster-view.ts';
 import { Kernel } from '../../src/sim/engine/kernel/kernel.ts';
 import { endOfInstant } from '../../src/sim/engine/time.ts';
 import { Timeline } from '../../src/sim/engine/timeline.ts';
 import { Checker } from '../../src/verify/checker.ts';
 import { quantile, type Spread, spreadOf } from './table.ts';
 
-type AuroraRun = Timeline<Aurora>;
+type AuroraRun = Timeline<AuroraSystem>;
 
 /** Events a second, run by run. */
 interface Speed {
@@ -72,7 +72,7 @@ const atRate = (perSecond: number, changes: Partial<ClusterConfig> = {}): Cluste
 });
 
 const opened = (clusterConfig: ClusterConfig): AuroraRun =>
-  new Timeline(auroraModel(clusterConfig), 1, []);
+  new Timeline(createAuroraModel(clusterConfig), 1, []);
 
 function advance(run: AuroraRun, events: number): number {
   const begun = performance.now();
@@ -115,7 +115,7 @@ function withHistory(): (events: number) => void {
   return (events) => advance(run, events);
 }
 
-const newKernel = (): Kernel<Aurora> => new Kernel(auroraModel(atRate(2_000)), 1, []);
+const newKernel = (): Kernel<AuroraSystem> => new Kernel(createAuroraModel(atRate(2_000)), 1, []);
 
 function kernelAlone(): (events: number) => void {
   const kernel = newKernel();
@@ -146,7 +146,8 @@ function costByGroups(): EngineFigures['byGroups'] {
   return runs.map((run, at) => ({
     groups: GROUPS[at] ?? 0,
     usPerEvent: (spreadOf(times[at] ?? []).median * 1_000) / GROUP_EVENTS,
-    viewMs: spreadOf(Array.from({ length: 20 }, () => timeOf(() => viewOf(run.kernel)))).median,
+    viewMs: spreadOf(Array.from({ length: 20 }, () => timeOf(() => buildClusterView(run.kernel))))
+      .median,
   }));
 }
 

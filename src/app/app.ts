@@ -208,7 +208,7 @@ async function load(
   address: Address,
   { links, feed, track }: { links: LinkSync; feed: SummaryFeed; track: TrackFeed },
 ): Promise<void> {
-  const [codec, { parseFleetLinkOptions }, { narrate }, { TrackReader }] = await Promise.all([
+  const [codec, { parseFleetLinkOptions }, { narrateEvent }, { TrackReader }] = await Promise.all([
     import('../scenario/links/link.ts'),
     import('./browser/fleet-sight.ts'),
     import('../sim/aurora/narration/narrate.ts'),
@@ -219,7 +219,7 @@ async function load(
   links.use({ ...codec, parseFleetLinkOptions });
   track.use(new TrackReader());
   if (fragment.length > 1) await links.went(fragment);
-  feed.use(narrate);
+  feed.use(narrateEvent);
 }
 
 /** The checker carries the run out a second time: nobody has to wait for it to begin. */

@@ -1,8 +1,14 @@
 import * as v from 'valibot';
 import type { Act, Intervention } from '../sim/aurora/intervention.ts';
-import { type ClusterConfig, settingsOf } from '../sim/aurora/settings/config.ts';
-import { engineFor } from '../sim/aurora/settings/engine-version.ts';
-import { AZS, CLUSTER, hostIds, MAX_REPLICAS, RESTORED } from '../sim/aurora/volume/topology.ts';
+import { type ClusterConfig, clusterSettingsOf } from '../sim/aurora/settings/config.ts';
+import { supportedEngineVersion } from '../sim/aurora/settings/engine-version.ts';
+import {
+  AZS,
+  CLUSTER_ENDPOINT,
+  hostIds,
+  MAX_REPLICAS,
+  RESTORED_INSTANCE_ID,
+} from '../sim/aurora/volume/topology.ts';
 import { bootstrapVolume } from '../sim/database/volume.ts';
 import { InvariantError } from '../sim/engine/assert.ts';
 import { err, ok, type Result } from '../sim/engine/result.ts';
@@ -82,9 +88,16 @@ function checkScenario(
   const { config: base, ...rest } = preset;
   const about = checked(aboutSchema, withChanges(rest, metadata), 'The scenario');
   if (!about.ok) return about;
-  const read = checked(configSchema, withChanges(settingsOf(base), changes), 'The configuration');
+  const read = checked(
+    configSchema,
+    withChanges(clusterSettingsOf(base), changes),
+    'The configuration',
+  );
   if (!read.ok) return read;
-  const config = reusePresetVolume(base, { ...read.value.value, engine: engineFor(madeWith) });
+  const config = reusePresetVolume(base, {
+    ...read.value.value,
+    engine: supportedEngineVersion(madeWith),
+  });
   const problem = problemOfVolume(base, config);
   if (problem !== null) return err(problem);
   return ok({
@@ -182,7 +195,7 @@ function problemOfName(
   if (among.includes('segment') && isSegmentName(target, config)) return null;
   const hosts = among.includes('host') ? hostIds(config.hostsPerZone) : [];
   const zones = among.includes('zone') ? AZS : [];
-  const endpoints = among.includes('endpoint') ? [CLUSTER, RESTORED] : [];
+  const endpoints = among.includes('endpoint') ? [CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID] : [];
   const instances = among.includes('instance') ? instancesOf(config) : [];
   const validNames = [...instances, ...endpoints, ...hosts, ...zones];
   if (validNames.includes(target)) return null;

@@ -1,10 +1,10 @@
 import * as v from 'valibot';
 import {
   type ClusterSettings,
-  type DetectionConfig,
-  HARDINESS,
+  DEFAULT_CLUSTER_TUNING,
+  type FailureDetectionConfig,
 } from '../sim/aurora/settings/config.ts';
-import { MUTATIONS } from '../sim/aurora/settings/mutation-list.ts';
+import { PROTOCOL_MUTATIONS } from '../sim/aurora/settings/mutation-list.ts';
 import { MAX_REPLICAS } from '../sim/aurora/volume/topology.ts';
 import { MIN_CACHE_PAGES } from '../sim/database/database.ts';
 import type { CreateTable } from '../sim/database/statements/definition.ts';
@@ -51,33 +51,39 @@ const detectionSchema = v.strictObject({
   instanceUs: within(2_000, 600_000_000),
   segmentUs: within(1_000, 600_000_000),
   endpointUs: within(1_000, 600_000_000),
-}) satisfies v.GenericSchema<unknown, DetectionConfig>;
+}) satisfies v.GenericSchema<unknown, FailureDetectionConfig>;
 
 /** Settings that older files do not have, with what they meant by leaving them out. */
 const SINCE_ENGINE_2 = {
-  duplicatePpm: v.optional(ppm, HARDINESS.duplicatePpm),
-  latencyPermille: v.optional(within(1, 100_000), HARDINESS.latencyPermille),
+  duplicatePpm: v.optional(ppm, DEFAULT_CLUSTER_TUNING.duplicatePpm),
+  latencyPermille: v.optional(within(1, 100_000), DEFAULT_CLUSTER_TUNING.latencyPermille),
   quorumModel: v.optional(
     v.picklist(['4/6', '3/4', '2/3', '6/6', 'full-tail']),
-    HARDINESS.quorumModel,
+    DEFAULT_CLUSTER_TUNING.quorumModel,
   ),
-  detection: v.optional(detectionSchema, HARDINESS.detection),
-  maxGroups: v.optional(within(1, 26_215), HARDINESS.maxGroups),
-  segmentBytes: v.optional(within(1_000, 1_000_000_000_000), HARDINESS.segmentBytes),
-  copyMbps: v.optional(within(1, 1_000_000), HARDINESS.copyMbps),
-  backupEveryUs: v.optional(micros, HARDINESS.backupEveryUs),
-  scrubEveryUs: v.optional(micros, HARDINESS.scrubEveryUs),
-  replicaBehindUs: v.optional(within(1_000, 86_400_000_000), HARDINESS.replicaBehindUs),
+  detection: v.optional(detectionSchema, DEFAULT_CLUSTER_TUNING.detection),
+  maxGroups: v.optional(within(1, 26_215), DEFAULT_CLUSTER_TUNING.maxGroups),
+  segmentBytes: v.optional(within(1_000, 1_000_000_000_000), DEFAULT_CLUSTER_TUNING.segmentBytes),
+  copyMbps: v.optional(within(1, 1_000_000), DEFAULT_CLUSTER_TUNING.copyMbps),
+  backupEveryUs: v.optional(micros, DEFAULT_CLUSTER_TUNING.backupEveryUs),
+  scrubEveryUs: v.optional(micros, DEFAULT_CLUSTER_TUNING.scrubEveryUs),
+  replicaBehindUs: v.optional(
+    within(1_000, 86_400_000_000),
+    DEFAULT_CLUSTER_TUNING.replicaBehindUs,
+  ),
   mutations: v.optional(
-    listOf(v.picklist(MUTATIONS.map(({ id }) => id)), MUTATIONS.length),
-    HARDINESS.mutations,
+    listOf(v.picklist(PROTOCOL_MUTATIONS.map(({ id }) => id)), PROTOCOL_MUTATIONS.length),
+    DEFAULT_CLUSTER_TUNING.mutations,
   ),
 };
 
 export const SINCE_ENGINE_5 = {
-  repairRoundUs: v.optional(within(2_000, 10_000_000), HARDINESS.repairRoundUs),
-  vcpus: v.optional(within(1, 128), HARDINESS.vcpus),
-  undoEntries: v.optional(within(HARDINESS.undoEntries, 1_024), HARDINESS.undoEntries),
+  repairRoundUs: v.optional(within(2_000, 10_000_000), DEFAULT_CLUSTER_TUNING.repairRoundUs),
+  vcpus: v.optional(within(1, 128), DEFAULT_CLUSTER_TUNING.vcpus),
+  undoEntries: v.optional(
+    within(DEFAULT_CLUSTER_TUNING.undoEntries, 1_024),
+    DEFAULT_CLUSTER_TUNING.undoEntries,
+  ),
 };
 
 /**

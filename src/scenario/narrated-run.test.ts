@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { AuroraEvent } from '../sim/aurora/aurora-happening.ts';
 import type { Act, Intervention } from '../sim/aurora/intervention.ts';
-import { beatOf } from '../sim/aurora/narration/beats.ts';
-import { narrate } from '../sim/aurora/narration/narrate.ts';
-import type { Lookups, NarrationLine } from '../sim/aurora/narration/told.ts';
-import { hostOfSegment, WRITER } from '../sim/aurora/volume/topology.ts';
+import { keyEventKindOf } from '../sim/aurora/narration/beats.ts';
+import { narrateEvent } from '../sim/aurora/narration/narrate.ts';
+import type { NarrationLine, NarrationLookups } from '../sim/aurora/narration/told.ts';
+import { hostOfSegment, INITIAL_WRITER_ID } from '../sim/aurora/volume/topology.ts';
 import { groupOf } from '../sim/database/pages/layout.ts';
 import { millis, START_POSITION, endOfInstant as wholeMicrosecond } from '../sim/engine/time.ts';
 import { openTimeline } from './open.ts';
@@ -29,10 +29,10 @@ const interventions = [
 
 const scenario = presetOf('tiny-cache') ?? DEFAULT_RUN.scenario;
 const { hostsPerZone } = scenario.config;
-const lookups: Lookups = {
+const lookups: NarrationLookups = {
   hostOf: (segment) => hostOfSegment(hostsPerZone, segment),
   groupOf: (page) => groupOf(scenario.config, page),
-  writer: WRITER,
+  writer: INITIAL_WRITER_ID,
 };
 
 function simEvents(): readonly AuroraEvent[] {
@@ -43,7 +43,7 @@ function simEvents(): readonly AuroraEvent[] {
 
 describe('the story of a run with every kind of fault', () => {
   const events = simEvents();
-  const stories = events.map((event) => narrate(event, lookups));
+  const stories = events.map((event) => narrateEvent(event, lookups));
   const told: readonly NarrationLine[] = stories.flat();
 
   it('has a line for every event, each short enough and each complete', () => {
@@ -57,7 +57,7 @@ describe('the story of a run with every kind of fault', () => {
 
   it('has its beats where stepping by beats stops', () => {
     const beats = stories.map((story) => story.some(({ beat }) => beat !== null));
-    expect(events.map((event) => beatOf(event) !== null)).toEqual(beats);
+    expect(events.map((event) => keyEventKindOf(event) !== null)).toEqual(beats);
   });
 
   it('tells exactly one deciding acknowledgement for each move of a group’s durable point', () => {

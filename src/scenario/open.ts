@@ -1,5 +1,5 @@
-import { auroraModel } from '../sim/aurora/aurora.ts';
-import type { Aurora } from '../sim/aurora/aurora-happening.ts';
+import { createAuroraModel } from '../sim/aurora/aurora.ts';
+import type { AuroraSystem } from '../sim/aurora/aurora-happening.ts';
 import type { World } from '../sim/aurora/view/view-actors.ts';
 import { Kernel } from '../sim/engine/kernel/kernel.ts';
 import { type LandmarkPredicate, Timeline } from '../sim/engine/timeline.ts';
@@ -11,10 +11,17 @@ import type { Run } from './run.ts';
  */
 export const openTimeline = (
   { scenario, seed, interventions }: Run,
-  isLandmark?: LandmarkPredicate<Aurora>,
-): Timeline<Aurora> =>
-  new Timeline(auroraModel(scenario.config), seed, interventions, undefined, undefined, isLandmark);
+  isLandmark?: LandmarkPredicate<AuroraSystem>,
+): Timeline<AuroraSystem> =>
+  new Timeline(
+    createAuroraModel(scenario.config),
+    seed,
+    interventions,
+    undefined,
+    undefined,
+    isLandmark,
+  );
 
 /** The same without a past to go back to: for whoever only looks on. */
 export const openWorld = ({ scenario, seed, interventions }: Run): World =>
-  new Kernel(auroraModel(scenario.config), seed, interventions);
+  new Kernel(createAuroraModel(scenario.config), seed, interventions);

@@ -1,13 +1,18 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fault, request } from '../sim/aurora/integration/faults.testkit.ts';
-import { at, type Changes, config, TestCluster } from '../sim/aurora/integration/trial.testkit.ts';
+import { arbitraryFault, arbitraryUserRequest } from '../sim/aurora/integration/faults.testkit.ts';
+import {
+  actAt,
+  type ConfigOverrides,
+  TestCluster,
+  testConfig,
+} from '../sim/aurora/integration/trial.testkit.ts';
 import type { Act, Intervention } from '../sim/aurora/intervention.ts';
 import { Checker } from './checker.ts';
 import { INVARIANTS } from './invariants/catalogue.ts';
 
 /** Clusters small enough that everything meets: few pages cached, several groups, slow disks. */
-const cluster: fc.Arbitrary<Changes> = fc
+const cluster: fc.Arbitrary<ConfigOverrides> = fc
   .record({
     groups: fc.integer({ min: 1, max: 4 }),
     replicas: fc.integer({ min: 0, max: 3 }),
@@ -29,20 +34,20 @@ const cluster: fc.Arbitrary<Changes> = fc
   .map((changes) => ({ ...changes, pagesPerGroup: changes.groups < 3 ? 31 : 16 }));
 
 /** Long enough for some thousand events, gossip among them where the load is low. */
-const lengthMs = (changes: Changes): number =>
+const lengthMs = (changes: ConfigOverrides): number =>
   changes.workload?.perSecond === 2_000 ? 60 : changes.workload?.perSecond === 600 ? 160 : 240;
 
 /** A cluster, what goes wrong in it and what is asked of it, at random moments. */
 const faultyRun = cluster.chain((changes) => {
-  const changed = config(changes);
+  const changed = testConfig(changes);
   const moment = fc.nat(lengthMs(changes) * 20).map((n) => n / 20);
   const timed = (act: fc.Arbitrary<Act>) =>
-    fc.tuple(moment, act).map(([ms, each]): Intervention => at(ms, each));
+    fc.tuple(moment, act).map(([ms, each]): Intervention => actAt(ms, each));
   return fc.record({
     changes: fc.constant(changes),
     seed: fc.nat(0xffff_ffff),
-    faults: fc.array(timed(fault(changed)), { maxLength: 14 }),
-    requests: fc.array(timed(request(changed)), { maxLength: 25 }),
+    faults: fc.array(timed(arbitraryFault(changed)), { maxLength: 14 }),
+    requests: fc.array(timed(arbitraryUserRequest(changed)), { maxLength: 25 }),
   });
 });
 
@@ -53,10 +58,10 @@ describe('whatever fails and comes back', () => {
     let events = 0;
     fc.assert(
       fc.property(faultyRun, ({ changes, seed, faults, requests }) => {
-        const trial = new TestCluster(config(changes), [...faults, ...requests], { seed });
+        const trial = new TestCluster(testConfig(changes), [...faults, ...requests], { seed });
         const checker = new Checker(trial.kernel);
         trial.watch((event) => checker.see(event, trial.kernel));
-        trial.to(lengthMs(changes));
+        trial.runTo(lengthMs(changes));
         checker.finish();
         expect(checker.violations).toEqual([]);
         events += trial.kernel.count;

@@ -1,7 +1,11 @@
 import type { AuroraEnvelope, AuroraEvent } from '../sim/aurora/aurora-happening.ts';
 import type { AuroraNote, NoteOf } from '../sim/aurora/notes/notes.ts';
 import type { World } from '../sim/aurora/view/view-actors.ts';
-import { LOAD, RESTORED, WRITER } from '../sim/aurora/volume/topology.ts';
+import {
+  INITIAL_WRITER_ID,
+  LOAD_GENERATOR_ID,
+  RESTORED_INSTANCE_ID,
+} from '../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../sim/engine/effect.ts';
 import type { StallError } from '../sim/engine/stall.ts';
 import { ClientHistory } from './client-history/client-history.ts';
@@ -39,7 +43,7 @@ export class Checker {
 
   constructor(world: World) {
     this.#ledger = new Ledger(world);
-    this.#history = new ClientHistory(world.network.cluster.config.volume, WRITER);
+    this.#history = new ClientHistory(world.network.cluster.config.volume, INITIAL_WRITER_ID);
     this.#keeper = new LedgerUpdater(this.#ledger, {
       issued: (issue) => this.#each(ISSUED, issue),
       truncated: (truncation) => this.#each(TRUNCATED, truncation),
@@ -121,10 +125,10 @@ export class Checker {
       }
     }
     for (const each of sent) {
-      if (each.type === 'ENDPOINT' && each.to === LOAD)
+      if (each.type === 'ENDPOINT' && each.to === LOAD_GENERATOR_ID)
         this.#history.endpointMoved(each.message.writer);
       // An instance sends itself the queries that it held during a patch.
-      else if (each.type === 'QUERY' && each.from !== each.to && each.to !== RESTORED)
+      else if (each.type === 'QUERY' && each.from !== each.to && each.to !== RESTORED_INSTANCE_ID)
         this.#history.request(each.from, each.to, each.message);
     }
   }

@@ -1,13 +1,17 @@
 import { describe, expect, it, vi } from 'vitest';
-import { at, type Changes, config } from '../sim/aurora/integration/trial.testkit.ts';
+import {
+  actAt,
+  type ConfigOverrides,
+  testConfig,
+} from '../sim/aurora/integration/trial.testkit.ts';
 import { millis } from '../sim/engine/time.ts';
 import { type Blow, type Course, interrupted, pointsIn } from './crash-points.testkit.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
 /** Small and lossy, so that what a recovery finds is ragged; whatever fails is noticed in milliseconds. */
-const small = (changes: Changes = {}) =>
-  config({
+const small = (changes: ConfigOverrides = {}) =>
+  testConfig({
     groups: 1,
     pagesPerGroup: 31,
     hostsPerZone: 3,
@@ -31,15 +35,18 @@ const noticing = {
   endpointUs: 40_000,
 };
 const QUIET_MS = 15;
-const stopped = at(QUIET_MS, { op: 'workload', workload: { ...config().workload, on: false } });
+const stopped = actAt(QUIET_MS, {
+  op: 'workload',
+  workload: { ...testConfig().workload, on: false },
+});
 
 /** The writer crashes and recovers where it is. */
 const inPlace = (seed: number, replicas = 0): Course => ({
   config: small({ replicas, detection: { ...noticing, on: false } }),
   acts: [
     stopped,
-    at(QUIET_MS, { op: 'crash', target: 'W' }),
-    at(QUIET_MS, { op: 'restore', target: 'W' }),
+    actAt(QUIET_MS, { op: 'crash', target: 'W' }),
+    actAt(QUIET_MS, { op: 'restore', target: 'W' }),
   ],
   seed,
   begins: (note) => note.type === 'recovery' && note.phase === 'claiming',
@@ -50,7 +57,7 @@ const inPlace = (seed: number, replicas = 0): Course => ({
 const promoted = (seed: number): Course => ({
   config: small({ replicas: 2, detection: noticing }),
   acts: [
-    at(QUIET_MS, { op: 'promote', target: 'R1' }),
+    actAt(QUIET_MS, { op: 'promote', target: 'R1' }),
     { ...stopped, at: { timeUs: millis(QUIET_MS + 2), n: 0 } },
   ],
   seed,
@@ -61,7 +68,7 @@ const promoted = (seed: number): Course => ({
 /** A member gives its place to another: begun, filled, recorded, and the old one erased. */
 const replaced = (seed: number): Course => ({
   config: small({ replicas: 0, detection: noticing, workload: { perSecond: 200 } }),
-  acts: [at(5, { op: 'replace', target: '0/f', reason: 'hot' }), stopped],
+  acts: [actAt(5, { op: 'replace', target: '0/f', reason: 'hot' }), stopped],
   seed,
   begins: (note) => note.type === 'host-chosen',
   ends: (note) => note.type === 'segment-state' && note.state === 'absent',

@@ -1,4 +1,4 @@
-import { hostsAndInstances } from '../sim/aurora/integration/faults.testkit.ts';
+import { hostAndInstanceIds } from '../sim/aurora/integration/faults.testkit.ts';
 import { TestCluster } from '../sim/aurora/integration/trial.testkit.ts';
 import type { Act, Intervention } from '../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../sim/aurora/notes/notes.ts';
@@ -35,7 +35,7 @@ export function pointsIn({ config, acts, seed, begins, ends }: Course): readonly
     if (hasBegun && !isOver && !IDLE.includes(envelope.type)) points.push(cluster.kernel.position);
     isOver ||= hasBegun && notes.some(ends);
   });
-  if (!cluster.until(() => isOver, LONGEST_SECONDS)) throw new Error('It never ends by itself.');
+  if (!cluster.runUntil(() => isOver, LONGEST_SECONDS)) throw new Error('It never ends by itself.');
   return points;
 }
 
@@ -47,7 +47,7 @@ function healing(config: ClusterConfig, atUs: Micros): readonly Intervention[] {
     { op: 'workload', workload: { ...config.workload, on: false } },
     { op: 'loss', ppm: 0 },
     { op: 'control', on: true },
-    ...hostsAndInstances(config).map((target): Act => ({ op: 'restore', target })),
+    ...hostAndInstanceIds(config).map((target): Act => ({ op: 'restore', target })),
     { op: 'write', count: WRITES_AFTER },
   ];
   return acts.map((act) => ({ at: { timeUs: atUs, n: 0 }, act }));
@@ -72,11 +72,11 @@ export function interrupted(
   const cluster = new TestCluster(config, all, { seed });
   const checker = new Checker(cluster.kernel);
   cluster.watch((event) => checker.see(event, cluster.kernel));
-  cluster.to((at.timeUs + HEALED_AFTER) / 1_000);
+  cluster.runTo((at.timeUs + HEALED_AFTER) / 1_000);
   const rests = (): boolean =>
     checker.violations.length > 0 ||
     (cluster.kernel.count % 64 === 0 && checker.open().length === 0);
-  cluster.until(rests, LONGEST_SECONDS);
+  cluster.runUntil(rests, LONGEST_SECONDS);
   checker.finish();
   checker.demand();
   return checker.violations.map(({ invariant, says }) => `${invariant}: ${says}`);

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { begin, select } from '../sim/aurora/integration/faults.testkit.ts';
-import { at, config, sql, TestCluster } from '../sim/aurora/integration/trial.testkit.ts';
+import { begin, selectOrders } from '../sim/aurora/integration/faults.testkit.ts';
+import { actAt, sqlAct, TestCluster, testConfig } from '../sim/aurora/integration/trial.testkit.ts';
 import {
   BROKEN,
   cut,
@@ -27,9 +27,9 @@ function onlyNewest(played: Played): void {
 
 /** A long transaction on a replica, whose links are cut later: how far the floors of storage got. */
 function floorsWhile(reading: boolean): readonly number[] {
-  const open = sql(101, [begin, select(1_000)], 'R1');
+  const open = sqlAct(101, [begin, selectOrders(1_000)], 'R1');
   const cluster = new TestCluster(
-    config({
+    testConfig({
       groups: 1,
       pagesPerGroup: 31,
       replicas: 1,
@@ -37,13 +37,13 @@ function floorsWhile(reading: boolean): readonly number[] {
       workload: { perSecond: 50, readPermille: 0 },
     }),
     [
-      ...(reading ? [at(100, open)] : []),
-      at(3_000, cut(['R1'], ['W'])),
-      at(3_000, cut(['W'], ['R1'])),
+      ...(reading ? [actAt(100, open)] : []),
+      actAt(3_000, cut(['R1'], ['W'])),
+      actAt(3_000, cut(['W'], ['R1'])),
     ],
   );
   const floor = (): number => cluster.segment('0/a').floor;
-  return [cluster.to(2_900) && floor(), cluster.to(8_000) && floor()];
+  return [cluster.runTo(2_900) && floor(), cluster.runTo(8_000) && floor()];
 }
 
 /** F9 to F12 and F15: what happens to instances and to the metadata service. */
@@ -52,10 +52,10 @@ export const INSTANCE_ROWS: readonly Row[] = [
     id: 'F9',
     fault: 'the writer crashes, and whoever recovers crashes as well',
     done: (seed) => [
-      at(BROKEN, { op: 'crash', target: 'W' }),
-      at(250, { op: 'restore', target: 'W' }),
-      at(251 + (seed % 3) * 50, { op: 'crash', target: 'W' }),
-      at(380, { op: 'restore', target: 'W' }),
+      actAt(BROKEN, { op: 'crash', target: 'W' }),
+      actAt(250, { op: 'restore', target: 'W' }),
+      actAt(251 + (seed % 3) * 50, { op: 'crash', target: 'W' }),
+      actAt(380, { op: 'restore', target: 'W' }),
     ],
     writes: 'wait',
     reads: 'go on',
@@ -79,11 +79,11 @@ export const INSTANCE_ROWS: readonly Row[] = [
     id: 'F10',
     fault: 'the writer is cut off from storage and lives on',
     done: () => [
-      at(BROKEN, cut(['W'], HOSTS)),
-      at(BROKEN, cut(HOSTS, ['W'])),
-      at(300, { op: 'promote', target: 'R1' }),
-      at(FAULT_END_MS, cut(['W'], HOSTS, false)),
-      at(FAULT_END_MS, cut(HOSTS, ['W'], false)),
+      actAt(BROKEN, cut(['W'], HOSTS)),
+      actAt(BROKEN, cut(HOSTS, ['W'])),
+      actAt(300, { op: 'promote', target: 'R1' }),
+      actAt(FAULT_END_MS, cut(['W'], HOSTS, false)),
+      actAt(FAULT_END_MS, cut(HOSTS, ['W'], false)),
     ],
     writes: 'wait',
     reads: 'from caches',
@@ -101,15 +101,15 @@ export const INSTANCE_ROWS: readonly Row[] = [
     fault: 'links fail one way, and two take themselves for the writer',
     changes: {
       connections: 24,
-      detection: { ...config().detection, endpointUs: 100_000 },
+      detection: { ...testConfig().detection, endpointUs: 100_000 },
     },
     done: (seed) => {
       // It is heard by storage, and hears too little of it to know: of nobody, of one zone, of two.
       const silent = HOSTS.filter((host) => !['', 'B', 'BC'][seed % 3]?.includes(host[0] ?? ''));
       return [
-        at(BROKEN, cut([...silent, 'R1', 'control'], ['W'])),
-        at(BROKEN + 10, { op: 'promote', target: 'R1' }),
-        at(FAULT_END_MS, cut([...silent, 'R1', 'control'], ['W'], false)),
+        actAt(BROKEN, cut([...silent, 'R1', 'control'], ['W'])),
+        actAt(BROKEN + 10, { op: 'promote', target: 'R1' }),
+        actAt(FAULT_END_MS, cut([...silent, 'R1', 'control'], ['W'], false)),
       ];
     },
     readers: ['R1'],
@@ -131,10 +131,10 @@ export const INSTANCE_ROWS: readonly Row[] = [
     // With few undo pages writers would wait until nobody may need the versions in them.
     changes: { replicas: 2, groups: 4, pagesPerGroup: 16, workload: { perSecond: 100 } },
     done: () => [
-      at(BROKEN, { op: 'slow', target: 'R1', on: true }),
-      at(BROKEN, { op: 'crash', target: 'R2' }),
-      at(FAULT_END_MS, { op: 'slow', target: 'R1', on: false }),
-      at(FAULT_END_MS, { op: 'restore', target: 'R2' }),
+      actAt(BROKEN, { op: 'slow', target: 'R1', on: true }),
+      actAt(BROKEN, { op: 'crash', target: 'R2' }),
+      actAt(FAULT_END_MS, { op: 'slow', target: 'R1', on: false }),
+      actAt(FAULT_END_MS, { op: 'restore', target: 'R2' }),
     ],
     writes: 'go on',
     reads: 'go on',
@@ -163,10 +163,10 @@ export const INSTANCE_ROWS: readonly Row[] = [
     id: 'F15',
     fault: 'the metadata service is down',
     done: () => [
-      at(BROKEN, { op: 'control', on: false }),
-      at(150, { op: 'replace', target: '0/f', reason: 'hot' }),
-      at(160, { op: 'grow' }),
-      at(FAULT_END_MS, { op: 'control', on: true }),
+      actAt(BROKEN, { op: 'control', on: false }),
+      actAt(150, { op: 'replace', target: '0/f', reason: 'hot' }),
+      actAt(160, { op: 'grow' }),
+      actAt(FAULT_END_MS, { op: 'control', on: true }),
     ],
     writes: 'go on',
     reads: 'go on',
@@ -183,10 +183,10 @@ export const INSTANCE_ROWS: readonly Row[] = [
     id: 'F15',
     fault: 'the metadata service is down, and the writer crashes',
     done: () => [
-      at(BROKEN, { op: 'control', on: false }),
-      at(BROKEN, { op: 'crash', target: 'W' }),
-      at(150, { op: 'restore', target: 'W' }),
-      at(FAULT_END_MS, { op: 'control', on: true }),
+      actAt(BROKEN, { op: 'control', on: false }),
+      actAt(BROKEN, { op: 'crash', target: 'W' }),
+      actAt(150, { op: 'restore', target: 'W' }),
+      actAt(FAULT_END_MS, { op: 'control', on: true }),
     ],
     writes: 'wait',
     reads: 'go on',

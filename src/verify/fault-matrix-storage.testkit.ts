@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { at } from '../sim/aurora/integration/trial.testkit.ts';
+import { actAt } from '../sim/aurora/integration/trial.testkit.ts';
 import type { Slot } from '../sim/aurora/volume/topology.ts';
 import {
   BROKEN,
@@ -29,8 +29,8 @@ const lying = { lossPpm: 100_000, mutations: ['scl-over-holes'] } as const;
 
 /** Whoever has to recover asks storage first, and shuts out readers of before. */
 const restarted = [
-  at(BROKEN + 5, { op: 'crash', target: 'W' }),
-  at(BROKEN + 10, { op: 'restore', target: 'W' }),
+  actAt(BROKEN + 5, { op: 'crash', target: 'W' }),
+  actAt(BROKEN + 10, { op: 'restore', target: 'W' }),
 ] as const;
 
 /** The last commit that was answered is on no copy that is left. */
@@ -46,12 +46,12 @@ export const STORAGE_ROWS: readonly Row[] = [
     fault: 'messages are lost, arrive twice, late and out of order',
     changes: { tailPpm: 50_000, tailUs: 5_000 },
     done: () => [
-      at(BROKEN, { op: 'loss', ppm: 30_000 }),
-      at(BROKEN, { op: 'duplicate', ppm: 100_000 }),
-      at(BROKEN, { op: 'slow', target: 'B1', on: true }),
-      at(FAULT_END_MS, { op: 'loss', ppm: 0 }),
-      at(FAULT_END_MS, { op: 'duplicate', ppm: 0 }),
-      at(FAULT_END_MS, { op: 'slow', target: 'B1', on: false }),
+      actAt(BROKEN, { op: 'loss', ppm: 30_000 }),
+      actAt(BROKEN, { op: 'duplicate', ppm: 100_000 }),
+      actAt(BROKEN, { op: 'slow', target: 'B1', on: true }),
+      actAt(FAULT_END_MS, { op: 'loss', ppm: 0 }),
+      actAt(FAULT_END_MS, { op: 'duplicate', ppm: 0 }),
+      actAt(FAULT_END_MS, { op: 'slow', target: 'B1', on: false }),
     ],
     writes: 'go on',
     reads: 'go on',
@@ -117,8 +117,8 @@ export const STORAGE_ROWS: readonly Row[] = [
     id: 'F4',
     fault: 'one zone is out',
     done: () => [
-      at(BROKEN, { op: 'crash-zone', az: 'C' }),
-      at(FAULT_END_MS, { op: 'restore-zone', az: 'C' }),
+      actAt(BROKEN, { op: 'crash-zone', az: 'C' }),
+      actAt(FAULT_END_MS, { op: 'restore-zone', az: 'C' }),
     ],
     writes: 'go on',
     reads: 'go on',
@@ -139,9 +139,9 @@ export const STORAGE_ROWS: readonly Row[] = [
     fault: 'a zone and one more',
     changes: { detection: missedAfter(150_000) },
     done: () => [
-      at(BROKEN, { op: 'crash-zone', az: 'C' }),
+      actAt(BROKEN, { op: 'crash-zone', az: 'C' }),
       ...each(BROKEN, 'crash', hostsOf('a')),
-      at(2_000, { op: 'restore-zone', az: 'C' }),
+      actAt(2_000, { op: 'restore-zone', az: 'C' }),
       ...each(2_000, 'restore', hostsOf('a')),
     ],
     writes: 'wait',
@@ -162,7 +162,7 @@ export const STORAGE_ROWS: readonly Row[] = [
     fault: 'all three full copies are lost for good, with writes that only they have',
     changes: { quorumModel: 'full-tail' },
     done: () => [
-      at(BROKEN - 30, cut(['W', ...hostsOf('ace')], hostsOf('bdf'))),
+      actAt(BROKEN - 30, cut(['W', ...hostsOf('ace')], hostsOf('bdf'))),
       ...each(BROKEN, 'lose', hostsOf('ace')),
       ...restarted,
     ],
@@ -184,10 +184,10 @@ export const STORAGE_ROWS: readonly Row[] = [
     fault: 'four copies of one group are lost for good, with writes that only they have',
     changes: { backupEveryUs: 20_000 },
     done: () => [
-      at(BROKEN - 30, cut(['W', ...hostsOf('abcd')], hostsOf('ef'))),
+      actAt(BROKEN - 30, cut(['W', ...hostsOf('abcd')], hostsOf('ef'))),
       ...each(BROKEN, 'lose', hostsOf('abcd')),
       ...restarted,
-      at(300, { op: 'restore-volume', toUs: 300_000 }),
+      actAt(300, { op: 'restore-volume', toUs: 300_000 }),
     ],
     writes: 'wait',
     reads: 'none',
@@ -201,7 +201,7 @@ export const STORAGE_ROWS: readonly Row[] = [
         expect(cluster.notesOf('volume-opened')).toEqual([]);
       },
       'the backup has the volume as of a moment before': ({ cluster, commits, checker }) => {
-        cluster.to(2_000);
+        cluster.runTo(2_000);
         const [restored] = cluster.notesOf('volume-restored');
         expect(restored?.lsn).toBeGreaterThan(1_020);
         expect(restored?.lsn).toBeLessThanOrEqual(commits.at(-1)?.lsn ?? 0);
@@ -243,7 +243,7 @@ export const STORAGE_ROWS: readonly Row[] = [
     changes: { scrubEveryUs: 100_000 },
     done: (seed) =>
       Array.from({ length: 31 }, (_, page) =>
-        at(BROKEN + page, {
+        actAt(BROKEN + page, {
           op: 'corrupt',
           target: `0/${'abcdef'[(page + seed) % 6]}`,
           page,

@@ -1,14 +1,14 @@
-import { select } from '../sim/aurora/integration/faults.testkit.ts';
+import { selectOrders } from '../sim/aurora/integration/faults.testkit.ts';
 import {
-  at,
-  type Changes,
-  config,
-  sql,
+  actAt,
+  type ConfigOverrides,
+  sqlAct,
   TestCluster,
   type TimestampedNote,
+  testConfig,
 } from '../sim/aurora/integration/trial.testkit.ts';
 import type { Act, Intervention } from '../sim/aurora/intervention.ts';
-import { hostIds, hostOf, type Slot } from '../sim/aurora/volume/topology.ts';
+import { hostIds, initialHostOf, type Slot } from '../sim/aurora/volume/topology.ts';
 import { DEFAULT_KEYS } from '../sim/database/volume.ts';
 import type { ActorId } from '../sim/engine/effect.ts';
 import { type Micros, millis } from '../sim/engine/time.ts';
@@ -32,7 +32,7 @@ type Reads = 'go on' | 'from caches' | 'none';
 export interface Row {
   readonly id: string;
   readonly fault: string;
-  readonly changes?: Changes;
+  readonly changes?: ConfigOverrides;
   /** What is done to a cluster, in milliseconds; the seed may choose whom it meets. */
   readonly done: (seed: number) => readonly Intervention[];
   readonly writes?: Writes;
@@ -54,17 +54,17 @@ export interface Row {
 
 /** The hosts of some places of group 0. */
 export const hostsOf = (slots: string): readonly ActorId[] =>
-  [...slots].map((slot) => hostOf(HOSTS_PER_ZONE, 0, slot as Slot));
+  [...slots].map((slot) => initialHostOf(HOSTS_PER_ZONE, 0, slot as Slot));
 export const HOSTS = hostIds(HOSTS_PER_ZONE);
 
 export const each = (
   ms: number,
   op: 'crash' | 'restore' | 'lose',
   targets: readonly ActorId[],
-): readonly Intervention[] => targets.map((target) => at(ms, { op, target }));
+): readonly Intervention[] => targets.map((target) => actAt(ms, { op, target }));
 
 export const isolated = (ms: number, targets: readonly ActorId[], on: boolean) =>
-  targets.map((target) => at(ms, { op: 'isolate', target, on }));
+  targets.map((target) => actAt(ms, { op: 'isolate', target, on }));
 
 export const cut = (from: readonly ActorId[], to: readonly ActorId[], on = true): Act => ({
   op: 'partition',
@@ -74,15 +74,15 @@ export const cut = (from: readonly ActorId[], to: readonly ActorId[], on = true)
 });
 
 /** A small cluster whose reads have to go to storage, and in which a copy takes 50 ms. */
-const cluster = (changes: Changes = {}) =>
-  config({
+const cluster = (changes: ConfigOverrides = {}) =>
+  testConfig({
     groups: 1,
     pagesPerGroup: 31,
     hostsPerZone: HOSTS_PER_ZONE,
     replicas: 1,
     cachePages: 16,
     copyMbps: 1_600_000,
-    detection: { ...config().detection, on: false, endpointUs: 20_000 },
+    detection: { ...testConfig().detection, on: false, endpointUs: 20_000 },
     ...changes,
     workload: { perSecond: 200, readPermille: 0, ...changes.workload },
   });
@@ -94,7 +94,9 @@ function reads(readers: readonly ActorId[]): readonly Intervention[] {
     const n = found.length;
     const key = DEFAULT_KEYS.first + ((n * 37) % (DEFAULT_KEYS.count - 1)) * DEFAULT_KEYS.step;
     const reader = readers[n % readers.length] ?? 'W';
-    found.push(at(ms, sql(FIRST_READER + n, [select(key, key + DEFAULT_KEYS.step)], reader)));
+    found.push(
+      actAt(ms, sqlAct(FIRST_READER + n, [selectOrders(key, key + DEFAULT_KEYS.step)], reader)),
+    );
   }
   return found;
 }
@@ -117,7 +119,7 @@ export class Played {
     const quiet = { ...cluster(row.changes).workload, on: false };
     const readRequests = reads(row.readers ?? ['W', 'R1']);
     const { quietMs = QUIET } = row;
-    const after = row.isFinal ? [] : [at(quietMs, { op: 'workload', workload: quiet })];
+    const after = row.isFinal ? [] : [actAt(quietMs, { op: 'workload', workload: quiet })];
     const acts = [...row.done(seed), ...readRequests, ...after];
     this.#row = row;
     this.cluster = new TestCluster(cluster(row.changes), acts, { seed });
@@ -128,8 +130,8 @@ export class Played {
         if (note.type === 'commit-returned')
           this.commits.push({ by: event.envelope.to, atUs: event.timeUs, lsn: note.lsn });
     });
-    this.cluster.to(quietMs);
-    if (!row.isFinal) this.cluster.until(() => this.#rests(), 30);
+    this.cluster.runTo(quietMs);
+    if (!row.isFinal) this.cluster.runUntil(() => this.#rests(), 30);
     this.checker.finish();
     if (!row.isFinal) this.checker.demand();
   }

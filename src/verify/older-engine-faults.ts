@@ -1,12 +1,12 @@
 import type { AuroraEvent } from '../sim/aurora/aurora-happening.ts';
-import { membershipIn, workIn } from '../sim/aurora/control/control-work.ts';
-import { type EngineVersion, playsBy } from '../sim/aurora/settings/engine-version.ts';
+import { currentMembership, findRepairWork } from '../sim/aurora/control/control-work.ts';
+import { type EngineVersion, engineHasRule } from '../sim/aurora/settings/engine-version.ts';
 import { waitsForUndoSpace } from '../sim/aurora/view/undo-wait.ts';
 import {
   clientIn,
-  controlIn,
-  instanceIn,
-  nodeIn,
+  getControlPlane,
+  getInstance,
+  getStorageNode,
   type World,
 } from '../sim/aurora/view/view-actors.ts';
 import { recoveryView } from '../sim/aurora/view/view-recovery.ts';
@@ -30,7 +30,7 @@ export const olderEngineNotice = (fault: OlderEngineFault): string =>
   `This run was made with an older version of the simulator, in which ${FAULTS[fault]}.`;
 
 /** True for an engine that has these faults. Its runs keep them, so that their links never change. */
-const hasKnownFaults = (engine: EngineVersion): boolean => !playsBy(engine, 'undo grows');
+const hasKnownFaults = (engine: EngineVersion): boolean => !engineHasRule(engine, 'undo grows');
 
 /** Finds the first point at which a run of engines 2 to 6 contradicts Aurora. Call `see` after every event. */
 export class OlderEngineFaults {
@@ -55,7 +55,7 @@ export class OlderEngineFaults {
     if (envelope.type !== 'QUERY') return false;
     const { session, statement } = envelope.message;
     if (statement.kind !== 'begin' && statement.kind !== 'commit') return false;
-    const { role } = instanceIn(world, envelope.to).context;
+    const { role } = getInstance(world, envelope.to).context;
     if (statement.kind === 'begin') {
       this.#begunAtWriter[role === 'writer' ? 'add' : 'delete'](session);
       return false;
@@ -74,12 +74,12 @@ function launchesInFailedZone({ notes }: AuroraEvent, world: World): boolean {
     if (note.type !== 'failover' || note.step !== 'launching' || note.to === null) return false;
     const az = zoneOfInstance(note.to);
     const hosts = world.network.cluster.hosts.filter((host) => zoneOfHost(host) === az);
-    return hosts.every((host) => nodeIn(world, host).state === 'down');
+    return hosts.every((host) => getStorageNode(world, host).state === 'down');
   });
 }
 
 function stuckRecovery(instance: ActorId, world: World): OlderEngineFault | null {
-  const { context, chart } = instanceIn(world, instance);
+  const { context, chart } = getInstance(world, instance);
   const recovery = context.role === 'writer' ? recoveryView(world, context, chart) : null;
   if (recovery === null) return null;
   if (recovery.hangs) return 'recovery-hangs';
@@ -93,10 +93,10 @@ function stuckRecovery(instance: ActorId, world: World): OlderEngineFault | null
 
 /** True if spare nodes could restore the group's write quorum, but a dead member is not being replaced. */
 function needsRepair(world: World, group: number): boolean {
-  const { repair } = controlIn(world).context;
-  const membership = membershipIn(repair, group);
+  const { repair } = getControlPlane(world).context;
+  const membership = currentMembership(repair, group);
   const pendingReplacements =
-    workIn(repair, group)?.replacements.map(({ segment }) => segment) ?? [];
+    findRepairWork(repair, group)?.replacements.map(({ segment }) => segment) ?? [];
   const { hosts } = world.network.cluster;
   const hasLiveNode = (az: Az) =>
     hosts.some((host) => zoneOfHost(host) === az && isInService(world, host));

@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { put, select } from '../sim/aurora/integration/faults.testkit.ts';
-import { at, config, quiet, sql, TestCluster } from '../sim/aurora/integration/trial.testkit.ts';
+import { put, selectOrders } from '../sim/aurora/integration/faults.testkit.ts';
+import {
+  actAt,
+  idleConfig,
+  sqlAct,
+  TestCluster,
+  testConfig,
+} from '../sim/aurora/integration/trial.testkit.ts';
 import { millis } from '../sim/engine/time.ts';
 import { Checker } from './checker.ts';
 import { waitsForReplicas } from './invariants/twin.ts';
@@ -10,7 +16,7 @@ describe('what replicas may do to the writer (I24)', () => {
     'is nothing: with their links cut each commit of run %s takes as long',
     (seed) => {
       const load = { readPermille: 0, skewPermille: 0, perSecond: 500 };
-      const cluster = config({ replicas: 3, workload: load });
+      const cluster = testConfig({ replicas: 3, workload: load });
       expect(waitsForReplicas(cluster, seed, millis(60))).toBeNull();
     },
   );
@@ -19,11 +25,11 @@ describe('what replicas may do to the writer (I24)', () => {
 describe('what a replica may fail to show (I25)', () => {
   it('is a write that was just acknowledged: nobody complains', () => {
     const lagging = { op: 'partition', from: ['W'], to: ['R1'], on: true } as const;
-    const trial = new TestCluster(quiet({ replicas: 1 }), [
-      at(1, lagging),
-      at(2, sql(101, [put(7, 'anvil')])),
-      at(20, sql(105, [select(7)], 'R1')),
-      at(21, sql(106, [select(7)])),
+    const trial = new TestCluster(idleConfig({ replicas: 1 }), [
+      actAt(1, lagging),
+      actAt(2, sqlAct(101, [put(7, 'anvil')])),
+      actAt(20, sqlAct(105, [selectOrders(7)], 'R1')),
+      actAt(21, sqlAct(106, [selectOrders(7)])),
     ]);
     const checker = new Checker(trial.kernel);
     const answers: (readonly [from: string, rows: number])[] = [];
@@ -34,7 +40,7 @@ describe('what a replica may fail to show (I25)', () => {
         if (result?.kind === 'rows') answers.push([from, result.rows.length]);
       }
     });
-    trial.to(40);
+    trial.runTo(40);
     expect(trial.notesOf('commit-returned')).toHaveLength(1);
     expect(answers).toEqual([
       ['R1', 0],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { at, config, TestCluster } from '../sim/aurora/integration/trial.testkit.ts';
+import { actAt, TestCluster, testConfig } from '../sim/aurora/integration/trial.testkit.ts';
 import type { MutationName } from '../sim/aurora/settings/mutations.ts';
 import { Checker } from './checker.ts';
 
@@ -8,8 +8,8 @@ const HOSTS_OF_FULL = ['A1', 'B1', 'C1'];
 const HOSTS_OF_TAILS = ['A2', 'B2', 'C2'];
 
 /** Full and tail copies of one group that is written to for some seconds. */
-function played(mutations: readonly MutationName[], acts: ReturnType<typeof at>[] = []) {
-  const cluster = config({
+function played(mutations: readonly MutationName[], acts: ReturnType<typeof actAt>[] = []) {
+  const cluster = testConfig({
     groups: 1,
     pagesPerGroup: 31,
     replicas: 0,
@@ -30,7 +30,7 @@ const floorOf = (trial: TestCluster, segments: readonly string[]): number =>
 describe('a tail', () => {
   it('drops log once a full member has it in its pages, and asks how far that is', () => {
     const { trial, checker } = played([]);
-    trial.to(6_000);
+    trial.runTo(6_000);
     expect(checker.violations).toEqual([]);
     const dropped = trial.notesOf('collected').filter(({ segment }) => !FULL.includes(segment));
     expect(new Set(dropped.map(({ segment }) => segment))).toEqual(new Set(['0/b', '0/d', '0/f']));
@@ -47,7 +47,7 @@ describe('a tail', () => {
     const { trial, checker } = played(
       [],
       [
-        at(900, {
+        actAt(900, {
           op: 'partition',
           from: HOSTS_OF_FULL,
           to: HOSTS_OF_TAILS,
@@ -55,7 +55,7 @@ describe('a tail', () => {
         }),
       ],
     );
-    trial.to(6_000);
+    trial.runTo(6_000);
     expect(checker.violations).toEqual([]);
     expect(floorOf(trial, FULL)).toBeGreaterThan(1_000);
     expect(floorOf(trial, ['0/b', '0/d', '0/f'])).toBe(1_000);
@@ -63,7 +63,7 @@ describe('a tail', () => {
 
   it('that does not wait is noticed (I34)', () => {
     const { trial, checker } = played(['tail-drops-first']);
-    trial.to(6_000);
+    trial.runTo(6_000);
     expect(checker.violations.map(({ invariant }) => invariant)).toEqual(['I34']);
   });
 });

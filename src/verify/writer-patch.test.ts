@@ -1,32 +1,39 @@
 import { describe, expect, it } from 'vitest';
 import { alreadySo } from '../scenario/acts/already.ts';
-import { FAST } from '../sim/aurora/integration/charts-instances.testkit.ts';
-import { begin, commit, insert, select } from '../sim/aurora/integration/faults.testkit.ts';
-import { at, config, quiet, sql, TestCluster } from '../sim/aurora/integration/trial.testkit.ts';
+import { FAST_DETECTION } from '../sim/aurora/integration/charts-instances.testkit.ts';
+import { begin, commit, insert, selectOrders } from '../sim/aurora/integration/faults.testkit.ts';
+import {
+  actAt,
+  idleConfig,
+  sqlAct,
+  TestCluster,
+  testConfig,
+} from '../sim/aurora/integration/trial.testkit.ts';
 import type { Act, Intervention } from '../sim/aurora/intervention.ts';
-import type { Reply } from '../sim/aurora/messages/messages.ts';
+import type { QueryReply } from '../sim/aurora/messages/messages.ts';
 import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
-import { viewOf } from '../sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from '../sim/aurora/view/cluster-view.ts';
 import { get } from '../sim/database/sorted-map.ts';
 import { describeClusterStatus } from '../status/cluster/situation.ts';
 import { checked } from './checked.testkit.ts';
 
 const PATCH: Act = { op: 'patch', target: 'W' };
-const CALM = quiet({ detection: FAST });
+const CALM = idleConfig({ detection: FAST_DETECTION });
 
 function played(cluster: ClusterConfig, ...acts: readonly Intervention[]) {
   const trial = new TestCluster(cluster, acts);
-  const replies: Reply[] = [];
+  const replies: QueryReply[] = [];
   checked(trial);
   trial.watch(({ envelope }) => envelope.type === 'REPLY' && replies.push(envelope.message));
-  const view = () => viewOf(trial.kernel);
+  const view = () => buildClusterView(trial.kernel);
   return {
     trial,
     replies,
     view,
     problems: () => replies.flatMap(({ problem }) => problem ?? []),
     states: () => trial.notesOf('writer-patch').map(({ state }) => state),
-    saysAt: (ms: number) => trial.to(ms) && describeClusterStatus(view(), FAST)?.headline,
+    saysAt: (ms: number) =>
+      trial.runTo(ms) && describeClusterStatus(view(), FAST_DETECTION)?.headline,
   };
 }
 
@@ -34,13 +41,17 @@ describe("a writer's patch", () => {
   it('waits for the open transaction, keeps the session, and then runs what was asked meanwhile', () => {
     const { trial, replies, problems, states, saysAt } = played(
       CALM,
-      at(
+      actAt(
         1,
-        sql(101, [{ kind: 'set-isolation', level: 'read-committed' }, begin, insert([7, 'bell'])]),
+        sqlAct(101, [
+          { kind: 'set-isolation', level: 'read-committed' },
+          begin,
+          insert([7, 'bell']),
+        ]),
       ),
-      at(20, PATCH),
-      at(90, sql(101, [commit])),
-      at(120, sql(101, [select(7)])),
+      actAt(20, PATCH),
+      actAt(90, sqlAct(101, [commit])),
+      actAt(120, sqlAct(101, [selectOrders(7)])),
     );
     expect(saysAt(80)).toBe('The patch is waiting until no transaction is open.');
     expect(saysAt(150)).toBe('The writer is restarting for its patch.');
@@ -53,9 +64,12 @@ describe("a writer's patch", () => {
   });
 
   it('answers as much of a load as a run without it, and fails nothing', () => {
-    const cluster = config({ detection: FAST, workload: { perSecond: 200, readPermille: 0 } });
-    const stop = at(300, { op: 'workload', workload: { ...cluster.workload, on: false } });
-    const [patched, plain] = [played(cluster, at(50, PATCH), stop), played(cluster, stop)];
+    const cluster = testConfig({
+      detection: FAST_DETECTION,
+      workload: { perSecond: 200, readPermille: 0 },
+    });
+    const stop = actAt(300, { op: 'workload', workload: { ...cluster.workload, on: false } });
+    const [patched, plain] = [played(cluster, actAt(50, PATCH), stop), played(cluster, stop)];
     expect(patched.saysAt(400)).toBe(plain.saysAt(400));
     expect(patched.trial.notesOf('writer-patch').at(-1)).toMatchObject({ state: 'done', held: 4 });
     expect(patched.problems()).toEqual([]);
@@ -65,10 +79,10 @@ describe("a writer's patch", () => {
   it('says when it finds no moment, harms nobody, and can be tried again', () => {
     const { problems, states, saysAt } = played(
       CALM,
-      at(1, sql(101, [begin, select(7)])),
-      at(20, PATCH),
-      at(5_100, sql(101, [commit])),
-      at(6_200, PATCH),
+      actAt(1, sqlAct(101, [begin, selectOrders(7)])),
+      actAt(20, PATCH),
+      actAt(5_100, sqlAct(101, [commit])),
+      actAt(6_200, PATCH),
     );
     expect(saysAt(5_050)).toBe('The patch timed out waiting for open transactions.');
     expect(saysAt(6_100)).toBeUndefined();
@@ -86,12 +100,12 @@ describe("a writer's patch", () => {
     (op, ms, act) => {
       const { trial, view, states } = played(
         CALM,
-        at(10, PATCH),
-        at(20, sql(101, [insert([7, 'bell'])], 'cluster')),
-        at(ms, act),
-        at(1_500, { op: 'restore', target: 'W' }),
+        actAt(10, PATCH),
+        actAt(20, sqlAct(101, [insert([7, 'bell'])], 'cluster')),
+        actAt(ms, act),
+        actAt(1_500, { op: 'restore', target: 'W' }),
       );
-      trial.to(2_500);
+      trial.runTo(2_500);
       expect(states()).toEqual(['restarting', 'abandoned']);
       // A client that hears nothing cannot know that it may ask again.
       expect(trial.notesOf('commit-returned')).toHaveLength(op === 'isolate' ? 0 : 1);
@@ -100,10 +114,10 @@ describe("a writer's patch", () => {
   );
 
   it('is refused for a replica, and while one is under way', () => {
-    const { trial, view } = played(CALM, at(10, PATCH));
+    const { trial, view } = played(CALM, actAt(10, PATCH));
     expect(alreadySo(view, PATCH)).toBeNull();
     expect(alreadySo(view, { op: 'patch', target: 'R1' })).toBe('R1 is not a running writer.');
-    trial.to(20);
+    trial.runTo(20);
     expect(alreadySo(view, PATCH)).toBe('A patch is already in progress.');
   });
 });

@@ -1,5 +1,5 @@
 import { quoted, shortList } from '../../scenario/quoted.ts';
-import { MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
+import { PROTOCOL_MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
 import { formatList } from '../../text/format.ts';
 import { parseExperimentQuery } from './asked.ts';
 import { LOSSES } from './quorum/group.ts';
@@ -47,7 +47,7 @@ const QUESTIONS = new Map<string, Readonly<Record<string, Check>>>([
       show: oneOf(['standstills', 'waits']),
     },
   ],
-  ['broken', { rule: oneOf(MUTATIONS.map(({ id }) => id)) }],
+  ['broken', { rule: oneOf(PROTOCOL_MUTATIONS.map(({ id }) => id)) }],
   ['quorum', { ...checksOf(STEPS, ([steps]) => oneOf(steps)), show: oneOf(LOSSES) }],
   ...[RECOVERY_EXPERIMENT, THROUGHPUT_EXPERIMENT].map(
     ({ id, choices }) => [id, checksOf(choices, oneOf)] as const,

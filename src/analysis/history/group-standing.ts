@@ -1,4 +1,4 @@
-import type { ClusterView, GroupView, MeterView } from '../../sim/aurora/view/view.ts';
+import type { ClusterView, GroupView, QuorumMeterView } from '../../sim/aurora/view/view.ts';
 import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
 import { servesReads } from '../../status/components/behind.ts';
 import { isNodeReachable } from '../../status/components/machines.ts';
@@ -20,7 +20,7 @@ export interface GroupQuorumStatus {
 }
 
 /** Copies that have answered, have the write, or are about to have it. */
-const countExpectedAcks = ({ hosts }: ClusterView, { slots }: MeterView): number =>
+const countExpectedAcks = ({ hosts }: ClusterView, { slots }: QuorumMeterView): number =>
   slots.filter(({ host, state }) =>
     state === 'sent' || state === 'stored'
       ? hosts.some((each) => each.id === host && isNodeReachable(each))

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
-import { auroraModel } from '../../sim/aurora/aurora.ts';
+import { createAuroraModel } from '../../sim/aurora/aurora.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
-import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { Kernel } from '../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { LogHistory } from './log-history.ts';
@@ -10,14 +10,14 @@ import { LogHistory } from './log-history.ts';
 /** A run up to a moment, with what its log has to say. */
 function played(untilMs: number, interventions: readonly Intervention[] = []) {
   const { config } = DEFAULT_RUN.scenario;
-  const world = new Kernel(auroraModel(config), 1, interventions);
+  const world = new Kernel(createAuroraModel(config), 1, interventions);
   const history = new LogHistory();
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(untilMs)) {
     const event = world.step();
     if (event === null) break;
     history.read(event);
   }
-  return { history, view: viewOf(world) };
+  return { history, view: buildClusterView(world) };
 }
 
 const act = (timeMs: number, what: Intervention['act']): Intervention => ({

@@ -1,7 +1,7 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
-import { partsOf, type SegmentId } from '../../sim/aurora/volume/topology.ts';
+import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn, PageNo, TxnId } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
@@ -119,12 +119,12 @@ export class LogHistory {
     how: Arrival,
     atUs: Micros,
   ): void {
-    for (const { stored } of this.#between(partsOf(segment).group, first, last))
+    for (const { stored } of this.#between(parseSegmentId(segment).group, first, last))
       if (!stored.has(segment)) stored.set(segment, { atUs, how });
   }
 
   #acked({ segment, scl }: NoteOf<'acked'>, atUs: Micros): void {
-    const { group } = partsOf(segment);
+    const { group } = parseSegmentId(segment);
     for (let i = this.#firstAt(scl + 1) - 1; i >= 0; i--) {
       const entry = this.#entries[i];
       if (entry === undefined || entry.group !== group) continue;
@@ -135,7 +135,7 @@ export class LogHistory {
   }
 
   #folded({ segment, page, from, to }: NoteOf<'coalesced'>): void {
-    for (const entry of this.#between(partsOf(segment).group, from + 1, to))
+    for (const entry of this.#between(parseSegmentId(segment).group, from + 1, to))
       if (entry.page === page) entry.folded.add(segment);
   }
 

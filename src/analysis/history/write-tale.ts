@@ -1,5 +1,5 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import type { Query } from '../../sim/aurora/messages/messages.ts';
+import type { QueryMessage } from '../../sim/aurora/messages/messages.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { Lsn, SessionId } from '../../sim/database/ids.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
@@ -28,7 +28,7 @@ export interface WriteLifecycle {
 
 const WRITES: readonly Statement['kind'][] = ['insert', 'update', 'delete'];
 
-const isWrite = ({ statement }: Query): boolean => WRITES.includes(statement.kind);
+const isWrite = ({ statement }: QueryMessage): boolean => WRITES.includes(statement.kind);
 
 function begun({ envelope, ...at }: AuroraEvent): WriteLifecycle | null {
   if (envelope.type !== 'QUERY') return null;

@@ -1,13 +1,13 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import { lsnRange } from '../../sim/aurora/narration/words.ts';
+import { formatLsnRange } from '../../sim/aurora/narration/words.ts';
 import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import {
   type HostId,
   hostOfSegment,
-  partsOf,
+  INITIAL_WRITER_ID,
+  parseSegmentId,
   type SegmentId,
-  WRITER,
 } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn, SessionId, TxnId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
@@ -48,7 +48,7 @@ export class Follower {
   readonly #caughtUp = new Set<ActorId>();
   readonly #statements = new Map<SessionId, FollowPoint>();
   #session: SessionId | null = null;
-  #instance: ActorId = WRITER;
+  #instance: ActorId = INITIAL_WRITER_ID;
   #commitLsn: Lsn | null = null;
   #failure: TransactionFailure | null = null;
   /** The event with which it was answered, or ended badly. */
@@ -185,13 +185,14 @@ export class Follower {
     }
     const first = records[0]?.lsn ?? 0;
     const last = records.at(-1)?.lsn ?? 0;
-    const text = lsnRange(first, last);
+    const text = formatLsnRange(first, last);
     this.#add('records', this.#instance, text);
   }
 
   /** A newer record of the group is not sent, stored or acknowledged because an older one was. */
   #beginAnew(group: GroupId): void {
-    const isOf = (id: SegmentId | null): boolean => id !== null && partsOf(id).group === group;
+    const isOf = (id: SegmentId | null): boolean =>
+      id !== null && parseSegmentId(id).group === group;
     this.#sent.delete(group);
     this.#sealed.delete(group);
     this.#acks = this.#acks.filter(({ segment }) => !isOf(segment));
@@ -221,23 +222,23 @@ export class Follower {
 
   #onPersisted(note: NoteOf<'persisted'> | NoteOf<'gossip-filled'>): void {
     const { segment, first, last, sclTo } = note;
-    const tail = this.#tails.get(partsOf(segment).group);
+    const tail = this.#tails.get(parseSegmentId(segment).group);
     if (tail === undefined || this.#stored.has(segment)) return;
     if (sclTo < tail && !(first <= tail && tail <= last)) return;
     this.#stored.add(segment);
-    const late = this.#sealed.has(partsOf(segment).group);
+    const late = this.#sealed.has(parseSegmentId(segment).group);
     const how = note.type === 'persisted' ? 'on disk' : `from ${this.#host(note.peer)} by gossip`;
     this.#add(late ? 'stragglers' : 'stored', this.#host(segment), how, segment);
     this.#check();
   }
 
   #acknowledged({ segment, host, scl, copies, members, needed }: NoteOf<'acked'>): void {
-    const { group } = partsOf(segment);
+    const { group } = parseSegmentId(segment);
     const tail = this.#tails.get(group);
     if (tail === undefined || scl < tail || this.#acked.has(segment)) return;
     this.#acked.add(segment);
     this.#members.set(group, members);
-    const place = [...this.#acked].filter((id) => partsOf(id).group === group).length;
+    const place = [...this.#acked].filter((id) => parseSegmentId(id).group === group).length;
     const late = place > needed;
     const text = `ack ${place} of ${members}`;
     this.#add(late ? 'stragglers' : 'acknowledged', host, text, segment);
@@ -304,7 +305,7 @@ export class Follower {
   }
 
   #count(segments: ReadonlySet<SegmentId>, group: GroupId): number {
-    return [...segments].filter((id) => partsOf(id).group === group).length;
+    return [...segments].filter((id) => parseSegmentId(id).group === group).length;
   }
 
   #host(segment: SegmentId): HostId {

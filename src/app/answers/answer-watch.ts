@@ -1,6 +1,6 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import type { Submit } from '../../sim/aurora/messages/messages.ts';
+import type { SubmitStatementsMessage } from '../../sim/aurora/messages/messages.ts';
 import type { ClientView, ClusterView } from '../../sim/aurora/view/view.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 
@@ -64,7 +64,7 @@ export class ReplyTracker {
     else if (carries) for (const { order } of sent) this.#carriers.add(order);
   }
 
-  #submitted(client: ActorId, { statements }: Submit, isOurs: boolean): void {
+  #submitted(client: ActorId, { statements }: SubmitStatementsMessage, isOurs: boolean): void {
     const others = this.#waitingClients.get(client);
     if (isOurs) this.#waitingClients.set(client, 0);
     else if (others !== undefined) this.#waitingClients.set(client, others + statements.length);

@@ -1,5 +1,5 @@
 import type { ClientView, ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
-import { CLUSTER } from '../../sim/aurora/volume/topology.ts';
+import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
 import { clientOfSession, sessionOfClient } from '../../sim/database/statements/connections.ts';
 import { servesReads } from '../../status/components/behind.ts';
 import { worstGroup } from '../../status/components/groups.ts';
@@ -24,7 +24,7 @@ export function seeksWriter(session: SqlSession, view: ClusterView): boolean {
   const writer = writerOf(view);
   // Who has asked nothing yet finds whoever writes at once.
   const knows = client === undefined || client.endpoint === writer?.id;
-  return session.endpoint === CLUSTER && !(writer && isWriting(writer) && knows);
+  return session.endpoint === CLUSTER_ENDPOINT && !(writer && isWriting(writer) && knows);
 }
 
 /**

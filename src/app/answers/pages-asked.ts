@@ -1,5 +1,5 @@
 import { newestPage } from '../../lessons/questions/newest-page.ts';
-import { writerIn } from '../../sim/aurora/view/view-actors.ts';
+import { getCurrentWriter } from '../../sim/aurora/view/view-actors.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import { CATALOG_PAGE } from '../../sim/database/pages/layout.ts';
 import { catalogBodyOf, type Page } from '../../sim/database/pages/page.ts';
@@ -21,7 +21,7 @@ export function listPagesVisited(
 ): readonly VisitedPage[] {
   if (statement.kind !== 'select' && statement.kind !== 'update') return [];
   return player.see((world) => {
-    const { cache, sessions } = writerIn(world).context.db;
+    const { cache, sessions } = getCurrentWriter(world).context.db;
     const getPage = (no: number): Page | undefined =>
       peekPage(cache, no) ?? newestPage({ view: player.view() }, world, no);
     const catalog = getPage(CATALOG_PAGE);

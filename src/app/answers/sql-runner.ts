@@ -1,5 +1,5 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { RESTORED } from '../../sim/aurora/volume/topology.ts';
+import { RESTORED_INSTANCE_ID } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
@@ -123,7 +123,8 @@ export class SqlRunner {
     if (previous !== WAITING && previous !== TAKEN_BACK) return previous;
     const { player } = this.#parts;
     const outcome = this.#reader.upToNow(player).outcome(act) ?? WAITING;
-    if (outcome.kind !== 'result' || act.op !== 'sql' || act.endpoint === RESTORED) return outcome;
+    if (outcome.kind !== 'result' || act.op !== 'sql' || act.endpoint === RESTORED_INSTANCE_ID)
+      return outcome;
     const [statement, other] = act.statements;
     return other || !statement
       ? outcome

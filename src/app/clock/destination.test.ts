@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { clockText } from '../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import { lsnIn, numberedIn, typedMomentUs } from './destination.ts';
 
 describe('where somebody wants to go', () => {
@@ -19,10 +19,10 @@ describe('where somebody wants to go', () => {
   it('understands what the clock shows, to the digit it shows', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 3_000_000_000 }), (us) => {
-        const shown = clockText(us);
+        const shown = formatClockTime(us);
         const read = typedMomentUs(shown);
         expect(read).not.toBeNull();
-        expect(clockText(read ?? -1)).toBe(shown);
+        expect(formatClockTime(read ?? -1)).toBe(shown);
       }),
     );
   });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { CLUSTER } from '../../sim/aurora/volume/topology.ts';
+import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
 import { writerOf } from '../../status/components/machines.ts';
 import { testApp } from '../app.testkit.ts';
@@ -57,7 +57,7 @@ describe('skipping to what happens next', () => {
   it('gets over it as quickly while a typed statement waits for its answer', async () => {
     const { player, act, press } = await workbench();
     act({ op: 'crash', target: 'W' });
-    const [session, endpoint] = [FIRST_CONSOLE_SESSION, CLUSTER];
+    const [session, endpoint] = [FIRST_CONSOLE_SESSION, CLUSTER_ENDPOINT];
     const statements = [{ kind: 'begin' }, { kind: 'commit' }] as const;
     act({ op: 'sql', session, endpoint, statements, text: 'BEGIN; COMMIT' });
     await press(8);

@@ -1,4 +1,4 @@
-import { isCommit } from '../../sim/aurora/narration/beats.ts';
+import { isCommitEvent } from '../../sim/aurora/narration/beats.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { isWaiting } from '../answers/hindrance.ts';
 import { DEFAULT_RATE, nextRate } from '../player/playback.ts';
@@ -65,7 +65,7 @@ const skipCommand = (player: RunPlayer, store: AppStore): Command => ({
       ? skipTo(player, happensByItself, awaits)
       : skipTo(
           player,
-          (event) => happensByItself(event) || isCommit(event),
+          (event) => happensByItself(event) || isCommitEvent(event),
           () => true,
         );
   },

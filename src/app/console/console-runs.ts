@@ -9,7 +9,7 @@ import { DEFAULT_RUN, PRESETS, presetOf } from '../../scenario/presets.ts';
 import { quoted, shortList } from '../../scenario/quoted.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { settingsOf } from '../../sim/aurora/settings/config.ts';
+import { clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant, type Position } from '../../sim/engine/time.ts';
@@ -101,7 +101,7 @@ function engineAndChanges(config: unknown): Pick<RawRun, 'madeWith' | 'changes'>
   if (!isRecord(config)) return { madeWith: ENGINE_VERSION, changes: config ?? {} };
   const { engine, ...changes } = config;
   if (typeof engine === 'number') return { madeWith: engine, changes };
-  const isComplete = Object.keys(settingsOf(DEFAULT_RUN.scenario.config)).every(
+  const isComplete = Object.keys(clusterSettingsOf(DEFAULT_RUN.scenario.config)).every(
     (name) => name in config || name in SINCE_ENGINE_5,
   );
   return { madeWith: isComplete ? 2 : ENGINE_VERSION, changes: config };

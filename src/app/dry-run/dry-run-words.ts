@@ -1,4 +1,4 @@
-import { span } from '../../sim/aurora/narration/words.ts';
+import { formatDuration } from '../../sim/aurora/narration/words.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { soundness } from '../../status/components/groups.ts';
 import { formatCount, formatList, formatNumber, spellCount } from '../../text/format.ts';
@@ -250,7 +250,7 @@ function commitsSentence({ done, without, comparedUs }: Runs, alone: boolean): s
 }
 
 /** As events tell it, without zeros after the point. */
-const spanWithoutZeros = (us: Micros): string => span(us).replace(/\.0+ /, ' ');
+const spanWithoutZeros = (us: Micros): string => formatDuration(us).replace(/\.0+ /, ' ');
 
 const differs = (aUs: Micros, bUs: Micros): boolean => Math.abs(aUs - bUs) > bUs / 4;
 

@@ -1,4 +1,4 @@
-import { spokenClock } from '../../sim/aurora/narration/clock-text.ts';
+import { formatSpokenClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { WorkloadConfig } from '../../sim/database/workload.ts';
 import { groupStatus, worstGroup } from '../../status/components/groups.ts';
@@ -145,7 +145,7 @@ export function statusNow(
   const waiting = view.instances.reduce((sum, i) => sum + i.waitingCommits.length, 0);
   const stalled = view.instances.flatMap((i) => (i.stalled ? [i.stalled] : []));
   return [
-    `${spokenClock(shownUs)}, ${state}`,
+    `${formatSpokenClockTime(shownUs)}, ${state}`,
     workload.on
       ? `Workload: ${formatCount(workload.perSecond, 'transaction')} per second`
       : 'Workload off',

@@ -1,8 +1,11 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import { transactionAfter } from '../../sim/aurora/client/client-connection.ts';
-import { isStaleConnection, isToRetry } from '../../sim/aurora/client/client-reconnect.ts';
+import { isInTransactionAfter } from '../../sim/aurora/client/client-connection.ts';
+import {
+  isStaleConnection,
+  shouldRetryOnNewWriter,
+} from '../../sim/aurora/client/client-reconnect.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import type { Reply } from '../../sim/aurora/messages/messages.ts';
+import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { clientOfSession } from '../../sim/database/statements/connections.ts';
 import type { QueryResult, Statement } from '../../sim/database/statements/statement.ts';
@@ -17,7 +20,7 @@ type SqlAct = Extract<Act, { readonly op: 'sql' }>;
 
 interface Submission {
   readonly act: SqlAct;
-  readonly replies: Reply[];
+  readonly replies: QueryReply[];
   readonly submittedUs: Micros;
   readonly waits: ReplicaWait[];
 }
@@ -93,7 +96,7 @@ export class ConnectionReader {
     if (statement) submission.waits.push({ ...note, kind: statement.kind });
   }
 
-  #replied(client: ActorId, from: ActorId, reply: Reply, timeUs: Micros): void {
+  #replied(client: ActorId, from: ActorId, reply: QueryReply, timeUs: Micros): void {
     const connection = this.#connections.get(client);
     const submission = connection?.queue[0];
     // Somebody who was given up may answer late.
@@ -103,8 +106,9 @@ export class ConnectionReader {
     const statement = act.statements[replies.length];
     const current = statement ? { statement, endpoint: act.endpoint } : null;
     const conversation = { current, inTransaction };
-    if (isStaleConnection(conversation, reply) || isToRetry(conversation, reply)) return;
-    connection.inTransaction = transactionAfter(conversation, reply);
+    if (isStaleConnection(conversation, reply) || shouldRetryOnNewWriter(conversation, reply))
+      return;
+    connection.inTransaction = isInTransactionAfter(conversation, reply);
     const { open } = connection;
     connection.open = openAfter(open, statement, reply, { endpoint: act.endpoint, instance: from });
     replies.push(inTransaction ? reply : outsideTransaction(statement, reply));
@@ -133,7 +137,7 @@ export class ConnectionReader {
 }
 
 /** MySQL accepts a COMMIT outside a transaction. Calling it committed would mislead a user who retries after a lost connection. */
-function outsideTransaction(statement: Statement | undefined, reply: Reply): Reply {
+function outsideTransaction(statement: Statement | undefined, reply: QueryReply): QueryReply {
   if (statement?.kind !== 'commit' || reply.result?.kind !== 'done' || reply.commit !== null)
     return reply;
   return {
@@ -144,7 +148,7 @@ function outsideTransaction(statement: Statement | undefined, reply: Reply): Rep
 
 function outcomeOf(
   { statements }: SqlAct,
-  replies: readonly Reply[],
+  replies: readonly QueryReply[],
   response: SqlResponseInfo,
 ): SqlOutcome {
   const tables = replies.flatMap(({ result }, i) =>

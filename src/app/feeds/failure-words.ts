@@ -1,5 +1,5 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
-import type { Reply } from '../../sim/aurora/messages/messages.ts';
+import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 
@@ -15,7 +15,7 @@ const ENDING = /^(?:commit|rollback)$|^(?:create|alter|drop|truncate)-/;
 export function openAfter(
   open: OpenTransaction | null,
   statement: Statement | undefined,
-  reply: Reply,
+  reply: QueryReply,
   here: OpenTransaction,
 ): OpenTransaction | null {
   if (reply.lost || reply.endsTransaction || ENDING.test(statement?.kind ?? '')) return null;
@@ -25,13 +25,13 @@ export function openAfter(
 interface Failure {
   readonly act: Extract<Act, { readonly op: 'sql' }>;
   /** The last of them is the failure. */
-  readonly replies: readonly Reply[];
+  readonly replies: readonly QueryReply[];
   readonly from: ActorId;
   readonly before: OpenTransaction | null;
   readonly after: OpenTransaction | null;
 }
 
-function causeOf({ act, from, before }: Failure, reply: Reply): string {
+function causeOf({ act, from, before }: Failure, reply: QueryReply): string {
   const hasMoved = before && before.endpoint !== act.endpoint && before.instance !== from;
   if (reply.lost && hasMoved)
     return `This session began its transaction on ${before.instance}, so the transaction does not exist on ${from}. Start it again.`;
@@ -40,7 +40,7 @@ function causeOf({ act, from, before }: Failure, reply: Reply): string {
   return reply.problem ?? '';
 }
 
-const successText = ({ result }: Reply): string =>
+const successText = ({ result }: QueryReply): string =>
   result?.kind === 'rows' ? 'A query succeeded.' : (result?.says ?? '');
 
 /** Why a submission failed; of a script also where, what was done before, and what is left open. */

@@ -1,5 +1,5 @@
-import type { BeatKind } from '../../sim/aurora/narration/beats.ts';
-import type { Glyph, NarrationLine } from '../../sim/aurora/narration/told.ts';
+import type { KeyEventKind } from '../../sim/aurora/narration/beats.ts';
+import type { NarrationGlyph, NarrationLine } from '../../sim/aurora/narration/told.ts';
 import type { LsnRange } from '../../sim/aurora/volume/record.ts';
 import { zoneOfInstance } from '../../sim/aurora/volume/topology.ts';
 import { unreachable } from '../../sim/engine/assert.ts';
@@ -12,16 +12,16 @@ export interface FilterSubject {
 }
 
 const WEIGHTS = { beat: 0, event: 1, trace: 2 } as const;
-const FAILURES: readonly (BeatKind | Glyph)[] = [
+const FAILURES: readonly (KeyEventKind | NarrationGlyph)[] = [
   ...(['fail', 'lost', 'stalled', 'gap-found'] as const),
   ...(['refused', 'fenced', 'block-bad', 'throttled', 'quorum'] as const),
 ];
 /** Who writes, who keeps copies, and what is done about both and about the backup. */
-const CHANGES: readonly BeatKind[] = [
+const CHANGES: readonly KeyEventKind[] = [
   ...(['epoch', 'recovery', 'truncated', 'fenced', 'failover'] as const),
   ...(['membership', 'growth', 'block-bad', 'block-repaired', 'restore'] as const),
 ];
-const READS: readonly Glyph[] = ['page', 'page-request'];
+const READS: readonly NarrationGlyph[] = ['page', 'page-request'];
 
 const holds = (range: LsnRange, lsn: number): boolean => range.first <= lsn && lsn <= range.last;
 

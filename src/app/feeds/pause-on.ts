@@ -1,5 +1,5 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import { isCommit } from '../../sim/aurora/narration/beats.ts';
+import { isCommitEvent } from '../../sim/aurora/narration/beats.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { unreachable } from '../../sim/engine/assert.ts';
@@ -55,7 +55,7 @@ export function pauseTest(
       case 'fourth ack':
         return notesOf(event).some((note) => note.type === 'acked' && note.copies === note.needed);
       case 'commit':
-        return isCommit(event);
+        return isCommitEvent(event);
       case 'quorum lost':
         return losesQuorum(event);
       case 'gap':

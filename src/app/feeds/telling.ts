@@ -1,6 +1,6 @@
 import type { Scenario } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import type { Lookups, NarrationLine } from '../../sim/aurora/narration/told.ts';
+import type { NarrationLine, NarrationLookups } from '../../sim/aurora/narration/told.ts';
 import { hostOfSegment } from '../../sim/aurora/volume/topology.ts';
 import { groupOf } from '../../sim/database/pages/layout.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -21,7 +21,7 @@ export interface NarrationWindow {
 }
 
 /** Who sits where in a scenario's fleet, for sentences. */
-function placesOf({ config }: Scenario): Omit<Lookups, 'writer'> {
+function placesOf({ config }: Scenario): Omit<NarrationLookups, 'writer'> {
   return {
     hostOf: (segment) => hostOfSegment(config.hostsPerZone, segment),
     groupOf: (page) => groupOf(config, page),
@@ -29,7 +29,7 @@ function placesOf({ config }: Scenario): Omit<Lookups, 'writer'> {
 }
 
 /** How events are put into words. */
-export type Narrate = (event: AuroraEvent, lookups: Lookups) => readonly NarrationLine[];
+export type Narrate = (event: AuroraEvent, lookups: NarrationLookups) => readonly NarrationLine[];
 
 /** What is asked of a player whose run is told. */
 type Narrated = Pick<RunPlayer, 'run' | 'writerAt'>;
@@ -38,7 +38,7 @@ type Narrated = Pick<RunPlayer, 'run' | 'writerAt'>;
 export class EventNarrator {
   readonly #narrate: Narrate;
   readonly #player: Narrated;
-  readonly #places: Omit<Lookups, 'writer'>;
+  readonly #places: Omit<NarrationLookups, 'writer'>;
   readonly #rows = new WeakMap<AuroraEvent, readonly EventListRow[]>();
   readonly #future = new WeakMap<EventListRow, EventListRow>();
   /** What passed the filter of the last window, which is mostly the filter of the next. */

@@ -2,8 +2,12 @@ import { placesPages } from '../../analysis/history/fleet/placements.ts';
 import { openTimeline } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import { beatOf, changesCluster, isCommit } from '../../sim/aurora/narration/beats.ts';
-import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import {
+  changesClusterStatus,
+  isCommitEvent,
+  keyEventKindOf,
+} from '../../sim/aurora/narration/beats.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { FrameStats, measured } from '../clock/frame-stats.ts';
 import type { Frames } from '../clock/frames.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -36,9 +40,11 @@ export const ALONE: Surroundings = {
   nothingAhead: () => {},
 };
 
-const isLandmark = (event: AuroraEvent): boolean => changesCluster(event) || placesPages(event);
+const isLandmark = (event: AuroraEvent): boolean =>
+  changesClusterStatus(event) || placesPages(event);
 
-const openAurora: OpenTimeline = (run) => overTimeline(openTimeline(run, isLandmark), viewOf);
+const openAurora: OpenTimeline = (run) =>
+  overTimeline(openTimeline(run, isLandmark), buildClusterView);
 
 /** Opens a run and what plays it. */
 export function beginPlaying(browser: Frames, run: Run, first: Surroundings): Playing {
@@ -49,7 +55,7 @@ export function beginPlaying(browser: Frames, run: Run, first: Surroundings): Pl
     {
       open: openAurora,
       frames,
-      grains: { isBeat: (event) => beatOf(event) !== null, isCommit },
+      grains: { isBeat: (event) => keyEventKindOf(event) !== null, isCommit: isCommitEvent },
       scenarios: () => around.scenarios(),
       pauseAt: () => around.pauseAt(),
       reducedMotion: () => around.reducedMotion(),

@@ -2,8 +2,8 @@ import { setup } from 'xstate';
 import { actDone } from '../../scenario/acts/acts.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import type { Run, Scenario } from '../../scenario/run.ts';
-import { auroraModel } from '../../sim/aurora/aurora.ts';
-import type { Aurora, AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+import { createAuroraModel } from '../../sim/aurora/aurora.ts';
+import type { AuroraEvent, AuroraSystem } from '../../sim/aurora/aurora-happening.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { protocolActions, ruleAction } from '../../sim/engine/charts/step.ts';
@@ -108,8 +108,8 @@ const metronome = setup({
   },
 });
 
-const toy: SystemModel<Aurora> = {
-  network: auroraModel(DEFAULT_RUN.scenario.config).network,
+const toy: SystemModel<AuroraSystem> = {
+  network: createAuroraModel(DEFAULT_RUN.scenario.config).network,
   initialMessages: [{ to: 'metronome', message: { type: 'TICK' } }],
   actorSpec: () => ({ machine: metronome, input: undefined }),
   // Echoes arrive with the tick after: two events in one microsecond.

@@ -1,8 +1,8 @@
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import { writerFrom } from '../../sim/aurora/narration/handover.ts';
+import { findNewWriter } from '../../sim/aurora/narration/handover.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { WRITER } from '../../sim/aurora/volume/topology.ts';
+import { INITIAL_WRITER_ID } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import {
   comparePositions,
@@ -128,9 +128,9 @@ export class Playhead {
   writerAt(at: Position): ActorId {
     const { landmarks } = this.#timeline;
     const last = landmarks.findLast(
-      (event) => comparePositions(event, at) <= 0 && writerFrom(event) !== null,
+      (event) => comparePositions(event, at) <= 0 && findNewWriter(event) !== null,
     );
-    return (last && writerFrom(last)) ?? WRITER;
+    return (last && findNewWriter(last)) ?? INITIAL_WRITER_ID;
   }
 
   /** The landmarks up to the present position. */

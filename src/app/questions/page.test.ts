@@ -74,11 +74,14 @@ it.each([1, 2, 3, 4, 5, 6])('says what is true of seed %i', async (seed) => {
         .group.segments.map(({ id }) => segmentContentsView(world, id).page(page));
       return [segmentContentsView(world, base.segment).page(page), six];
     });
-    expect(made.later.length).toBeGreaterThan(0);
+    expect(made.laterRecords.length).toBeGreaterThan(0);
     // It was made here: the others have the same old page and the same changes, and nobody put theirs together.
-    const same = others.filter((other) => other.made.lsn === other.stored.lsn);
+    const same = others.filter((other) => other.materialized.lsn === other.stored.lsn);
     expect(same.length).toBeGreaterThanOrEqual(4);
-    for (const { stored, later } of same)
-      expect({ stored, later }).toEqual({ stored: made.stored, later: made.later });
+    for (const { stored, laterRecords } of same)
+      expect({ stored, later: laterRecords }).toEqual({
+        stored: made.stored,
+        later: made.laterRecords,
+      });
   }
 });

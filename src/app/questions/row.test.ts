@@ -86,10 +86,12 @@ it.each([1, 2, 3])(
     const row = found();
     expect(row?.holders).toHaveLength(6);
     for (const { id } of row?.holders ?? []) {
-      const { later } = questions
+      const { laterRecords } = questions
         .moment()
         .see((world) => segmentContentsView(world, id).page(row?.leaf.no ?? 0));
-      const keys = later.map(({ delta }) => (delta.kind === 'put-row' ? delta.row.key : null));
+      const keys = laterRecords.map(({ delta }) =>
+        delta.kind === 'put-row' ? delta.row.key : null,
+      );
       expect(keys).toContain(row?.key);
     }
   },

@@ -1,6 +1,6 @@
 import { newestPage } from '../../lessons/questions/newest-page.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { type World, writerIn } from '../../sim/aurora/view/view-actors.ts';
+import { getCurrentWriter, type World } from '../../sim/aurora/view/view-actors.ts';
 import type { PageNo } from '../../sim/database/ids.ts';
 import { CATALOG_PAGE } from '../../sim/database/pages/layout.ts';
 import { catalogBodyOf, type LeafBody } from '../../sim/database/pages/page.ts';
@@ -20,7 +20,7 @@ export interface LeafSchema {
 
 /** The leaves of all tables that were ever altered, as the writer has them, or else storage. */
 export function leafSchemas(view: ClusterView, world: World): readonly LeafSchema[] {
-  const { cache } = writerIn(world).context.db;
+  const { cache } = getCurrentWriter(world).context.db;
   const getPage: GetPage = (no) => peekPage(cache, no) ?? newestPage({ view }, world, no);
   const catalog = getPage(CATALOG_PAGE);
   if (catalog === undefined) return [];

@@ -2,7 +2,7 @@ import { lostCommit } from '../../analysis/history/commits/lost-commit.ts';
 import { type PageReadLifecycle, pageAfterEvent } from '../../analysis/history/page-tale.ts';
 import { afterEvent, type WriteLifecycle } from '../../analysis/history/write-tale.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import { writerFrom } from '../../sim/aurora/narration/handover.ts';
+import { findNewWriter } from '../../sim/aurora/narration/handover.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -64,7 +64,7 @@ export class LifecycleTracker {
   lost(): Lsn | null {
     const player = this.#player;
     const run = player.run();
-    const opened = player.landmarks().findLast((landmark) => writerFrom(landmark) !== null);
+    const opened = player.landmarks().findLast((landmark) => findNewWriter(landmark) !== null);
     if (opened !== this.#opened || run !== this.#openedIn) {
       this.#opened = opened;
       this.#openedIn = run;

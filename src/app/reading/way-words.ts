@@ -1,4 +1,4 @@
-import { clockText } from '../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import type { Seeking } from '../run/run-player.ts';
 
 /** What is said of a long way through a run, on every stage. */
@@ -9,7 +9,7 @@ export const STOP_SEEK_LABEL = 'Stop here';
 export const SEEK_ANNOUNCE_DELAY_MS = 1_000;
 
 export const seekProgressText = ({ toUs }: Seeking): string =>
-  toUs === null ? 'Searching for the next event' : `Going to ${clockText(toUs)}`;
+  toUs === null ? 'Searching for the next event' : `Going to ${formatClockTime(toUs)}`;
 
 export const seekAnnouncement = (progressText: string): string =>
   `${progressText}. Choose “${STOP_SEEK_LABEL}” to cancel.`;

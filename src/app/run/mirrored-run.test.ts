@@ -2,9 +2,9 @@ import { beforeEach, expect, it } from 'vitest';
 import { openMirrored } from '../../scenario/comparison/mirrored.ts';
 import { openTimeline } from '../../scenario/open.ts';
 import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
-import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
-import { baselineViewOf } from '../../sim/mysql/view.ts';
+import { buildBaselineView } from '../../sim/mysql/view.ts';
 import { HandFrames } from '../player/player.testkit.ts';
 import { TimelinePlayer } from '../player/player.ts';
 import { MirroredRun } from './mirrored-run.ts';
@@ -19,7 +19,7 @@ beforeEach(() => {
   frames = new HandFrames();
   player = new TimelinePlayer(
     {
-      open: (run) => overTimeline(openTimeline(run), viewOf),
+      open: (run) => overTimeline(openTimeline(run), buildClusterView),
       frames,
       scenarios: () => PRESETS,
       grains: { isBeat: () => false, isCommit: () => false },
@@ -46,7 +46,7 @@ const seek = (ms: number): void => {
 function afreshCommits(): number {
   const timeline = openMirrored(player.run());
   timeline.seek(endOfInstant(player.shownUs()));
-  return baselineViewOf(timeline.kernel).counters.commits;
+  return buildBaselineView(timeline.kernel).counters.commits;
 }
 
 it('computes nothing until somebody watches, and nothing more when nobody does', () => {

@@ -6,7 +6,7 @@ import {
 } from '../../scenario/comparison/mirrored.ts';
 import type { Run } from '../../scenario/run.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
-import { type BaselineView, baselineViewOf } from '../../sim/mysql/view.ts';
+import { type BaselineView, buildBaselineView } from '../../sim/mysql/view.ts';
 import type { Frames } from '../clock/frames.ts';
 import { sameWorld } from './run-history.ts';
 import type { RunPlayer } from './run-player.ts';
@@ -63,7 +63,7 @@ export class MirroredRun {
   /** What may be shown of it; null before anybody watched. */
   view(): BaselineView | null {
     if (this.#timeline === null) return null;
-    this.#view ??= baselineViewOf(this.#timeline.kernel);
+    this.#view ??= buildBaselineView(this.#timeline.kernel);
     return this.#view;
   }
 

@@ -1,5 +1,5 @@
 import type { Run } from '../../scenario/run.ts';
-import type { Aurora, AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent, AuroraSystem } from '../../sim/aurora/aurora-happening.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
@@ -16,7 +16,7 @@ export interface Fork {
 }
 
 /** The engine's own timeline, seen through the Aurora model. */
-export interface RunTimeline extends Omit<Timeline<Aurora>, 'kernel'> {
+export interface RunTimeline extends Omit<Timeline<AuroraSystem>, 'kernel'> {
   /** Remembers this moment; what it returns comes back to it at once, as long as the past stays the same. */
   mark(): () => void;
   view(): ClusterView;
@@ -30,7 +30,7 @@ export type OpenTimeline = (run: Run) => RunTimeline;
 
 /** Gives a timeline the ways to see its world. */
 export function overTimeline(
-  timeline: Timeline<Aurora>,
+  timeline: Timeline<AuroraSystem>,
   view: (world: World) => ClusterView,
 ): RunTimeline {
   const { kernel } = timeline;

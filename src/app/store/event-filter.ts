@@ -1,11 +1,11 @@
-import type { Level } from '../../sim/aurora/narration/beats.ts';
+import type { NarrationLevel } from '../../sim/aurora/narration/beats.ts';
 import type { Slice } from './slice.ts';
 
 export type FilterChip = 'selection' | 'transaction' | 'failures' | 'reads' | 'changes';
 
 /** Which rows the Events panel shows. */
 export interface EventFilter {
-  readonly level: Level;
+  readonly level: NarrationLevel;
   readonly text: string;
   readonly chips: readonly FilterChip[];
 }

@@ -1,5 +1,5 @@
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
-import { CLUSTER } from '../../sim/aurora/volume/topology.ts';
+import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId, TxnId, Value } from '../../sim/database/ids.ts';
 import type { VisitedPage } from '../../sim/database/reads/explain.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
@@ -104,7 +104,7 @@ export const sqlSlice: Slice<SqlSlice> = (set, get) => {
   const edit = (id: SessionId, change: (session: SqlSession) => SqlSession): void =>
     set({ sessions: get().sessions.map((s) => (s.id === id ? change(s) : s)) });
   return {
-    sessions: [empty(FIRST_CONSOLE_SESSION, CLUSTER)],
+    sessions: [empty(FIRST_CONSOLE_SESSION, CLUSTER_ENDPOINT)],
     activeSession: FIRST_CONSOLE_SESSION,
     openSession: (endpoint) => {
       const id: SessionId = nextSession++;

@@ -2,7 +2,7 @@ import type { StoryStep } from '../../lessons/steps/step.ts';
 import type { StoryStepRange } from '../../lessons/steps/way.ts';
 import { deepEqual } from '../../scenario/plain.ts';
 import type { Run } from '../../scenario/run.ts';
-import { settingsOf } from '../../sim/aurora/settings/config.ts';
+import { clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
 /** A step that plays is over in about so many seconds, however long it takes in the run. */
@@ -24,7 +24,7 @@ export function groupOf({ focus, view }: StoryStep): number | 'all' | null {
 export const isSameWorld = (a: Run, b: Run): boolean =>
   a.seed === b.seed &&
   (a.scenario === b.scenario ||
-    deepEqual(settingsOf(a.scenario.config), settingsOf(b.scenario.config)));
+    deepEqual(clusterSettingsOf(a.scenario.config), clusterSettingsOf(b.scenario.config)));
 
 /** How fast a step plays: one write slowly, a failover of seconds within a few. */
 export const rateFor = (span: StoryStepRange): number =>

@@ -1,6 +1,6 @@
 /** Colour is never the only difference between two states or two kinds. */
 import { describe, expect, it } from 'vitest';
-import type { FlightKind, HostView, MeterView } from '../../sim/aurora/view/view.ts';
+import type { FlightKind, HostView, QuorumMeterView } from '../../sim/aurora/view/view.ts';
 import type { DisplayItem } from './drawing/display.ts';
 import { glyphs } from './drawing/glyphs.ts';
 import { hexagonMark } from './drawing/hexagon.ts';
@@ -61,7 +61,7 @@ describe('without colour one can tell', () => {
   });
 
   it('the states of a copy in the quorum meter', () => {
-    const states: readonly MeterView['slots'][number]['state'][] = [
+    const states: readonly QuorumMeterView['slots'][number]['state'][] = [
       'acked',
       'stored',
       'sent',

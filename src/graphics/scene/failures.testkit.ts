@@ -2,10 +2,14 @@
 
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { segmentId } from '../../sim/aurora/volume/topology.ts';
-import type { FailoverView, RangeView, RecoveryView } from '../../sim/aurora/volume/view-change.ts';
+import type {
+  FailoverView,
+  RecoveryView,
+  TruncationRangeView,
+} from '../../sim/aurora/volume/view-change.ts';
 import { flight, hostOf, restingView, SHAPE, segment } from './fixtures.testkit.ts';
 
-const RANGE: RangeView = { epoch: 4, above: 1039, upTo: 2039 };
+const RANGE: TruncationRangeView = { epoch: 4, above: 1039, upTo: 2039 };
 
 export const withInstance = (
   view: ClusterView,

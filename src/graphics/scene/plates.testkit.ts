@@ -4,7 +4,7 @@ import type {
   ClusterView,
   FlightView,
   GroupView,
-  RebuildView,
+  PageRebuildView,
 } from '../../sim/aurora/view/view.ts';
 import {
   type Az,
@@ -215,7 +215,7 @@ const row = (key: number, item: string) => ({
 /** Plate 3: R1 lacks page 7; B2 builds it from an old version and the records since. */
 export function pageRebuild(): ClusterView {
   const view = restingView();
-  const rebuild: RebuildView = {
+  const rebuild: PageRebuildView = {
     segment: '0/d',
     host: 'B2',
     instance: 'R1',

@@ -3,9 +3,9 @@ import { liveFleet } from '../../analysis/history/fleet/fleet.ts';
 import { LogHistory } from '../../analysis/history/log-history.ts';
 import { MessageHistory } from '../../analysis/history/messages/message-history.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
-import { auroraModel } from '../../sim/aurora/aurora.ts';
+import { createAuroraModel } from '../../sim/aurora/aurora.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
-import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { Kernel } from '../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../sim/engine/time.ts';
 import type { Scene } from './drawing/display.ts';
@@ -26,14 +26,14 @@ const TROUBLE: readonly Intervention[] = [
 
 const log = new LogHistory();
 const messages = new MessageHistory();
-const world = new Kernel(auroraModel(DEFAULT_RUN.scenario.config), 1, TROUBLE);
+const world = new Kernel(createAuroraModel(DEFAULT_RUN.scenario.config), 1, TROUBLE);
 while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(14)) {
   const event = world.step();
   if (event === null) break;
   log.read(event);
   messages.read(event);
 }
-const view = viewOf(world);
+const view = buildClusterView(world);
 const looked = {
   labels: 'usual',
   group: 1,

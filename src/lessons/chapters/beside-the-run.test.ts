@@ -7,7 +7,7 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { bootstrapVolume } from '../../sim/database/volume.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import { isOf } from '../../sim/mysql/baseline.testkit.ts';
+import { isNoteOfType } from '../../sim/mysql/baseline.testkit.ts';
 import type { BaselineNote, BaselineNoteOf, BaselineNoteType } from '../../sim/mysql/notes.ts';
 import { type Walked, walk } from '../steps/walk.ts';
 import { GROWING } from './s13-growing.ts';
@@ -66,7 +66,7 @@ describe('what MySQL does, in the chapter that compares', () => {
   function during<T extends BaselineNoteType>(id: string, type: T): readonly BaselineNoteOf<T>[] {
     const { begin, end } = stepOf(walked, id);
     return told.flatMap(({ atUs, note }) =>
-      atUs > begin.at.timeUs && atUs <= end.at.timeUs && isOf(note, type) ? [note] : [],
+      atUs > begin.at.timeUs && atUs <= end.at.timeUs && isNoteOfType(note, type) ? [note] : [],
     );
   }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { openWorld } from '../../scenario/open.ts';
-import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { insertOrder } from '../setup/deeds.ts';
 import { quiet } from '../setup/openings.ts';
@@ -11,14 +11,14 @@ const world = openWorld({
   ...atRest.run,
   interventions: [{ at: atRest.at, act: insertOrder(7, 'tea') }],
 });
-const before = viewOf(world);
+const before = buildClusterView(world);
 
 /** What is to be seen right after the first event that tells this. */
 function whenTold(type: string): ClusterView {
   for (;;) {
     const event = world.step();
     if (event === null) throw new Error(`Nothing told ${type}.`);
-    if (event.notes.some((note) => note.type === type)) return viewOf(world);
+    if (event.notes.some((note) => note.type === type)) return buildClusterView(world);
   }
 }
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { openWorld } from '../../scenario/open.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
-import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { quiet } from '../setup/openings.ts';
 import type { StoryCondition } from './condition.ts';
 import { allPatterns, holds, meets, watched, watchFor } from './watch.ts';
@@ -35,7 +35,7 @@ it('counts how few of many are of a kind', () => {
     const notes = Array.from({ length: 200 }, (_, i) => returned(i < slow ? 9_000 : 900));
     const event = { ...world.step(), notes };
     const watch = watched(watchFor(allPatterns([few])), event as Parameters<typeof watched>[1]);
-    return holds(few, watch, viewOf(world), around);
+    return holds(few, watch, buildClusterView(world), around);
   };
   expect(afterSlow(2)).toBe(true);
   expect(afterSlow(3)).toBe(false);

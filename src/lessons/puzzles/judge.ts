@@ -1,8 +1,8 @@
 import { openWorld } from '../../scenario/open.ts';
 import { deepEqual } from '../../scenario/plain.ts';
 import type { Run } from '../../scenario/run.ts';
-import { settingsOf } from '../../sim/aurora/settings/config.ts';
-import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import { clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import { hasReached } from '../conditions/has-reached.ts';
 import { type Around, allPatterns, holds, watched, watchFor } from '../conditions/watch.ts';
@@ -55,7 +55,7 @@ function* outcome(puzzle: Puzzle, run: Run, upTo: Position): Judging<Judgement |
   let watch = watchFor(allPatterns([solved, ...nevers.map(({ never }) => never)]));
   const world = openWorld(run);
   const checkVerdict = (): Judgement | null => {
-    const view = viewOf(world);
+    const view = buildClusterView(world);
     const rule = nevers.find(({ never }) => holds(never, watch, view, ALONE));
     if (rule) return { solved: null, broken: breach(rule, world.position) };
     return holds(solved, watch, view, ALONE) ? { solved: world.position, broken: null } : null;
@@ -83,7 +83,7 @@ export function isFrom({ opening }: Puzzle, run: Run): boolean {
   const { length } = opening.run.interventions;
   const before = ({ seed, scenario, interventions }: Run) => ({
     seed,
-    settings: settingsOf(scenario.config),
+    settings: clusterSettingsOf(scenario.config),
     interventions: interventions.slice(0, length),
   });
   const userActs = run.interventions.slice(length);

@@ -1,6 +1,6 @@
 import type { Opening } from '../../scenario/openings.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { isInstance, isReplica } from '../../sim/aurora/volume/topology.ts';
+import { isInstanceId, isReplicaId } from '../../sim/aurora/volume/topology.ts';
 import type { StoryCondition } from '../conditions/condition.ts';
 import type { Timed } from '../setup/openings.ts';
 
@@ -56,7 +56,7 @@ function targetsOf(act: Act): readonly string[] {
 
 function isKind(target: string, kind: Kind): boolean {
   if (kind === 'node') return NODE.test(target);
-  return kind === 'replica' ? isReplica(target) : isInstance(target);
+  return kind === 'replica' ? isReplicaId(target) : isInstanceId(target);
 }
 
 const NODE = /^[ABC]\d+$/;

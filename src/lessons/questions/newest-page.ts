@@ -20,6 +20,9 @@ export function newestPage(
   const [first, ...others] = fullSegments;
   if (!first) return undefined;
   const best = others.reduce((highest, each) => (each.scl > highest.scl ? each : highest), first);
-  const { stored, later } = segmentContentsView(world, best.id).page(no);
-  return later.reduce<Page>((page, { lsn, delta }) => applyDelta(page, no, lsn, delta), stored);
+  const { stored, laterRecords } = segmentContentsView(world, best.id).page(no);
+  return laterRecords.reduce<Page>(
+    (page, { lsn, delta }) => applyDelta(page, no, lsn, delta),
+    stored,
+  );
 }

@@ -3,7 +3,7 @@ import {
   WRITE_STAGES,
   type WriteLifecycle,
 } from '../../analysis/history/write-tale.ts';
-import { writerFrom } from '../../sim/aurora/narration/handover.ts';
+import { findNewWriter } from '../../sim/aurora/narration/handover.ts';
 import { type Micros, seconds } from '../../sim/engine/time.ts';
 import type { Until } from './question.ts';
 
@@ -24,7 +24,7 @@ export function commits(count: number, withinUs: Micros): Until {
  * pace of its own makes that short.
  */
 export const CLAIMED: Until = {
-  comes: (event) => writerFrom(event) !== null,
+  comes: (event) => findNewWriter(event) !== null,
   withinUs: seconds(30),
   rateUs: seconds(3.2),
 };

@@ -8,7 +8,10 @@ import {
   volumeIn,
   volumePlaces,
 } from '../../graphics/scene/world/volume.ts';
-import { VOLUME_LIMITS, type VolumeLimit } from '../../sim/aurora/settings/volume-limits.ts';
+import {
+  VOLUME_SIZE_LIMITS,
+  type VolumeSizeLimit,
+} from '../../sim/aurora/settings/volume-limits.ts';
 import type { GroupView } from '../../sim/aurora/view/view.ts';
 import { countFreePages } from '../../sim/database/pages/layout.ts';
 import { formatCount, formatNumber } from '../../text/format.ts';
@@ -18,11 +21,11 @@ import { powerHitTargets } from './machine-spots.ts';
 import { newestPage } from './newest-page.ts';
 import type { DrawMoment, Moment } from './question.ts';
 
-const limit = VOLUME_LIMITS.at(-1);
+const limit = VOLUME_SIZE_LIMITS.at(-1);
 if (!limit) throw new Error('there is no published volume limit');
 
 /** The current published limit. The picture draws one cell for each protection group that it allows. */
-export const VOLUME_LIMIT: VolumeLimit = limit;
+export const VOLUME_LIMIT: VolumeSizeLimit = limit;
 
 /** How each group is: its first page says which of its pages are taken. */
 const looksOf = (moment: Moment): readonly GroupAppearance[] =>

@@ -1,4 +1,4 @@
-import { span } from '../../sim/aurora/narration/words.ts';
+import { formatDuration } from '../../sim/aurora/narration/words.ts';
 import { formatNumber } from '../../text/format.ts';
 import type { Pattern } from '../conditions/condition.ts';
 import { fieldOf, type Met, valueAt, type Watch } from '../conditions/watch.ts';
@@ -27,12 +27,14 @@ function textOf(figure: Figure, watch: Watch): string | null {
   if ('count' in figure) return formatNumber(met.count);
   if ('rank' in figure) {
     const value = valueAt(met, figure.field, figure.rank);
-    return value === undefined ? null : span(value);
+    return value === undefined ? null : formatDuration(value);
   }
   const note = figure.which === 'first' ? met.first : met.last;
   const value = note === null ? undefined : fieldOf(note, figure.field);
   if (typeof value === 'number')
-    return figure.as === 'duration' ? span(value) : formatPlaceholderNumber(value, figure);
+    return figure.as === 'duration'
+      ? formatDuration(value)
+      : formatPlaceholderNumber(value, figure);
   return typeof value === 'string' ? value : null;
 }
 
@@ -40,7 +42,7 @@ const metOf = (watch: Watch, pattern: Pattern): Met | undefined =>
   watch.find((met) => met.pattern === pattern);
 
 const spanBetween = (from: Met | undefined, to: Met | undefined): string | null =>
-  from?.first && to?.last ? span(to.lastUs - from.firstUs) : null;
+  from?.first && to?.last ? formatDuration(to.lastUs - from.firstUs) : null;
 
 /** Names such as LSNs have no separators; quantities have. */
 const formatPlaceholderNumber = (value: number, figure: Figure): string =>

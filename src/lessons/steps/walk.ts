@@ -1,7 +1,7 @@
 import { openWorld } from '../../scenario/open.ts';
 import type { Opening } from '../../scenario/openings.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { hasReached } from '../conditions/has-reached.ts';
@@ -73,7 +73,7 @@ function walkStep(step: StoryStep, begin: Opening, onlooking: Onlooking): Walked
   const isDone = (): boolean => {
     const { violated } = onlooker;
     const around: Around = { looked: action.looks ?? [], violated };
-    return holds(until, watch, () => viewOf(world), around);
+    return holds(until, watch, () => buildClusterView(world), around);
   };
   const acts = action.acts?.length ?? 0;
   const maxEvents = action.plays ? MAX_EVENTS_PER_STEP : acts;
@@ -86,5 +86,5 @@ function walkStep(step: StoryStep, begin: Opening, onlooking: Onlooking): Walked
   }
   const end: Opening = { run, at: world.position };
   const { violated } = onlooker;
-  return { step, begin, end, watch, view: viewOf(world), violated, done };
+  return { step, begin, end, watch, view: buildClusterView(world), violated, done };
 }

@@ -1,5 +1,5 @@
 import { PRESETS } from '../../scenario/presets.ts';
-import { MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
+import { PROTOCOL_MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
 import { PROFILES } from '../../verify/fuzz/profiles/profiles.ts';
 import { INVARIANTS } from '../../verify/invariants/catalogue.ts';
 import { LIVENESS } from '../../verify/invariants/liveness.ts';
@@ -14,7 +14,7 @@ interface Listed {
 /** What there is to name. */
 export function list(): Readonly<Record<string, readonly Listed[]>> {
   const presets = PRESETS.map(({ id, title, says }) => ({ id, title, says }));
-  const mutations = MUTATIONS.map(({ id, title, says }) => ({ id, title, says }));
+  const mutations = PROTOCOL_MUTATIONS.map(({ id, title, says }) => ({ id, title, says }));
   const faults = PROFILES.map(({ id, title, says }) => ({ id, title, says }));
   const invariants = [...INVARIANTS, ...LIVENESS].map(({ id, title, says }) => ({
     id,

@@ -1,13 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { decodeLink } from '../../scenario/links/link.ts';
-import { MUTATIONS, type Mutation } from '../../sim/aurora/settings/mutation-list.ts';
+import {
+  PROTOCOL_MUTATIONS,
+  type ProtocolMutation,
+} from '../../sim/aurora/settings/mutation-list.ts';
 import { carryOutSchedule } from '../../verify/fuzz/carry-out.ts';
 import type { Schedule } from '../../verify/fuzz/schedule.ts';
 import { commandFrom } from './arguments.ts';
 import CAUGHT from './mutations.json' with { type: 'json' };
 import { runCommand } from './run.ts';
 
-const named = (id: string): Mutation | undefined => MUTATIONS.find((each) => each.id === id);
+const named = (id: string): ProtocolMutation | undefined =>
+  PROTOCOL_MUTATIONS.find((each) => each.id === id);
 
 /** The schedule that a link holds, as far as the moment at which it opens. */
 function scheduleIn(link: string, healedUs: number | null): Schedule {
@@ -61,7 +65,7 @@ describe('a rule broken on purpose', () => {
 
   it('is every one of them', () => {
     expect(CAUGHT.map(({ mutation }) => mutation).toSorted()).toEqual(
-      MUTATIONS.map(({ id }) => id).toSorted(),
+      PROTOCOL_MUTATIONS.map(({ id }) => id).toSorted(),
     );
   });
 });

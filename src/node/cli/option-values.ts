@@ -5,9 +5,9 @@ import { TOOLS, type Tool } from '../../scenario/tools/tools.ts';
 import {
   ENGINE_VERSION,
   type EngineVersion,
-  engineFor,
+  supportedEngineVersion,
 } from '../../sim/aurora/settings/engine-version.ts';
-import { MUTATIONS, type MutationName } from '../../sim/aurora/settings/mutation-list.ts';
+import { type MutationName, PROTOCOL_MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
 import type { Result } from '../../sim/engine/result.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import { aimAt } from '../../verify/fuzz/aims.ts';
@@ -52,9 +52,11 @@ export const time = (flag: string) => (text: string) => {
 };
 
 export function engine(text: string): EngineVersion {
-  const version = engineFor(Number(text));
+  const version = supportedEngineVersion(Number(text));
   if (text === String(version)) return version;
-  return fail(`--engine takes a version from ${engineFor(0)} to ${ENGINE_VERSION}, not "${text}".`);
+  return fail(
+    `--engine takes a version from ${supportedEngineVersion(0)} to ${ENGINE_VERSION}, not "${text}".`,
+  );
 }
 
 export function seeds(text: string): { readonly from: number; readonly to: number } {
@@ -72,8 +74,8 @@ export const faults = (text: string): string =>
     : fail(`Unknown fault profile "${text}". Use "all" or one of: ${ids(PROFILES)}.`);
 
 export const mutation = (text: string): MutationName =>
-  MUTATIONS.find(({ id }) => id === text)?.id ??
-  fail(`Unknown mutation "${text}". Use one of: ${ids(MUTATIONS)}.`);
+  PROTOCOL_MUTATIONS.find(({ id }) => id === text)?.id ??
+  fail(`Unknown mutation "${text}". Use one of: ${ids(PROTOCOL_MUTATIONS)}.`);
 
 /** Without --faults, a mutation is fuzzed under the profile that exposes it soonest. */
 export function fuzzTarget(faults?: string, mutation?: MutationName): Omit<Task, 'from' | 'to'> {

@@ -6,7 +6,7 @@ import { openTimeline } from '../../scenario/open.ts';
 import { type Run, withEngine } from '../../scenario/run.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
-import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { ok, type Result } from '../../sim/engine/result.ts';
 import { StallError } from '../../sim/engine/stall.ts';
 import { Checker } from '../../verify/checker.ts';
@@ -115,7 +115,7 @@ function carriedOut(
   }
   checker?.finish();
   const wallMs = performance.now() - begun;
-  const { volume, groups, instances } = viewOf(timeline.kernel);
+  const { volume, groups, instances } = buildClusterView(timeline.kernel);
   const volumeBytes = volumeBytesOf(usage, groups.length, run.scenario.config);
   const cluster = { usage, untilUs, volumeBytes, instances: instances.length };
   const { standard, optimized } = billOf(cluster, pricesWith({})).total;

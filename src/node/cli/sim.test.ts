@@ -7,7 +7,7 @@ import { printFile } from '../../scenario/files/file.ts';
 import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
 import type { SequenceSubject } from '../../scenario/sequence/sequence.ts';
-import { MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
+import { PROTOCOL_MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
 import { millis, seconds } from '../../sim/engine/time.ts';
 import { PROFILES } from '../../verify/fuzz/profiles/profiles.ts';
 import { INVARIANTS } from '../../verify/invariants/catalogue.ts';
@@ -187,7 +187,7 @@ describe('the command line', () => {
     const { presets, faults, mutations, invariants } = list();
     expect(presets).toHaveLength(PRESETS.length);
     expect(faults).toHaveLength(PROFILES.length);
-    expect(mutations).toHaveLength(MUTATIONS.length);
+    expect(mutations).toHaveLength(PROTOCOL_MUTATIONS.length);
     expect(invariants).toHaveLength(INVARIANTS.length + LIVENESS.length);
   });
 });

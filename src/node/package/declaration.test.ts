@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
+import { PROTOCOL_MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
 import { INTEGER_MAX_VALUES } from '../../sim/database/statements/column-type.ts';
 import { declarationOf } from './declaration.testkit.ts';
 
@@ -7,7 +7,7 @@ const oneOf = (names: readonly string[]): string => names.map((name) => `'${name
 
 it('the types that programs see are those that were promised', async () => {
   const declaration = declarationOf('src/node/package/redoscope.ts', {
-    MutationName: oneOf(MUTATIONS.map(({ id }) => id)),
+    MutationName: oneOf(PROTOCOL_MUTATIONS.map(({ id }) => id)),
     WholeKind: oneOf(Object.keys(INTEGER_MAX_VALUES)),
   });
   await expect(declaration).toMatchFileSnapshot('redoscope.d.ts');

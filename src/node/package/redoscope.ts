@@ -14,7 +14,7 @@ import { isRecord } from '../../scenario/plain.ts';
 import { quoted } from '../../scenario/quoted.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
-import { narrate } from '../../sim/aurora/narration/narrate.ts';
+import { narrateEvent } from '../../sim/aurora/narration/narrate.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import type { Violation } from '../../verify/invariants/invariant.ts';
@@ -81,7 +81,7 @@ export function open(source: string | Uint8Array | object): Redoscope {
     if (fault !== null) throw withStallLink(fault, player.run());
     return result;
   };
-  const narrator = new EventNarrator(narrate, player);
+  const narrator = new EventNarrator(narrateEvent, player);
   const redoscope: Redoscope = {
     remarks,
     run: () => jsonClone(player.run()),

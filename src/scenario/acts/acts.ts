@@ -1,7 +1,7 @@
 import './load-action-modules.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { clockText } from '../../sim/aurora/narration/clock-text.ts';
-import { nameIn } from '../../sim/aurora/narration/name-in.ts';
+import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
+import { actorDisplayName } from '../../sim/aurora/narration/name-in.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { ActKind, ActKinds, Field, Offer } from './act-kind.ts';
@@ -32,11 +32,11 @@ const kindOf = ({ op }: Act) => ACTS[op] as ActKind<Act>;
  * was the writer then.
  */
 export const actDone = (act: Act, atUs: Micros, writer: ActorId): string =>
-  `${actDescription(act, writer)} at ${clockText(atUs)}`;
+  `${actDescription(act, writer)} at ${formatClockTime(atUs)}`;
 
 /** The same without the time: "B2 killed". */
 export const actDescription = (act: Act, writer: ActorId): string =>
-  kindOf(act).done(act, (id) => nameIn(id, writer));
+  kindOf(act).done(act, (id) => actorDisplayName(id, writer));
 
 /** Two or three words beside the flag of an act; the tooltip of the track tells when. */
 export const flagText = (act: Act): string => kindOf(act).flag(act);

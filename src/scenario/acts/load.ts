@@ -1,5 +1,5 @@
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { CLUSTER, RESTORED } from '../../sim/aurora/volume/topology.ts';
+import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { instanceIn, isUp, openReplicas } from '../../status/components/machines.ts';
 import { capitalize, formatCount, spellCount } from '../../text/format.ts';
@@ -30,8 +30,8 @@ function writes(view: ClusterView, count: number): Deed {
 
 /** The object of "sent to". */
 function receiver(target: ActorId, nameOf: (actor: ActorId) => string): string {
-  if (target === RESTORED) return 'the restored volume';
-  return target === CLUSTER || nameOf(target) !== target ? 'the writer' : target;
+  if (target === RESTORED_INSTANCE_ID) return 'the restored volume';
+  return target === CLUSTER_ENDPOINT || nameOf(target) !== target ? 'the writer' : target;
 }
 
 const counted = (n: number, one: string): string => (n > 1 ? formatCount(n, one) : one);

@@ -1,6 +1,6 @@
-import { percent } from '../../sim/aurora/narration/words.ts';
+import { formatPpmAsPercent } from '../../sim/aurora/narration/words.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { CONTROL } from '../../sim/aurora/volume/topology.ts';
+import { CONTROL_PLANE_ID } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { findNodeOrInstance, isOff, isUp } from '../../status/components/machines.ts';
 import { hostsOfZone, zoneIn } from '../../status/components/zones.ts';
@@ -74,11 +74,11 @@ export function zoneIsolation(view: ClusterView, id: string | null): Deed {
 function silence({ instances }: ClusterView, id: ActorId): Deed | null {
   const instance = instances.find((each) => each.id === id);
   if (!instance) return null;
-  const cut = instance.cutFrom.includes(CONTROL);
+  const cut = instance.cutFrom.includes(CONTROL_PLANE_ID);
   return {
     ...can(
       cut ? `Reconnect ${id} to the control plane` : `Partition ${id} from the control plane`,
-      { op: 'partition', from: [instance.id], to: [CONTROL], on: !cut },
+      { op: 'partition', from: [instance.id], to: [CONTROL_PLANE_ID], on: !cut },
       cut,
     ),
     short: cut ? 'Reconnect to control plane' : 'Partition from control plane',
@@ -92,7 +92,7 @@ function silence({ instances }: ClusterView, id: ActorId): Deed | null {
 const RATE: Field = { from: 0, to: 1_000_000 };
 
 const rate = (what: string, ppm: number): string =>
-  ppm === 0 ? `${what} turned off` : `${what} set to ${percent(ppm)}`;
+  ppm === 0 ? `${what} turned off` : `${what} set to ${formatPpmAsPercent(ppm)}`;
 
 const listed = (names: readonly ActorId[], nameOf: (actor: ActorId) => string): string =>
   formatList(names.map(nameOf));
@@ -165,14 +165,14 @@ export const NETWORK_ACTS = {
   loss: {
     takes: { ppm: RATE },
     done: ({ ppm }) => rate('Message loss', ppm),
-    flag: ({ ppm }) => `${percent(ppm)} message loss`,
+    flag: ({ ppm }) => `${formatPpmAsPercent(ppm)} message loss`,
     breaks: ({ ppm }) => ppm > 0,
     alone: losesNothing,
   },
   duplicate: {
     takes: { ppm: RATE },
     done: ({ ppm }) => rate('Message duplication', ppm),
-    flag: ({ ppm }) => `${percent(ppm)} duplicates`,
+    flag: ({ ppm }) => `${formatPpmAsPercent(ppm)} duplicates`,
     breaks: ({ ppm }) => ppm > 0,
     alone: losesNothing,
   },

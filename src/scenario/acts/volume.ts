@@ -1,4 +1,4 @@
-import { clockText } from '../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
 import { nodeStatus } from '../../status/components/machines.ts';
 import { type ActKinds, can, cannot, controlAway, type Deed, unless } from './act-kind.ts';
@@ -198,8 +198,8 @@ export const VOLUME_ACTS = {
   },
   'restore-volume': {
     takes: { toUs: { from: 0, to: Number.MAX_SAFE_INTEGER } },
-    done: ({ toUs }) => `Restore to ${clockText(toUs)} started`,
-    flag: ({ toUs }) => `restore to ${clockText(toUs)}`,
+    done: ({ toUs }) => `Restore to ${formatClockTime(toUs)} started`,
+    flag: ({ toUs }) => `restore to ${formatClockTime(toUs)}`,
     offers: [{ id: 'restore-volume', group: 'Change', to: ['S3'], action: restoring }],
   },
 } satisfies Partial<ActKinds>;

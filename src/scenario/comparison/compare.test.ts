@@ -90,7 +90,7 @@ it('the redo log is to the pages of a group as 256 MB are to 10 GB', () => {
   const { aurora } = compared('busy', { workload: WRITES }, millis(300));
   // Six copies of three records.
   const recordBytes = aurora.bytesPerTransaction / 6 / 3;
-  const logBytes = baselineConfigOf(config).logRecords * recordBytes;
+  const logBytes = baselineConfigOf(config).logCapacity * recordBytes;
   expect(logBytes / (config.pagesPerGroup * 16_384) / 0.0256).toBeCloseTo(1, 1);
 });
 

@@ -1,14 +1,21 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
-import { playsBy } from '../../sim/aurora/settings/engine-version.ts';
-import { comparingIn, undoLimitIn } from '../../sim/aurora/settings/instance-settings.ts';
+import { engineHasRule } from '../../sim/aurora/settings/engine-version.ts';
+import {
+  comparisonOptionsFor,
+  maxUndoEntriesFor,
+} from '../../sim/aurora/settings/instance-settings.ts';
 import type { BaselineAct } from '../../sim/mysql/act.ts';
-import { BASELINE_DEFAULTS, type BaselineConfig, logRecordsFor } from '../../sim/mysql/config.ts';
-import { INSTANCES, MIRRORS, VOLUMES } from '../../sim/mysql/places.ts';
+import {
+  BASELINE_DEFAULTS,
+  type BaselineConfig,
+  redoLogCapacityFor,
+} from '../../sim/mysql/config.ts';
+import { INSTANCE_IDS, MIRROR_IDS, VOLUME_IDS } from '../../sim/mysql/places.ts';
 
 /** Bare records have no data that a log could be in proportion to. */
 const hasScaledLog = ({ engine, source }: ClusterConfig): boolean =>
-  source === 'sql' && playsBy(engine, 'scaled redo log');
+  source === 'sql' && engineHasRule(engine, 'scaled redo log');
 
 /** The same database, cache, load and disks as a cluster's, on mirrored volumes. */
 export const baselineConfigOf = (config: ClusterConfig): BaselineConfig => ({
@@ -20,23 +27,23 @@ export const baselineConfigOf = (config: ClusterConfig): BaselineConfig => ({
   connections: config.connections,
   cachePages: config.cachePages,
   undoEntries: config.undoEntries,
-  undoLimit: undoLimitIn(config.engine),
-  logRecords: hasScaledLog(config)
-    ? logRecordsFor(config.pagesPerGroup)
-    : BASELINE_DEFAULTS.logRecords,
+  undoLimit: maxUndoEntriesFor(config.engine),
+  logCapacity: hasScaledLog(config)
+    ? redoLogCapacityFor(config.pagesPerGroup)
+    : BASELINE_DEFAULTS.logCapacity,
   tailPpm: config.tailPpm,
   tailUs: config.tailUs,
   workload: config.workload,
   volume: config.volume,
-  comparing: comparingIn(config.engine),
-  byManual: playsBy(config.engine, 'statements by the manual'),
+  comparing: comparisonOptionsFor(config.engine),
+  byManual: engineHasRule(config.engine, 'statements by the manual'),
 });
 
 /** Which part of the pair stands for an instance or a storage host of the cluster; null for none. */
 function matching(target: string): string | null {
-  if (target === 'W') return INSTANCES.A;
-  if (target.startsWith('A')) return target === 'A1' ? VOLUMES.A : MIRRORS.A;
-  if (target.startsWith('B')) return target === 'B1' ? VOLUMES.B : MIRRORS.B;
+  if (target === 'W') return INSTANCE_IDS.A;
+  if (target.startsWith('A')) return target === 'A1' ? VOLUME_IDS.A : MIRROR_IDS.A;
+  if (target.startsWith('B')) return target === 'B1' ? VOLUME_IDS.B : MIRROR_IDS.B;
   return null;
 }
 

@@ -1,4 +1,4 @@
-import { type EngineVersion, playsBy } from '../../sim/aurora/settings/engine-version.ts';
+import { type EngineVersion, engineHasRule } from '../../sim/aurora/settings/engine-version.ts';
 import { formatNumber } from '../../text/format.ts';
 import { PUBLISHED } from './compare.ts';
 
@@ -20,7 +20,7 @@ export interface AboutIos {
 }
 
 export const aboutIos = (engine: EngineVersion): AboutIos => ({
-  putIn: playsBy(engine, 'one sender')
+  putIn: engineHasRule(engine, 'one sender')
     ? `Aurora’s I/Os per commit are calibrated, not predicted: at every load they follow from a limit of ${formatNumber(batchesPerSecond)} batches per second, taken from the paper.`
     : `This run uses engine version ${engine}, which does not limit Aurora’s batch rate and gives MySQL far too large a redo log.`,
   left: `The remaining difference comes from load and size. In the paper, ${formatNumber(perSecond)} transactions per second filled Aurora’s batches, and with 100 GB of data MySQL’s commits rarely shared a page write.`,

@@ -1,7 +1,7 @@
 /** Counts write I/Os and transactions from messages alone, to cross-check `compare`, which relies on notes. */
 
 import type { Micros } from '../../sim/engine/time.ts';
-import { VOLUMES } from '../../sim/mysql/places.ts';
+import { VOLUME_IDS } from '../../sim/mysql/places.ts';
 import { traceLine } from '../files/trace.ts';
 import { openWorld } from '../open.ts';
 import type { Run } from '../run.ts';
@@ -34,7 +34,7 @@ function recountMysql(run: Run, untilUs: Micros): Count {
   for (let event = kernel.step(); event && event.timeUs <= untilUs; event = kernel.step()) {
     const { message, to } = event.envelope;
     if (message.type === 'REPLY') count.transactions++;
-    if (message.type !== 'WRITE_BLOCK' || to !== VOLUMES.A) continue;
+    if (message.type !== 'WRITE_BLOCK' || to !== VOLUME_IDS.A) continue;
     const { block } = message;
     count.ios += block.kind === 'double-write' ? Math.ceil(block.pages.length / PAGES_PER_IO) : 1;
   }

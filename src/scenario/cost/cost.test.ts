@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import type { Write } from '../../sim/aurora/messages/messages.ts';
+import type { WriteBatchMessage } from '../../sim/aurora/messages/messages.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import { millis, seconds } from '../../sim/engine/time.ts';
@@ -22,7 +22,7 @@ interface Sent {
 
 /** An event in which a batch leaves for the copies of its group. */
 function event(records: readonly LogRecord[], { group = 0, copies = 6, notes = [] }: Sent = {}) {
-  const write = { type: 'WRITE', group, records } as unknown as Write;
+  const write = { type: 'WRITE', group, records } as unknown as WriteBatchMessage;
   const sent = Array.from({ length: copies }, () => ({ type: 'WRITE', message: write }));
   return { count: 1, timeUs: 0, notes, sent } as unknown as AuroraEvent;
 }

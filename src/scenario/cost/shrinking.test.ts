@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { config } from '../../sim/aurora/integration/trial.testkit.ts';
+import { testConfig } from '../../sim/aurora/integration/trial.testkit.ts';
 import { typedInto } from '../../sql/integration/cluster.testkit.ts';
 import { Usage, volumeBytesOf } from './usage.ts';
 
@@ -12,10 +12,10 @@ it.each(['DROP TABLE orders', 'TRUNCATE orders'])(
     ]);
     const usage = new Usage();
     cluster.watch((event) => usage.read(event));
-    const { groups, segmentBytes, pagesPerGroup } = config();
+    const { groups, segmentBytes, pagesPerGroup } = testConfig();
     const pagesAt = (ms: number): number => {
-      cluster.to(ms);
-      return (volumeBytesOf(usage, groups, config()) / segmentBytes) * pagesPerGroup;
+      cluster.runTo(ms);
+      return (volumeBytesOf(usage, groups, testConfig()) / segmentBytes) * pagesPerGroup;
     };
     const [before, after] = [pagesAt(99), pagesAt(1_999)];
     const freed = cluster.notesOf('pages-freed').flatMap(({ pages }) => pages).length;

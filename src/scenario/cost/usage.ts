@@ -1,5 +1,5 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import type { Write } from '../../sim/aurora/messages/messages.ts';
+import type { WriteBatchMessage } from '../../sim/aurora/messages/messages.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import { recordBytes } from '../../sim/aurora/volume/record-bytes.ts';
@@ -50,7 +50,7 @@ export class Usage {
     for (const { type } of notes) if (type === 'page-admitted') this.#readIos++;
   }
 
-  #written({ group, records }: Write): void {
+  #written({ group, records }: WriteBatchMessage): void {
     const last = records.at(-1);
     const counted = this.#counted.get(group) ?? 0;
     if (last === undefined || last.lsn <= counted) return;

@@ -1,4 +1,4 @@
-import { type ClusterConfig, HARDINESS } from '../../sim/aurora/settings/config.ts';
+import { type ClusterConfig, DEFAULT_CLUSTER_TUNING } from '../../sim/aurora/settings/config.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { DEFAULT_LAYOUT, DEFAULT_VOLUME } from '../../sim/database/volume.ts';
 import type { WorkloadConfig } from '../../sim/database/workload.ts';
@@ -22,7 +22,7 @@ export const BASE: ClusterConfig = {
   cachePages: 24,
   builtPages: 8,
   allocationLimit: 1_000,
-  ...HARDINESS,
+  ...DEFAULT_CLUSTER_TUNING,
   pgclRule: 'scl',
   lossPpm: 0,
   tailPpm: 0,

@@ -1,6 +1,6 @@
-import type { Aurora, AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent, AuroraSystem } from '../../sim/aurora/aurora-happening.ts';
 import type { NoteOf, NoteType } from '../../sim/aurora/notes/notes.ts';
-import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { endOfInstant, type Micros, millis } from '../../sim/engine/time.ts';
 import type { Timeline } from '../../sim/engine/timeline.ts';
@@ -13,7 +13,7 @@ export type TimedNote<T extends NoteType> = NoteOf<T> & { readonly atUs: Micros 
 /** A demonstration played headless, as far as a test wants it. */
 export class Shown {
   readonly run: Run;
-  readonly timeline: Timeline<Aurora>;
+  readonly timeline: Timeline<AuroraSystem>;
   readonly events: AuroraEvent[] = [];
 
   constructor(id: string, instead: Partial<Run> = {}) {
@@ -36,7 +36,7 @@ export class Shown {
   }
 
   get view(): ClusterView {
-    return viewOf(this.timeline.kernel);
+    return buildClusterView(this.timeline.kernel);
   }
 
   /** Everything told of one kind so far. */

@@ -1,5 +1,5 @@
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
-import { type ClusterConfig, HARDINESS } from '../../sim/aurora/settings/config.ts';
+import { type ClusterConfig, DEFAULT_CLUSTER_TUNING } from '../../sim/aurora/settings/config.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { WorkloadConfig } from '../../sim/database/workload.ts';
 import { endOfInstant, type Micros, millis, type Position } from '../../sim/engine/time.ts';
@@ -96,12 +96,12 @@ export const load = (perSecond: number, more: Partial<WorkloadConfig> = {}): Wor
 export const TENFOLD = {
   detection: {
     on: true,
-    heartbeatUs: HARDINESS.detection.heartbeatUs / 10,
-    instanceUs: HARDINESS.detection.instanceUs / 10,
-    segmentUs: HARDINESS.detection.segmentUs / 10,
-    endpointUs: HARDINESS.detection.endpointUs / 10,
+    heartbeatUs: DEFAULT_CLUSTER_TUNING.detection.heartbeatUs / 10,
+    instanceUs: DEFAULT_CLUSTER_TUNING.detection.instanceUs / 10,
+    segmentUs: DEFAULT_CLUSTER_TUNING.detection.segmentUs / 10,
+    endpointUs: DEFAULT_CLUSTER_TUNING.detection.endpointUs / 10,
   },
 } as const;
 
 /** Failures are dealt with only when somebody asks for it. */
-export const BY_HAND = { detection: { ...HARDINESS.detection, on: false } } as const;
+export const BY_HAND = { detection: { ...DEFAULT_CLUSTER_TUNING.detection, on: false } } as const;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Reply } from '../../sim/aurora/messages/messages.ts';
+import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
 import { Shown } from './demonstration.testkit.ts';
 
 /** Answers that a connection of a person got, in order. */
-const answersTo = (shown: Shown, client: string): readonly Reply[] =>
+const answersTo = (shown: Shown, client: string): readonly QueryReply[] =>
   shown.events.flatMap(({ envelope }) =>
     envelope.type === 'REPLY' && envelope.to === client && envelope.lost === null
       ? [envelope.message]
@@ -11,7 +11,7 @@ const answersTo = (shown: Shown, client: string): readonly Reply[] =>
   );
 
 /** Keys of the rows that an answer has. */
-const keysOf = (reply: Reply | undefined): readonly unknown[] =>
+const keysOf = (reply: QueryReply | undefined): readonly unknown[] =>
   reply?.result?.kind === 'rows' ? reply.result.rows.map(([id]) => id) : [];
 
 describe('the writer crashes', () => {

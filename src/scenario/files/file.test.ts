@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { settingsOf } from '../../sim/aurora/settings/config.ts';
+import { clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { parseSql } from '../../sql/parse-sql.ts';
 import { fromPayload } from '../links/payload.ts';
@@ -148,7 +148,7 @@ describe('docs/scenario.md', () => {
   });
 
   it('names every setting', () => {
-    const { workload, volume: _, ...config } = settingsOf(DEFAULT_RUN.scenario.config);
+    const { workload, volume: _, ...config } = clusterSettingsOf(DEFAULT_RUN.scenario.config);
     const settings = [...Object.keys(config), ...Object.keys(workload).map((k) => `workload.${k}`)];
     expect(settings.filter((name) => !text.includes(`\`${name}\``))).toEqual([]);
   });

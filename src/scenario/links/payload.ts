@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
-import { type ClusterConfig, settingsOf } from '../../sim/aurora/settings/config.ts';
+import { type ClusterConfig, clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant, type Position } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
@@ -80,7 +80,7 @@ export const baseOf = (scenario: Scenario): Scenario =>
 
 /** What a configuration sets otherwise than a preset. */
 export const changesOf = (base: Scenario, config: ClusterConfig): unknown =>
-  difference(settingsOf(base.config), settingsOf(config));
+  difference(clusterSettingsOf(base.config), clusterSettingsOf(config));
 
 /** A link as plain data: only what differs from its preset. */
 export function toPayload({ run, title, ui }: LinkContent): object {

@@ -1,8 +1,12 @@
 import type { AuroraEnvelope } from '../../sim/aurora/aurora-happening.ts';
-import type { Ack, Reply, Stream } from '../../sim/aurora/messages/messages.ts';
-import type { Forwarded } from '../../sim/aurora/messages/messages-forwarding.ts';
+import type {
+  QueryReply,
+  RedoStreamMessage,
+  WriteAckMessage,
+} from '../../sim/aurora/messages/messages.ts';
+import type { ForwardResponse } from '../../sim/aurora/messages/messages-forwarding.ts';
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
-import { contentOf, flightKind } from '../../sim/aurora/view/flight-content.ts';
+import { flightKindOf, messageContent } from '../../sim/aurora/view/flight-content.ts';
 import type { FlightKind } from '../../sim/aurora/view/view.ts';
 import { messageName } from '../../text/message-names.ts';
 
@@ -47,7 +51,7 @@ export const arrowLabel = (arrow: Arrow): string =>
     : `${contentText(arrow.envelope)} (${arrow.lost})`;
 
 function contentText({ message, type, from }: AuroraEnvelope): string {
-  const { label, group } = contentOf(message, from);
+  const { label, group } = messageContent(message, from);
   switch (type) {
     case 'QUERY':
       return message.text;
@@ -102,23 +106,23 @@ const WANTS = {
   end: 'rolls back the open transaction',
 } as const;
 
-function forwardedText({ answer }: Forwarded): string {
+function forwardedText({ answer }: ForwardResponse): string {
   if (answer.kind === 'ran') return replyText(answer.reply);
   if (answer.kind === 'vdl') return `VDL ${answer.vdl}`;
   return answer.kind === 'working' ? 'still running' : answer.problem;
 }
 
 /** SCL first: how far the segment is complete is what a quorum is counted by. */
-function ackText({ group, scl, got }: Ack): string {
+function ackText({ group, scl, got }: WriteAckMessage): string {
   const stored = got.length === 0 ? 'nothing new' : spanText(got);
   return `ack: PG ${group}, SCL ${scl}, stored ${stored}`;
 }
 
-function streamText({ vdl }: Stream, label: string): string {
+function streamText({ vdl }: RedoStreamMessage, label: string): string {
   return label === '' ? `redo stream: VDL ${vdl}` : `redo stream: ${label}, VDL ${vdl}`;
 }
 
-function replyText({ problem, lost, commit, result }: Reply): string {
+function replyText({ problem, lost, commit, result }: QueryReply): string {
   if (commit !== null) return `committed transaction ${commit.txn} at LSN ${commit.lsn}`;
   if (problem !== null) return problem;
   if (lost) return 'connection lost';
@@ -134,5 +138,5 @@ export function spanText(lsns: readonly number[]): string {
 
 /** Whether anybody outside a host sees such a message; a lost one is always worth a line. */
 export function arrowKindOf({ type, lost }: AuroraEnvelope): FlightKind | null {
-  return flightKind(type) ?? (lost === null ? null : 'order');
+  return flightKindOf(type) ?? (lost === null ? null : 'order');
 }

@@ -1,5 +1,10 @@
 import type { AuroraEnvelope, AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import type { Ack, GossipFill, Stream, Write } from '../../sim/aurora/messages/messages.ts';
+import type {
+  GossipFillMessage,
+  RedoStreamMessage,
+  WriteAckMessage,
+  WriteBatchMessage,
+} from '../../sim/aurora/messages/messages.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, SessionId, TxnId } from '../../sim/database/ids.ts';
@@ -120,19 +125,21 @@ class Owner {
     }
   }
 
-  #carries({ message }: Envelope<Write | Stream | GossipFill>): boolean {
+  #carries({
+    message,
+  }: Envelope<WriteBatchMessage | RedoStreamMessage | GossipFillMessage>): boolean {
     return message.records.some(({ lsn }) => this.#traces.lsns.has(lsn));
   }
 
   /** The first message to a replica that makes the transaction visible there. */
-  #announcesDurability({ message, to, lost }: Envelope<Stream>): boolean {
+  #announcesDurability({ message, to, lost }: Envelope<RedoStreamMessage>): boolean {
     if (message.vdl < this.#traces.commitLsn || this.#notifiedReplicas.has(to)) return false;
     if (lost === null) this.#notifiedReplicas.add(to);
     return true;
   }
 
   /** Whether it says something new about the transaction's records. */
-  #acknowledges({ message, lost }: Envelope<Ack>): boolean {
+  #acknowledges({ message, lost }: Envelope<WriteAckMessage>): boolean {
     const { group, segment, scl, got } = message;
     const tail = this.#traces.tails.get(group);
     if (tail === undefined) return false;

@@ -1,14 +1,14 @@
 import {
   AZS,
   type Az,
-  CLUSTER,
-  CONTROL,
+  CLUSTER_ENDPOINT,
+  CONTROL_PLANE_ID,
   hostOfSegment,
-  isInstance,
-  isReplica,
-  RESTORED,
+  isInstanceId,
+  isReplicaId,
+  OBJECT_STORE_ID,
+  RESTORED_INSTANCE_ID,
   type SegmentId,
-  STORE,
   zoneOfHost,
   zoneOfInstance,
 } from '../../sim/aurora/volume/topology.ts';
@@ -20,10 +20,15 @@ export const MAX_PARTICIPANTS = 14;
 /** All clients as one, where there are too many. */
 const CLIENTS = 'clients';
 
-const SERVICES: readonly string[] = [CONTROL, STORE, RESTORED, CLUSTER];
+const SERVICES: readonly string[] = [
+  CONTROL_PLANE_ID,
+  OBJECT_STORE_ID,
+  RESTORED_INSTANCE_ID,
+  CLUSTER_ENDPOINT,
+];
 const isHost = (id: string): boolean => /^[ABC]\d+$/.test(id);
 export const isClient = (id: string): boolean =>
-  !isHost(id) && !isInstance(id) && !SERVICES.includes(id);
+  !isHost(id) && !isInstanceId(id) && !SERVICES.includes(id);
 
 /** The machine that an actor runs on, which is what has a lifeline: segments share their host's. */
 export const nodeOfActor = (hostsPerZone: number, id: ActorId): string =>
@@ -57,7 +62,7 @@ export function castOf(used: readonly string[]): Lifelines {
 }
 
 function rankOf(place: string): number {
-  if (isInstance(place)) return isReplica(place) ? 3 : 0;
+  if (isInstanceId(place)) return isReplicaId(place) ? 3 : 0;
   if (isHost(place)) return 1;
   return isClient(place) ? 2 : 4;
 }
@@ -81,7 +86,7 @@ export function declared(names: readonly string[]): readonly string[] {
 
 export function zoneOfNode(place: string): Az | null {
   if (isHost(place)) return zoneOfHost(place);
-  return isInstance(place) ? zoneOfInstance(place) : null;
+  return isInstanceId(place) ? zoneOfInstance(place) : null;
 }
 
 /** Instances before hosts, and 2 before 10. */

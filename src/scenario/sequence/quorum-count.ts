@@ -1,8 +1,8 @@
-import type { Ack } from '../../sim/aurora/messages/messages.ts';
+import type { WriteAckMessage } from '../../sim/aurora/messages/messages.ts';
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
 import type { PgclRule } from '../../sim/aurora/settings/config.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
-import { partsOf, type SegmentId } from '../../sim/aurora/volume/topology.ts';
+import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 
 /** Copies of a protection group that were seen to acknowledge, and how many it takes. */
@@ -28,8 +28,8 @@ export class QuorumCount {
   }
 
   /** An acknowledgement that is drawn, and what the writer made of it. */
-  add({ segment, scl, got }: Ack, { members, needed }: NoteOf<'acked'>): void {
-    const { group } = partsOf(segment);
+  add({ segment, scl, got }: WriteAckMessage, { members, needed }: NoteOf<'acked'>): void {
+    const { group } = parseSegmentId(segment);
     this.#quorums.set(group, { members, needed });
     const segments = this.#acks.get(group) ?? new Map<SegmentId, SegmentAcks>();
     this.#acks.set(group, segments);

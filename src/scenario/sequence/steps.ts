@@ -2,7 +2,7 @@ import type { AuroraEnvelope, AuroraEvent } from '../../sim/aurora/aurora-happen
 import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
 import type { FlightKind } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
-import { isInstance } from '../../sim/aurora/volume/topology.ts';
+import { isInstanceId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { type Arrow, arrowKindOf, spanText } from './arrows.ts';
@@ -167,7 +167,7 @@ const STATE_LABELS: Partial<Record<NoteOf<'node'>['state'], string>> = {
 function faultStep(note: AuroraNote, atUs: Micros): DiagramStep | null {
   if (note.type === 'node')
     return { kind: 'note', atUs, over: note.host, text: STATE_LABELS[note.state] ?? note.state };
-  if (note.type === 'instance' && isInstance(note.instance))
+  if (note.type === 'instance' && isInstanceId(note.instance))
     return { kind: 'note', atUs, over: note.instance, text: note.state };
   return null;
 }

@@ -1,9 +1,9 @@
 import type { AuroraEnvelope, AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import { writerFrom } from '../../sim/aurora/narration/handover.ts';
-import { narrate } from '../../sim/aurora/narration/narrate.ts';
-import type { Lookups, NarrationLine } from '../../sim/aurora/narration/told.ts';
+import { findNewWriter } from '../../sim/aurora/narration/handover.ts';
+import { narrateEvent } from '../../sim/aurora/narration/narrate.ts';
+import type { NarrationLine, NarrationLookups } from '../../sim/aurora/narration/told.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
-import { hostOfSegment, WRITER } from '../../sim/aurora/volume/topology.ts';
+import { hostOfSegment, INITIAL_WRITER_ID } from '../../sim/aurora/volume/topology.ts';
 import { groupOf } from '../../sim/database/pages/layout.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros } from '../../sim/engine/time.ts';
@@ -40,12 +40,12 @@ export function* toNodeEvents(
   events: Iterable<AuroraEvent>,
   { config }: Scenario,
   fromUs: Micros = 0,
-  writer: ActorId = WRITER,
+  writer: ActorId = INITIAL_WRITER_ID,
 ): Generator<NodeEvent> {
   const at = (id: ActorId): string => nodeOfActor(config.hostsPerZone, id);
   const travels = ({ from, to }: AuroraEnvelope): boolean =>
     from !== OUTSIDE && at(from) !== at(to);
-  const places: Omit<Lookups, 'writer'> = {
+  const places: Omit<NarrationLookups, 'writer'> = {
     hostOf: (segment) => hostOfSegment(config.hostsPerZone, segment),
     groupOf: (page) => groupOf(config, page),
   };
@@ -56,10 +56,10 @@ export function* toNodeEvents(
     const sent = event.sent.filter(travels);
     if (timeUs >= fromUs && (received !== null || sent.length > 0 || notes.length > 0)) {
       const node = received !== null && !accepted ? DROPPED : at(envelope.to);
-      const descriptions = narrate(event, { ...places, writer: writes });
+      const descriptions = narrateEvent(event, { ...places, writer: writes });
       yield { event, node, lines: linesOf(descriptions, notes), received, sent };
     }
-    writes = writerFrom(event) ?? writes;
+    writes = findNewWriter(event) ?? writes;
   }
 }
 

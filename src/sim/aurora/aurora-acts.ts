@@ -3,79 +3,87 @@ import { clientOfSession } from '../database/statements/connections.ts';
 import type { ActorId } from '../engine/effect.ts';
 import type { ExternalMessage, InterventionResult } from '../engine/model.ts';
 import { signal } from '../engine/signal.ts';
-import type { Aurora } from './aurora-happening.ts';
-import { type Blocked, type Network, reconnected, withItem, without } from './cluster/network.ts';
+import type { AuroraSystem } from './aurora-happening.ts';
+import {
+  type BlockedLink,
+  type NetworkState,
+  reconnectHosts,
+  withItem,
+  withoutItem,
+} from './cluster/network.ts';
 import type { Act } from './intervention.ts';
 import type {
-  Burst,
-  Corrupt,
-  ExtendedLoss,
-  Patch,
-  Promote,
-  Raw,
-  ReadOnce,
-  Replace,
-  RestoreVolume,
-  SetWorkload,
-  Submit,
+  CorruptPageMessage,
+  ExtendedZoneLossMessage,
+  PatchRequest,
+  PromoteRequest,
+  RawWriteMessage,
+  ReadOnceMessage,
+  ReplaceSegmentsRequest,
+  RestoreVolumeRequest,
+  SetWorkloadMessage,
+  SubmitStatementsMessage,
+  WriteBurstMessage,
 } from './messages/messages.ts';
-import type { HostLost } from './messages/messages-membership.ts';
-import type { AddInstance } from './messages/recovery-messages.ts';
+import type { HostLostMessage } from './messages/messages-membership.ts';
+import type { AddInstanceRequest } from './messages/recovery-messages.ts';
 import type { AuroraNote } from './notes/notes.ts';
-import { playsBy } from './settings/engine-version.ts';
+import { engineHasRule } from './settings/engine-version.ts';
 import {
-  CONTROL,
-  isInstance,
-  LOAD,
+  CONTROL_PLANE_ID,
+  INITIAL_WRITER_ID,
+  isInstanceId,
+  LOAD_GENERATOR_ID,
   nextWriterId,
+  OBJECT_STORE_ID,
   REPLICA_IDS,
-  STORE,
-  WRITER,
   zoneOfInstance,
 } from './volume/topology.ts';
 import { withZoneOutages } from './zone-outages.ts';
 
 /** What an act does at once: posts to actors, and changes to the network. */
-export function reactTo(
-  network: Network,
+export function applyAct(
+  network: NetworkState,
   act: Act,
   actorExists: (actor: ActorId) => boolean,
-): InterventionResult<Aurora> {
-  const reaction = directReaction(network, act, actorExists);
-  return playsBy(network.cluster.config.engine, 'no instance in a failed zone')
+): InterventionResult<AuroraSystem> {
+  const reaction = applyActDirectly(network, act, actorExists);
+  return engineHasRule(network.cluster.config.engine, 'no instance in a failed zone')
     ? withZoneOutages(network, act, reaction)
     : reaction;
 }
 
-function directReaction(
-  network: Network,
+function applyActDirectly(
+  network: NetworkState,
   act: Act,
   actorExists: (actor: ActorId) => boolean,
-): InterventionResult<Aurora> {
+): InterventionResult<AuroraSystem> {
   switch (act.op) {
     case 'crash':
-      return posted(network, [{ to: act.target, message: signal('CRASH') }]);
+      return reactionWithPosts(network, [{ to: act.target, message: signal('CRASH') }]);
     case 'restore':
-      return posted(healed(network, [act.target]), [
+      return reactionWithPosts(clearHostFaults(network, [act.target]), [
         { to: act.target, message: signal('RESTORE') },
       ]);
     case 'crash-zone':
-      return zone(network, act.az, 'CRASH', actorExists);
+      return applyZonePower(network, act.az, 'CRASH', actorExists);
     case 'restore-zone':
-      return zone(network, act.az, 'RESTORE', actorExists);
+      return applyZonePower(network, act.az, 'RESTORE', actorExists);
     case 'slow': {
-      const slow = (act.on ? withItem : without)(network.slow, act.target);
+      const slow = (act.on ? withItem : withoutItem)(network.slow, act.target);
       const message = signal(act.on ? 'SLOW' : 'NORMAL');
-      return posted({ ...network, slow }, [{ to: act.target, message }]);
+      return reactionWithPosts({ ...network, slow }, [{ to: act.target, message }]);
     }
     case 'isolate': {
       const next = act.on
         ? { ...network, isolated: withItem(network.isolated, act.target) }
-        : reconnected(network, [act.target]);
-      return posted(next, [{ to: act.target, message: signal(act.on ? 'ISOLATE' : 'CONNECT') }]);
+        : reconnectHosts(network, [act.target]);
+      return reactionWithPosts(next, [
+        { to: act.target, message: signal(act.on ? 'ISOLATE' : 'CONNECT') },
+      ]);
     }
     case 'isolate-zone':
-      return island(network, act, actorExists);
+      return applyZoneIsolation(network, act, actorExists);
     case 'drop-next': {
       const dropNext = withItem(network.dropNext, act.target);
       return reactionWithNote({ ...network, dropNext }, { type: 'drop-armed', target: act.target });
@@ -91,22 +99,25 @@ function directReaction(
         { type: 'duplicate-rate', ppm: act.ppm },
       );
     case 'partition':
-      return partition(network, act);
+      return applyPartition(network, act);
     case 'sql':
     case 'write':
     case 'read':
     case 'workload':
-      return posted(network, [request(act)]);
+      return reactionWithPosts(network, [workloadMessage(act)]);
     case 'lose': {
-      const lost: HostLost = { type: 'HOST_LOST', host: act.target };
-      return posted(network, [order(network, act), { to: CONTROL, message: lost }]);
+      const lost: HostLostMessage = { type: 'HOST_LOST', host: act.target };
+      return reactionWithPosts(network, [
+        commandMessage(network, act),
+        { to: CONTROL_PLANE_ID, message: lost },
+      ]);
     }
     default:
-      return posted(network, [order(network, act)]);
+      return reactionWithPosts(network, [commandMessage(network, act)]);
   }
 }
 
-type Order = Extract<
+type CommandAct = Extract<
   Act,
   {
     readonly op:
@@ -125,153 +136,173 @@ type Order = Extract<
 >;
 
 /** Acts that an operator would ask of the control plane, or do to one machine. */
-function order({ cluster }: Network, act: Order): ExternalMessage {
+function commandMessage({ cluster }: NetworkState, act: CommandAct): ExternalMessage {
   switch (act.op) {
     case 'control':
-      return { to: CONTROL, message: signal(act.on ? 'CONTROL_UP' : 'CONTROL_DOWN') };
+      return { to: CONTROL_PLANE_ID, message: signal(act.on ? 'CONTROL_UP' : 'CONTROL_DOWN') };
     case 'lose':
       return { to: act.target, message: signal('LOSE') };
     case 'corrupt': {
-      const corrupt: Corrupt = { type: 'CORRUPT', page: act.page };
+      const corrupt: CorruptPageMessage = { type: 'CORRUPT', page: act.page };
       return { to: act.target, message: corrupt };
     }
     case 'promote': {
-      const promote: Promote = { type: 'PROMOTE', target: act.target };
-      return { to: CONTROL, message: promote };
+      const promote: PromoteRequest = { type: 'PROMOTE', target: act.target };
+      return { to: CONTROL_PLANE_ID, message: promote };
     }
     case 'add-instance': {
-      const add: AddInstance = { type: 'ADD_INSTANCE', az: act.az };
-      return { to: CONTROL, message: add };
+      const add: AddInstanceRequest = { type: 'ADD_INSTANCE', az: act.az };
+      return { to: CONTROL_PLANE_ID, message: add };
     }
     case 'replace': {
-      const replace: Replace = { type: 'REPLACE', target: act.target, reason: act.reason };
-      return { to: CONTROL, message: replace };
+      const replace: ReplaceSegmentsRequest = {
+        type: 'REPLACE',
+        target: act.target,
+        reason: act.reason,
+      };
+      return { to: CONTROL_PLANE_ID, message: replace };
     }
     case 'patch': {
-      const patch: Patch = { type: 'PATCH', target: act.target };
-      return { to: isInstance(act.target) ? act.target : CONTROL, message: patch };
+      const patch: PatchRequest = { type: 'PATCH', target: act.target };
+      return { to: isInstanceId(act.target) ? act.target : CONTROL_PLANE_ID, message: patch };
     }
     case 'extended-loss': {
-      const loss: ExtendedLoss = { type: 'EXTENDED_LOSS', az: act.az, on: act.on };
-      return { to: CONTROL, message: loss };
+      const loss: ExtendedZoneLossMessage = { type: 'EXTENDED_LOSS', az: act.az, on: act.on };
+      return { to: CONTROL_PLANE_ID, message: loss };
     }
     case 'records': {
       const pages = act.groups.map((group) => undoPageOf(cluster.config, group, 0));
-      const raw: Raw = { type: 'RAW', pages };
-      return { to: LOAD, message: raw };
+      const raw: RawWriteMessage = { type: 'RAW', pages };
+      return { to: LOAD_GENERATOR_ID, message: raw };
     }
     case 'grow':
-      return { to: CONTROL, message: signal('GROW') };
+      return { to: CONTROL_PLANE_ID, message: signal('GROW') };
     case 'restore-volume': {
-      const restore: RestoreVolume = { type: 'RESTORE_VOLUME', toUs: act.toUs };
-      return { to: STORE, message: restore };
+      const restore: RestoreVolumeRequest = { type: 'RESTORE_VOLUME', toUs: act.toUs };
+      return { to: OBJECT_STORE_ID, message: restore };
     }
   }
 }
 
 /** Cuts or mends the links from every one of `from` to every one of `to`. */
-function partition(
-  network: Network,
+function applyPartition(
+  network: NetworkState,
   { from, to, on }: Extract<Act, { readonly op: 'partition' }>,
-): InterventionResult<Aurora> {
-  const isMeant = (pair: Blocked): boolean => from.includes(pair.from) && to.includes(pair.to);
-  const others = network.blocked.filter((pair) => !isMeant(pair));
-  const cut = from.flatMap((one) => to.map((other) => ({ from: one, to: other })));
+): InterventionResult<AuroraSystem> {
+  const isAffected = (pair: BlockedLink): boolean =>
+    from.includes(pair.from) && to.includes(pair.to);
+  const others = network.blocked.filter((pair) => !isAffected(pair));
+  const blockedPairs = from.flatMap((one) => to.map((other) => ({ from: one, to: other })));
   const note: AuroraNote = { type: 'partition', from, to, state: on ? 'cut' : 'mended' };
-  return reactionWithNote({ ...network, blocked: on ? [...others, ...cut] : others }, note);
+  return reactionWithNote(
+    { ...network, blocked: on ? [...others, ...blockedPairs] : others },
+    note,
+  );
 }
 
 /** Cuts a zone off as a whole, or connects all of it. */
-function island(
-  network: Network,
+function applyZoneIsolation(
+  network: NetworkState,
   { az, on }: Extract<Act, { readonly op: 'isolate-zone' }>,
   actorExists: (actor: ActorId) => boolean,
-): InterventionResult<Aurora> {
+): InterventionResult<AuroraSystem> {
   const all = nodesInZone(network, az, actorExists);
   const isolated = [...new Set([...network.isolated, ...all, az])];
   const message = signal(on ? 'ISOLATE' : 'CONNECT');
-  return posted(
-    on ? { ...network, isolated } : reconnected(network, all),
+  return reactionWithPosts(
+    on ? { ...network, isolated } : reconnectHosts(network, all),
     all.map((to) => ({ to, message })),
   );
 }
 
-type Request = Extract<Act, { readonly op: 'sql' | 'write' | 'read' | 'workload' }>;
+type WorkloadAct = Extract<Act, { readonly op: 'sql' | 'write' | 'read' | 'workload' }>;
 
 /** Acts that ask the application or a connection for work. */
-function request(act: Request): ExternalMessage {
+function workloadMessage(act: WorkloadAct): ExternalMessage {
   switch (act.op) {
     case 'sql': {
       const { endpoint, statements, text } = act;
-      const submit: Submit = { type: 'SUBMIT', endpoint, statements, text };
+      const submit: SubmitStatementsMessage = { type: 'SUBMIT', endpoint, statements, text };
       return { to: clientOfSession(act.session), message: submit };
     }
     case 'write': {
-      const burst: Burst = { type: 'BURST', count: act.count };
-      return { to: LOAD, message: burst };
+      const burst: WriteBurstMessage = { type: 'BURST', count: act.count };
+      return { to: LOAD_GENERATOR_ID, message: burst };
     }
     case 'read': {
-      const read: ReadOnce = { type: 'READ_ONCE', endpoint: act.target };
-      return { to: LOAD, message: read };
+      const read: ReadOnceMessage = { type: 'READ_ONCE', endpoint: act.target };
+      return { to: LOAD_GENERATOR_ID, message: read };
     }
     case 'workload': {
-      const set: SetWorkload = { type: 'SET_WORKLOAD', workload: act.workload };
-      return { to: LOAD, message: set };
+      const set: SetWorkloadMessage = { type: 'SET_WORKLOAD', workload: act.workload };
+      return { to: LOAD_GENERATOR_ID, message: set };
     }
   }
 }
 
 /** A host that is brought back comes back whole: at its own speed and on the network. */
-function healed(network: Network, hosts: readonly ActorId[]): Network {
+function clearHostFaults(network: NetworkState, hosts: readonly ActorId[]): NetworkState {
   const slow = network.slow.filter((id) => !hosts.includes(id));
-  return reconnected({ ...network, slow }, hosts);
+  return reconnectHosts({ ...network, slow }, hosts);
 }
 
-const posted = (
-  network: Network,
+const reactionWithPosts = (
+  network: NetworkState,
   messages: readonly ExternalMessage[],
-): InterventionResult<Aurora> => ({
+): InterventionResult<AuroraSystem> => ({
   network,
   messages,
   notes: [],
 });
 
-const reactionWithNote = (network: Network, note: AuroraNote): InterventionResult<Aurora> => ({
+const reactionWithNote = (
+  network: NetworkState,
+  note: AuroraNote,
+): InterventionResult<AuroraSystem> => ({
   network,
   messages: [],
   notes: [note],
 });
 
 /** Instances that were made in a writer's place, as far as they exist. */
-function laterWriters(actorExists: (actor: ActorId) => boolean): readonly ActorId[] {
-  const made: ActorId[] = [];
-  for (let next = nextWriterId([WRITER]); actorExists(next); next = nextWriterId([WRITER, ...made]))
-    made.push(next);
-  return made;
+function replacementWriterIds(actorExists: (actor: ActorId) => boolean): readonly ActorId[] {
+  const ids: ActorId[] = [];
+  for (
+    let next = nextWriterId([INITIAL_WRITER_ID]);
+    actorExists(next);
+    next = nextWriterId([INITIAL_WRITER_ID, ...ids])
+  )
+    ids.push(next);
+  return ids;
 }
 
 /** Every host of a zone and every instance there, those made since the beginning among them. */
 function nodesInZone(
-  { cluster: { hosts, replicas } }: Network,
+  { cluster: { hosts, replicas } }: NetworkState,
   az: string,
   actorExists: (actor: ActorId) => boolean,
 ): readonly ActorId[] {
   const added = REPLICA_IDS.slice(replicas.length).filter(actorExists);
-  const allInstances = [WRITER, ...replicas, ...added, ...laterWriters(actorExists)];
+  const allInstances = [
+    INITIAL_WRITER_ID,
+    ...replicas,
+    ...added,
+    ...replacementWriterIds(actorExists),
+  ];
   const instances = allInstances.filter((id) => zoneOfInstance(id) === az);
   return [...hosts.filter((host) => host.startsWith(az)), ...instances];
 }
 
-function zone(
-  network: Network,
+function applyZonePower(
+  network: NetworkState,
   az: string,
   power: 'CRASH' | 'RESTORE',
   actorExists: (actor: ActorId) => boolean,
-): InterventionResult<Aurora> {
+): InterventionResult<AuroraSystem> {
   const all = nodesInZone(network, az, actorExists);
   const state = power === 'CRASH' ? 'down' : 'restored';
   const note: AuroraNote = { type: 'zone', az, state };
-  const next = power === 'CRASH' ? network : healed(network, all);
+  const next = power === 'CRASH' ? network : clearHostFaults(network, all);
   return {
     network: next,
     messages: all.map((to) => ({ to, message: signal(power) })),

@@ -4,8 +4,8 @@ import type { InterventionMessage, SystemTypes } from '../engine/model.ts';
 import type { objectStoreMachine } from './backup/object-store-chart.ts';
 import type { restoredVolumeMachine } from './backup/restored-chart.ts';
 import type { clientMachine } from './client/client.ts';
-import type { loadMachine } from './client/load.ts';
-import type { Network } from './cluster/network.ts';
+import type { loadGeneratorMachine } from './client/load.ts';
+import type { NetworkState } from './cluster/network.ts';
 import type { controlMachine } from './control/control.ts';
 import type { writerMachine } from './instance/instance-chart.ts';
 import type { Intervention } from './intervention.ts';
@@ -14,10 +14,10 @@ import type { segmentMachine } from './storage/segment-chart.ts';
 import type { storageNodeMachine } from './storage/storage-node-chart.ts';
 
 /** Every chart of the cluster. */
-type Chart =
+type AuroraChart =
   | typeof clientMachine
   | typeof controlMachine
-  | typeof loadMachine
+  | typeof loadGeneratorMachine
   | typeof objectStoreMachine
   | typeof restoredVolumeMachine
   | typeof segmentMachine
@@ -25,15 +25,15 @@ type Chart =
   | typeof writerMachine;
 
 /** Whatever a chart takes, and what a person does. */
-export type AuroraMessage = EventFrom<Chart>['message'] | InterventionMessage<Intervention>;
+export type AuroraMessage = EventFrom<AuroraChart>['message'] | InterventionMessage<Intervention>;
 
 /** The cluster as the engine knows it. */
-export interface Aurora extends SystemTypes {
-  readonly network: Network;
+export interface AuroraSystem extends SystemTypes {
+  readonly network: NetworkState;
   readonly intervention: Intervention;
   readonly note: AuroraNote;
   readonly message: AuroraMessage;
 }
 
-export type AuroraEvent = SimEvent<Aurora>;
+export type AuroraEvent = SimEvent<AuroraSystem>;
 export type AuroraEnvelope = Envelope<AuroraMessage>;

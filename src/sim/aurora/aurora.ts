@@ -2,49 +2,49 @@ import { isApplicationClient, sessionOfClient } from '../database/statements/con
 import type { ActorId } from '../engine/effect.ts';
 import type { ActorSpec, ExternalMessage, SystemModel } from '../engine/model.ts';
 import { signal } from '../engine/signal.ts';
-import { reactTo } from './aurora-acts.ts';
-import type { Aurora } from './aurora-happening.ts';
+import { applyAct } from './aurora-acts.ts';
+import type { AuroraSystem } from './aurora-happening.ts';
 import type { ObjectStoreInput } from './backup/object-store.ts';
 import { objectStoreMachine } from './backup/object-store-chart.ts';
 import { lazyRestoredMachine } from './backup/restored.ts';
 import type { RestoredVolumeInput } from './backup/restored-volume.ts';
 import { clientMachine } from './client/client.ts';
 import type { ClientInput } from './client/client-connection.ts';
-import { type Load, loadMachine } from './client/load.ts';
+import { type LoadGenerator, loadGeneratorMachine } from './client/load.ts';
 import {
   buildCluster,
   type Cluster,
+  initialPagesOfGroup,
+  initialSegmentsOnHost,
   isSegment,
-  pagesOfGroup,
-  segmentsOn,
 } from './cluster/cluster.ts';
-import { type Network, transmit, workUs } from './cluster/network.ts';
-import { afterSimulation } from './cluster/simulated.ts';
+import { type NetworkState, sampleWorkDurationUs, transmitMessage } from './cluster/network.ts';
+import { updateActiveFaults } from './cluster/simulated.ts';
 import { type ControlInput, controlMachine } from './control/control.ts';
-import { instanceBirth } from './instance-birth.ts';
-import type { SetWorkload } from './messages/messages.ts';
-import type { Simulation } from './messages/messages-faults.ts';
+import { instanceActorSpec } from './instance-birth.ts';
+import type { SetWorkloadMessage } from './messages/messages.ts';
+import type { FaultSimulationMessage } from './messages/messages-faults.ts';
 import type { ClusterConfig } from './settings/config.ts';
 import type { SegmentInput } from './storage/segment.ts';
-import { laterSegmentMachine, segmentMachine } from './storage/segment-chart.ts';
-import { newNode } from './storage/storage-node.ts';
+import { addedSegmentMachine, segmentMachine } from './storage/segment-chart.ts';
+import { newStorageNode } from './storage/storage-node.ts';
 import { storageNodeMachine } from './storage/storage-node-chart.ts';
-import { firstMembership } from './volume/membership.ts';
+import { initialMembership } from './volume/membership.ts';
 import {
-  CONTROL,
+  CONTROL_PLANE_ID,
   hostOfSegment,
-  LOAD,
-  partsOf,
-  RESTORED,
+  INITIAL_WRITER_ID,
+  LOAD_GENERATOR_ID,
+  OBJECT_STORE_ID,
+  parseSegmentId,
+  RESTORED_INSTANCE_ID,
   type SegmentId,
-  STORE,
-  WRITER,
 } from './volume/topology.ts';
 
 /** The whole of Aurora as far as it is simulated, as a model for the engine. */
-export function auroraModel(config: ClusterConfig): SystemModel<Aurora> {
+export function createAuroraModel(config: ClusterConfig): SystemModel<AuroraSystem> {
   const cluster = buildCluster(config);
-  const network: Network = {
+  const network: NetworkState = {
     cluster,
     isolated: [],
     outages: [],
@@ -53,109 +53,120 @@ export function auroraModel(config: ClusterConfig): SystemModel<Aurora> {
     lossPpm: config.lossPpm,
     duplicatePpm: config.duplicatePpm,
     blocked: [],
-    simulated: [],
+    injectedFaults: [],
     latencyPermille: config.latencyPermille,
     tailPpm: config.tailPpm,
     tailUs: config.tailUs,
   };
   const { workload } = config;
-  const begin: SetWorkload = { type: 'SET_WORKLOAD', workload };
+  const startWorkload: SetWorkloadMessage = { type: 'SET_WORKLOAD', workload };
   return {
     network,
-    initialMessages: [...watched(cluster), { to: LOAD, message: begin }],
-    actorSpec: (id) => birthOf(cluster, id),
-    transmit: (now, envelope) => transmit(now, envelope, cluster.placeOf),
-    sampleLatency: (table, actor, now, random) =>
-      workUs(now, table, cluster.placeOf(actor), random),
-    applyIntervention: (now, { act }, actorExists) => reactTo(now, act, actorExists),
-    affect: (now, message) => {
-      const [simulated, note] = afterSimulation(now.simulated, message as Simulation);
-      return { network: { ...now, simulated }, messages: [], notes: [note] };
+    initialMessages: [
+      ...failureDetectionSignals(cluster),
+      { to: LOAD_GENERATOR_ID, message: startWorkload },
+    ],
+    actorSpec: (id) => actorSpecFor(cluster, id),
+    transmit: (state, envelope) => transmitMessage(state, envelope, cluster.placeOf),
+    sampleLatency: (table, actor, state, random) =>
+      sampleWorkDurationUs(state, table, cluster.placeOf(actor), random),
+    applyIntervention: (state, { act }, actorExists) => applyAct(state, act, actorExists),
+    affect: (state, message) => {
+      const [injectedFaults, note] = updateActiveFaults(
+        state.injectedFaults,
+        message as FaultSimulationMessage,
+      );
+      return { network: { ...state, injectedFaults }, messages: [], notes: [note] };
     },
   };
 }
 
 /** Where failures are to be noticed, instances begin to say that they live, and somebody to listen. */
-function watched({ config, replicas }: Cluster): readonly ExternalMessage[] {
+function failureDetectionSignals({ config, replicas }: Cluster): readonly ExternalMessage[] {
   if (!config.detection.on) return [];
   return [
-    ...[WRITER, ...replicas].map((to) => ({ to, message: signal('HEARTBEAT_DUE') })),
-    { to: CONTROL, message: signal('WATCH') },
+    ...[INITIAL_WRITER_ID, ...replicas].map((to) => ({ to, message: signal('HEARTBEAT_DUE') })),
+    { to: CONTROL_PLANE_ID, message: signal('WATCH') },
   ];
 }
 
 /** The machine of an actor and what its first context is made from. */
-export function birthOf(cluster: Cluster, id: ActorId): ActorSpec {
+export function actorSpecFor(cluster: Cluster, id: ActorId): ActorSpec {
   if (isSegment(id)) return { machine: segmentMachineOf(id), input: segmentInput(cluster, id) };
   const { role } = cluster.placeOf(id);
   if (role === 'storage node') {
-    return { machine: storageNodeMachine, input: newNode(id, segmentsOn(cluster, id)) };
+    return {
+      machine: storageNodeMachine,
+      input: newStorageNode(id, initialSegmentsOnHost(cluster, id)),
+    };
   }
-  if (role === 'instance') return instanceBirth(cluster, id);
-  if (id === LOAD) return { machine: loadMachine, input: loadInput(cluster) };
-  if (id === CONTROL) return { machine: controlMachine, input: controlInput(cluster) };
-  if (id === STORE) return { machine: objectStoreMachine, input: storeInput(cluster) };
-  if (id === RESTORED)
-    return { machine: lazyRestoredMachine.module, input: restoredInput(cluster) };
+  if (role === 'instance') return instanceActorSpec(cluster, id);
+  if (id === LOAD_GENERATOR_ID)
+    return { machine: loadGeneratorMachine, input: loadGeneratorInput(cluster) };
+  if (id === CONTROL_PLANE_ID) return { machine: controlMachine, input: controlInput(cluster) };
+  if (id === OBJECT_STORE_ID)
+    return { machine: objectStoreMachine, input: objectStoreInput(cluster) };
+  if (id === RESTORED_INSTANCE_ID)
+    return { machine: lazyRestoredMachine.module, input: restoredVolumeInput(cluster) };
   return { machine: clientMachine, input: clientInput(cluster, id) };
 }
 
 const segmentMachineOf = (id: SegmentId) =>
-  partsOf(id).host === null ? segmentMachine : laterSegmentMachine;
+  parseSegmentId(id).host === null ? segmentMachine : addedSegmentMachine;
 
 function segmentInput(cluster: Cluster, id: SegmentId): SegmentInput {
-  const { group, host } = partsOf(id);
+  const { group, host } = parseSegmentId(id);
   const { config, firstLsn } = cluster;
   return {
     id,
     host: hostOfSegment(config.hostsPerZone, id),
-    membership: firstMembership(config, group),
-    writer: WRITER,
+    membership: initialMembership(config, group),
+    writer: INITIAL_WRITER_ID,
     firstPage: group * config.pagesPerGroup,
     // A later member has nothing before it is filled.
-    pages: host === null ? pagesOfGroup(cluster, group) : [],
+    pages: host === null ? initialPagesOfGroup(cluster, group) : [],
     lsn: host === null ? firstLsn : 0,
-    builtLimit: config.builtPages,
+    pageCacheSize: config.builtPages,
     mutations: config.mutations,
-    upkeep: cluster.upkeep,
+    maintenance: cluster.maintenance,
   };
 }
 
-const storeInput = ({ firstLsn, config, pages }: Cluster): ObjectStoreInput => ({
-  id: STORE,
+const objectStoreInput = ({ firstLsn, config, pages }: Cluster): ObjectStoreInput => ({
+  id: OBJECT_STORE_ID,
   lsn: firstLsn,
   pagesPerGroup: config.pagesPerGroup,
-  firstPages: pages,
+  initialPages: pages,
 });
 
-const restoredInput = ({ config, firstDatabase, pages }: Cluster): RestoredVolumeInput => ({
-  id: RESTORED,
+const restoredVolumeInput = ({ config, defaultDatabase, pages }: Cluster): RestoredVolumeInput => ({
+  id: RESTORED_INSTANCE_ID,
   // Bits by megabits a second are microseconds.
   copyUs: Math.ceil((config.segmentBytes * 8) / config.copyMbps),
-  firstDatabase,
+  firstDatabase: defaultDatabase,
   pagesPerGroup: config.pagesPerGroup,
-  firstPages: pages,
+  initialPages: pages,
 });
 
 function controlInput({ config, replicas, firstLsn }: Cluster): ControlInput {
   const { quorumModel, pgclRule, mutations, detection } = config;
   const { engine, hostsPerZone, segmentBytes, copyMbps, repairRoundUs } = config;
-  const instances = [WRITER, ...replicas];
-  const placing = { hostsPerZone, segmentBytes, copyMbps };
-  const repair = { engine, quorumModel, pgclRule, mutations, repairRoundUs, ...placing };
+  const instances = [INITIAL_WRITER_ID, ...replicas];
+  const placement = { hostsPerZone, segmentBytes, copyMbps };
+  const repair = { engine, quorumModel, pgclRule, mutations, repairRoundUs, ...placement };
   const { pagesPerGroup, maxGroups, groups } = config;
   const settings = { pagesPerGroup, maxGroups, firstLsn };
   return { instances, detection, repair, groups, settings };
 }
 
-function loadInput({ config, replicas }: Cluster): Load {
+function loadGeneratorInput({ config, replicas }: Cluster): LoadGenerator {
   const { workload, source, connections } = config;
   return {
     workload: { ...workload, on: false },
     source,
     connections: Math.max(1, connections),
-    readers: replicas,
-    writer: WRITER,
+    replicas,
+    writer: INITIAL_WRITER_ID,
     count: 0,
   };
 }
@@ -165,7 +176,7 @@ function clientInput({ config: { detection, engine } }: Cluster, id: ActorId): C
   return {
     id,
     session: sessionOfClient(id),
-    application: isApplicationClient(id),
+    isApplication: isApplicationClient(id),
     engine,
     replyTimeoutUs,
   };

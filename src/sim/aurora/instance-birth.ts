@@ -1,23 +1,32 @@
 import { openDatabase } from '../database/database.ts';
 import type { ActorId } from '../engine/effect.ts';
 import type { ActorSpec } from '../engine/model.ts';
-import { type Cluster, firstSeats } from './cluster/cluster.ts';
-import { absentMachine, readerMachine, writerMachine } from './instance/instance-chart.ts';
+import { type Cluster, initialGroupRouting } from './cluster/cluster.ts';
+import {
+  replicaMachine,
+  unlaunchedInstanceMachine,
+  writerMachine,
+} from './instance/instance-chart.ts';
 import type { ReplicaInput } from './replica/replica.ts';
-import { playsBy } from './settings/engine-version.ts';
-import { databaseOptions, type InstanceSettings } from './settings/instance-settings.ts';
-import { mutated } from './settings/mutations.ts';
-import { WRITER } from './volume/topology.ts';
+import { engineHasRule } from './settings/engine-version.ts';
+import { databaseOptionsFor, type InstanceSettings } from './settings/instance-settings.ts';
+import { hasMutation } from './settings/mutations.ts';
+import { INITIAL_WRITER_ID } from './volume/topology.ts';
 import type { WriterInput } from './writer/writer.ts';
 
 /** The machine of an instance and what its first context is made from. */
-export function instanceBirth(cluster: Cluster, id: ActorId): ActorSpec {
-  if (id === WRITER) return { machine: writerMachine, input: writerInput(cluster) };
-  const machine = cluster.replicas.includes(id) ? readerMachine : absentMachine;
+export function instanceActorSpec(cluster: Cluster, id: ActorId): ActorSpec {
+  if (id === INITIAL_WRITER_ID) return { machine: writerMachine, input: writerInput(cluster) };
+  const machine = cluster.replicas.includes(id) ? replicaMachine : unlaunchedInstanceMachine;
   return { machine, input: replicaInput(cluster, id) };
 }
 
-function settingsOf({ config, firstDatabase, replicas, firstLsn }: Cluster): InstanceSettings {
+function instanceSettings({
+  config,
+  defaultDatabase,
+  replicas,
+  firstLsn: initialLsn,
+}: Cluster): InstanceSettings {
   const { engine, vcpus, undoEntries, allocationLimit, pgclRule, cachePages, pagesPerGroup } =
     config;
   const { hostsPerZone, detection, mutations, replicaBehindUs, maxGroups } = config;
@@ -26,7 +35,7 @@ function settingsOf({ config, firstDatabase, replicas, firstLsn }: Cluster): Ins
     vcpus,
     undoEntries,
     allocationLimit,
-    pgclRule: mutated(mutations, 'per-record-with-max-scl') ? 'perRecord' : pgclRule,
+    pgclRule: hasMutation(mutations, 'per-record-with-max-scl') ? 'perRecord' : pgclRule,
     cachePages,
     pagesPerGroup,
     hostsPerZone,
@@ -34,25 +43,31 @@ function settingsOf({ config, firstDatabase, replicas, firstLsn }: Cluster): Ins
     mutations,
     replicaBehindUs,
     maxGroups,
-    firstGroups: config.groups,
-    firstLsn,
-    firstDatabase,
-    instances: [WRITER, ...replicas],
+    initialGroups: config.groups,
+    initialLsn,
+    defaultDatabase,
+    instances: [INITIAL_WRITER_ID, ...replicas],
   };
 }
 
 function writerInput(cluster: Cluster): WriterInput {
-  const { config, firstLsn, nextTxn, warm, replicas } = cluster;
+  const { config, firstLsn, nextTxn, warmPages, replicas } = cluster;
   const { groups } = config;
-  const settings = settingsOf(cluster);
+  const settings = instanceSettings(cluster);
   return {
     role: 'writer',
-    id: WRITER,
+    id: INITIAL_WRITER_ID,
     lsn: firstLsn,
     settings,
-    groups: Array.from({ length: groups }, (_, id) => firstSeats(cluster, id, WRITER)),
+    groups: Array.from({ length: groups }, (_, id) =>
+      initialGroupRouting(cluster, id, INITIAL_WRITER_ID),
+    ),
     replicas,
-    db: openDatabase(databaseOptions(settings, groups), { nextTxn, vdl: firstLsn, pages: warm }),
+    db: openDatabase(databaseOptionsFor(settings, groups), {
+      nextTxn,
+      vdl: firstLsn,
+      pages: warmPages,
+    }),
   };
 }
 
@@ -60,15 +75,18 @@ function replicaInput(cluster: Cluster, id: ActorId): ReplicaInput {
   const { config, firstLsn } = cluster;
   // Only the instances that a run starts with have read any pages.
   const isCold =
-    !cluster.replicas.includes(id) && playsBy(config.engine, 'cache survives an engine restart');
-  const warm = isCold ? [] : cluster.warm;
+    !cluster.replicas.includes(id) &&
+    engineHasRule(config.engine, 'cache survives an engine restart');
+  const warmPages = isCold ? [] : cluster.warmPages;
   return {
     role: 'replica',
     id,
-    writer: WRITER,
+    writer: INITIAL_WRITER_ID,
     lsn: firstLsn,
-    settings: settingsOf(cluster),
-    warm,
-    groups: Array.from({ length: config.groups }, (_, group) => firstSeats(cluster, group, id)),
+    settings: instanceSettings(cluster),
+    warmPages,
+    groups: Array.from({ length: config.groups }, (_, group) =>
+      initialGroupRouting(cluster, group, id),
+    ),
   };
 }

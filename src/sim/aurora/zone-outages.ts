@@ -1,18 +1,18 @@
 import type { InterventionResult } from '../engine/model.ts';
-import type { Aurora } from './aurora-happening.ts';
-import { type Network, withItem, without } from './cluster/network.ts';
+import type { AuroraSystem } from './aurora-happening.ts';
+import { type NetworkState, withItem, withoutItem } from './cluster/network.ts';
 import { unavailableZones } from './cluster/zones.ts';
 import type { Act } from './intervention.ts';
-import type { ZoneStatus } from './messages/recovery-messages.ts';
-import { CONTROL, isInstance, zoneOfHost, zoneOfInstance } from './volume/topology.ts';
+import type { ZoneStatusMessage } from './messages/recovery-messages.ts';
+import { CONTROL_PLANE_ID, isInstanceId, zoneOfHost, zoneOfInstance } from './volume/topology.ts';
 
 /** Keeps instances from restarting in a zone that is down, and reports each zone's status to the control plane. */
 export function withZoneOutages(
-  before: Network,
+  before: NetworkState,
   act: Act,
-  reaction: InterventionResult<Aurora>,
-): InterventionResult<Aurora> {
-  const az = act.op === 'restore' && isInstance(act.target) ? zoneOfInstance(act.target) : null;
+  reaction: InterventionResult<AuroraSystem>,
+): InterventionResult<AuroraSystem> {
+  const az = act.op === 'restore' && isInstanceId(act.target) ? zoneOfInstance(act.target) : null;
   if (az !== null && before.outages.includes(az))
     return {
       network: before,
@@ -23,13 +23,17 @@ export function withZoneOutages(
   const network = outages === before.outages ? reaction.network : { ...reaction.network, outages };
   const unavailable = unavailableZones(network);
   if (unavailable.join() === unavailableZones(before).join()) return { ...reaction, network };
-  const message: ZoneStatus = { type: 'ZONE_STATUS', unavailable };
-  return { ...reaction, network, messages: [...reaction.messages, { to: CONTROL, message }] };
+  const message: ZoneStatusMessage = { type: 'ZONE_STATUS', unavailable };
+  return {
+    ...reaction,
+    network,
+    messages: [...reaction.messages, { to: CONTROL_PLANE_ID, message }],
+  };
 }
 
-function outagesAfter(outages: Network['outages'], act: Act): Network['outages'] {
+function outagesAfter(outages: NetworkState['outages'], act: Act): NetworkState['outages'] {
   if (act.op === 'crash-zone') return withItem(outages, act.az);
-  if (act.op === 'restore-zone') return without(outages, act.az);
-  const restoresNode = act.op === 'restore' && !isInstance(act.target);
-  return restoresNode ? without(outages, zoneOfHost(act.target)) : outages;
+  if (act.op === 'restore-zone') return withoutItem(outages, act.az);
+  const restoresNode = act.op === 'restore' && !isInstanceId(act.target);
+  return restoresNode ? withoutItem(outages, zoneOfHost(act.target)) : outages;
 }

@@ -4,24 +4,24 @@ import type { InterventionMessage, SystemTypes } from '../engine/model.ts';
 import type { BaselineIntervention } from './act.ts';
 import type { blockVolumeMachine } from './block-volume.ts';
 import type { clientMachine } from './client.ts';
-import type { loadMachine } from './load.ts';
+import type { loadGeneratorMachine } from './load.ts';
 import type { BaselineNetwork } from './network.ts';
 import type { BaselineNote } from './notes.ts';
-import type { activeMachine } from './server/mysql-chart.ts';
+import type { activeInstanceMachine } from './server/mysql-chart.ts';
 
 /** Every chart of the mirrored database. */
-type Chart =
-  | typeof activeMachine
+type BaselineChart =
+  | typeof activeInstanceMachine
   | typeof blockVolumeMachine
   | typeof clientMachine
-  | typeof loadMachine;
+  | typeof loadGeneratorMachine;
 
 /** The mirrored database as the engine knows it. */
-export interface Baseline extends SystemTypes {
+export interface BaselineSystem extends SystemTypes {
   readonly network: BaselineNetwork;
   readonly intervention: BaselineIntervention;
   readonly note: BaselineNote;
-  readonly message: EventFrom<Chart>['message'] | InterventionMessage<BaselineIntervention>;
+  readonly message: EventFrom<BaselineChart>['message'] | InterventionMessage<BaselineIntervention>;
 }
 
-export type BaselineEvent = SimEvent<Baseline>;
+export type BaselineEvent = SimEvent<BaselineSystem>;

@@ -4,13 +4,13 @@ import { DEFAULT_LAYOUT, DEFAULT_VOLUME } from '../database/volume.ts';
 import { seconds } from '../engine/time.ts';
 import { Timeline } from '../engine/timeline.ts';
 import type { BaselineAct } from './act.ts';
-import { baselineModel } from './baseline.ts';
-import type { Baseline } from './baseline-happening.ts';
+import { createBaselineModel } from './baseline.ts';
+import type { BaselineSystem } from './baseline-happening.ts';
 import { BASELINE_DEFAULTS, type BaselineConfig } from './config.ts';
 import type { BaselineNote, BaselineNoteOf, BaselineNoteType } from './notes.ts';
 
 /** A gentle load of write transactions on the default volume. */
-export const CONFIG: BaselineConfig = {
+export const BASELINE_TEST_CONFIG: BaselineConfig = {
   comparing: { collated: true },
   byManual: true,
   source: 'sql',
@@ -32,26 +32,30 @@ export const CONFIG: BaselineConfig = {
   volume: DEFAULT_VOLUME,
 };
 
-export type BaselineTimeline = Timeline<Baseline>;
+export type BaselineTimeline = Timeline<BaselineSystem>;
 
 /** A run of the mirrored database with acts at given times. */
-export const timelineOf = (
-  changes: Partial<BaselineConfig>,
+export const createBaselineTimeline = (
+  overrides: Partial<BaselineConfig>,
   acts: readonly (readonly [atUs: number, act: BaselineAct])[] = [],
   seed = 7,
 ): BaselineTimeline =>
   new Timeline(
-    baselineModel({ ...CONFIG, ...changes }),
+    createBaselineModel({ ...BASELINE_TEST_CONFIG, ...overrides }),
     seed,
     acts.map(([timeUs, act]) => ({ at: { timeUs, n: 0 }, act })),
   );
 
 /** Every note until a time, with when it was made. */
-export function* notesOf(
+export function* notesUntil(
   timeline: BaselineTimeline,
   untilUs: number,
 ): Generator<readonly [BaselineNote, number]> {
-  for (let at = timeline.nextUs(); at !== null && at <= untilUs; at = timeline.nextUs()) {
+  for (
+    let nextUs = timeline.nextUs();
+    nextUs !== null && nextUs <= untilUs;
+    nextUs = timeline.nextUs()
+  ) {
     const event = timeline.stepForward();
     if (event === null) return;
     for (const note of event.notes) yield [note, event.timeUs];
@@ -59,23 +63,23 @@ export function* notesOf(
 }
 
 /** Whether a note is of a type that is known only when the test runs. */
-export const isOf = <T extends BaselineNoteType>(
+export const isNoteOfType = <T extends BaselineNoteType>(
   note: BaselineNote,
   type: T,
 ): note is BaselineNoteOf<T> => note.type === type;
 
 /** The notes of one type until a time. */
-export const only = <T extends BaselineNoteType>(
+export const notesOfType = <T extends BaselineNoteType>(
   timeline: BaselineTimeline,
   untilUs: number,
   type: T,
 ): readonly (BaselineNoteOf<T> & { readonly atUs: number })[] =>
-  [...notesOf(timeline, untilUs)].flatMap(([note, atUs]) =>
-    isOf(note, type) ? [{ ...note, atUs }] : [],
+  [...notesUntil(timeline, untilUs)].flatMap(([note, atUs]) =>
+    isNoteOfType(note, type) ? [{ ...note, atUs }] : [],
   );
 
 /** The value at a rank given in thousandths. */
-export function at(sorted: readonly number[], permille: number): number {
+export function valueAtPermille(sorted: readonly number[], permille: number): number {
   return sorted[Math.floor((sorted.length * permille) / 1_000)] ?? 0;
 }
 

@@ -13,82 +13,98 @@ import type {
 } from '../engine/model.ts';
 import { signal } from '../engine/signal.ts';
 import type { BaselineAct } from './act.ts';
-import type { Baseline } from './baseline-happening.ts';
+import type { BaselineSystem } from './baseline-happening.ts';
 import { type BlockVolumeInput, blockVolumeMachine } from './block-volume.ts';
-import { emptyStore } from './blocks.ts';
-import { clientMachine, newClient } from './client.ts';
+import { emptyVolumeContents } from './blocks.ts';
+import { clientMachine, createMysqlClient } from './client.ts';
 import type { BaselineConfig } from './config.ts';
-import { type Load, loadMachine } from './load.ts';
-import type { Burst, ReadOnce, SetWorkload, Submit } from './messages.ts';
-import { type BaselineNetwork, type Cast, transmit, workUs } from './network.ts';
+import { type LoadGenerator, loadGeneratorMachine } from './load.ts';
+import type {
+  ReadOnceMessage,
+  SetWorkloadMessage,
+  SubmitStatementsMessage,
+  WriteBurstMessage,
+} from './messages.ts';
 import {
-  INSTANCES,
-  LOAD,
-  MIRRORS,
-  membersOf,
-  peerOf,
-  placeOf,
-  VOLUMES,
+  type BaselineNetwork,
+  type BaselineSetup,
+  sampleWorkDurationUs,
+  transmitMessage,
+} from './network.ts';
+import {
+  actorsInZone,
+  INSTANCE_IDS,
+  LOAD_GENERATOR_ID,
+  locateActor,
+  MIRROR_IDS,
+  peerInstanceOf,
+  VOLUME_IDS,
   type Zone,
 } from './places.ts';
-import { type Mysql, NO_COUNTERS, newMemory } from './server/mysql.ts';
-import { activeMachine, standbyMachine } from './server/mysql-chart.ts';
+import { createInstanceMemory, type MysqlInstance, ZERO_COUNTERS } from './server/mysql.ts';
+import { activeInstanceMachine, standbyInstanceMachine } from './server/mysql-chart.ts';
 
 /** Mirrored MySQL over EBS (SIGMOD'17 §3.1), as a model for the same engine. */
-export function baselineModel(config: BaselineConfig): SystemModel<Baseline> {
+export function createBaselineModel(config: BaselineConfig): SystemModel<BaselineSystem> {
   const { groups, pagesPerGroup, volume, workload, comparing } = config;
   const boot = bootstrapVolume(volume, { groups, pagesPerGroup }, comparing);
-  const cast: Cast = { config, boot };
-  const begin: SetWorkload = { type: 'SET_WORKLOAD', workload };
+  const setup: BaselineSetup = { config, boot };
+  const startWorkload: SetWorkloadMessage = { type: 'SET_WORKLOAD', workload };
   return {
-    network: { cast, slow: [] },
+    network: { setup, slowActors: [] },
     initialMessages: [
-      { to: LOAD, message: begin },
-      { to: INSTANCES.A, message: signal('BEAT') },
+      { to: LOAD_GENERATOR_ID, message: startWorkload },
+      { to: INSTANCE_IDS.A, message: signal('BEAT') },
     ],
-    actorSpec: (id) => birthOf(cast, id),
-    transmit,
-    sampleLatency: (table, actor, now, random) => workUs(now, table, actor, random),
-    applyIntervention: (now, { act }) => reactTo(now, act),
+    actorSpec: (id) => baselineActorSpec(setup, id),
+    transmit: transmitMessage,
+    sampleLatency: (table, actor, now, random) => sampleWorkDurationUs(now, table, actor, random),
+    applyIntervention: (now, { act }) => applyAct(now, act),
   };
 }
 
 /** The machine of an actor and what its first context is made from. */
-export function birthOf({ config, boot }: Cast, id: ActorId): ActorSpec {
-  const { zone, role } = placeOf(id);
+export function baselineActorSpec({ config, boot }: BaselineSetup, id: ActorId): ActorSpec {
+  const { zone, role } = locateActor(id);
   if (zone !== null && role === 'volume')
-    return { machine: blockVolumeMachine, input: volumeInput(config, boot, zone, id) };
+    return { machine: blockVolumeMachine, input: initialVolumeInput(config, boot, zone, id) };
   if (zone !== null) {
-    const machine = id === INSTANCES.A ? activeMachine : standbyMachine;
-    return { machine, input: instanceInput(config, boot, zone) };
+    const machine = id === INSTANCE_IDS.A ? activeInstanceMachine : standbyInstanceMachine;
+    return { machine, input: initialInstanceState(config, boot, zone) };
   }
-  if (id === LOAD) return { machine: loadMachine, input: loadInput(config) };
-  return { machine: clientMachine, input: newClient(id, sessionOfClient(id)) };
+  if (id === LOAD_GENERATOR_ID)
+    return { machine: loadGeneratorMachine, input: initialLoadGenerator(config) };
+  return { machine: clientMachine, input: createMysqlClient(id, sessionOfClient(id)) };
 }
 
-function volumeInput(
+function initialVolumeInput(
   { iops, bytesPerSecond }: BaselineConfig,
   boot: InitialVolume,
   zone: Zone,
   id: ActorId,
 ): BlockVolumeInput {
   const pages = new Map(boot.pages.map((page) => [page.no, page]));
-  const primary = id === VOLUMES[zone];
+  const isPrimary = id === VOLUME_IDS[zone];
   return {
     id,
-    owner: primary ? INSTANCES[zone] : VOLUMES[zone],
-    mirror: primary ? MIRRORS[zone] : null,
+    owner: isPrimary ? INSTANCE_IDS[zone] : VOLUME_IDS[zone],
+    mirror: isPrimary ? MIRROR_IDS[zone] : null,
     iops,
     bytesPerSecond,
-    initial: pages,
-    store: emptyStore(boot.nextLsn - 1),
+    initialPages: pages,
+    store: emptyVolumeContents(boot.nextLsn - 1),
   };
 }
 
-function instanceInput(config: BaselineConfig, boot: InitialVolume, zone: Zone): Mysql {
+function initialInstanceState(
+  config: BaselineConfig,
+  boot: InitialVolume,
+  zone: Zone,
+): MysqlInstance {
   const { groups, pagesPerGroup, cachePages, undoEntries, undoLimit, byManual } = config;
-  const { logRecords, flushEveryUs, flushPages, takeOverUs, giveUpUs } = config;
-  const id = INSTANCES[zone];
+  const { logCapacity, flushEveryUs, flushBatchPages, failoverTimeoutUs, standbyTimeoutUs } =
+    config;
+  const id = INSTANCE_IDS[zone];
   const lsn = boot.nextLsn - 1;
   const options = {
     groups,
@@ -98,25 +114,25 @@ function instanceInput(config: BaselineConfig, boot: InitialVolume, zone: Zone):
     undoLimit,
     byManual,
   };
-  const pages = warmPages(config, boot.pages);
+  const pages = initialCachePages(config, boot.pages);
   const db = openDatabase(options, { nextTxn: boot.nextTxn, vdl: lsn, pages });
   return {
-    ...newMemory(db, lsn),
+    ...createInstanceMemory(db, lsn),
     setup: {
       id,
-      peer: peerOf(id),
-      volume: VOLUMES[zone],
+      peer: peerInstanceOf(id),
+      volume: VOLUME_IDS[zone],
       groups,
       pagesPerGroup,
       cachePages,
       undoEntries,
       undoLimit,
       byManual,
-      logRecords,
+      logCapacity,
       flushEveryUs,
-      flushPages,
-      takeOverUs,
-      giveUpUs,
+      flushBatchPages,
+      failoverTimeoutUs,
+      standbyTimeoutUs,
       binlog: config.source === 'sql',
       firstDatabase: config.volume.databases[0]?.name ?? null,
     },
@@ -125,22 +141,22 @@ function instanceInput(config: BaselineConfig, boot: InitialVolume, zone: Zone):
     standby: 'in sync',
     unconfirmed: [],
     nextIo: 1,
-    counters: NO_COUNTERS,
+    counters: ZERO_COUNTERS,
   };
 }
 
 /** What the cache holds at the start: the catalogue, undo and inner pages, then leaves, as on the other side. */
-function warmPages(config: BaselineConfig, written: readonly Page[]): readonly Page[] {
-  const pagesByNo = new Map(written.map((page) => [page.no, page]));
+function initialCachePages(config: BaselineConfig, bootPages: readonly Page[]): readonly Page[] {
+  const pagesByNo = new Map(bootPages.map((page) => [page.no, page]));
   const fixed: PageNo[] = [CATALOG_PAGE];
   for (let group = 0; group < Math.min(config.groups, config.cachePages); group++)
     fixed.push(undoPageOf(config, group, 0));
-  const ofKind = (kind: Page['body']['kind']) => written.filter(({ body }) => body.kind === kind);
+  const ofKind = (kind: Page['body']['kind']) => bootPages.filter(({ body }) => body.kind === kind);
   const first = fixed.map((no) => pagesByNo.get(no) ?? emptyPage(no));
   return [...first, ...ofKind('branch'), ...ofKind('leaf')].slice(0, config.cachePages);
 }
 
-function loadInput({ workload, source, connections }: BaselineConfig): Load {
+function initialLoadGenerator({ workload, source, connections }: BaselineConfig): LoadGenerator {
   return {
     workload: { ...workload, on: false },
     source,
@@ -150,66 +166,75 @@ function loadInput({ workload, source, connections }: BaselineConfig): Load {
 }
 
 /** What an act does at once. */
-function reactTo(network: BaselineNetwork, act: BaselineAct): InterventionResult<Baseline> {
+function applyAct(network: BaselineNetwork, act: BaselineAct): InterventionResult<BaselineSystem> {
   switch (act.op) {
     case 'crash':
-      return posted(network, [{ to: act.target, message: signal('CRASH') }]);
+      return reactionWithMessages(network, [{ to: act.target, message: signal('CRASH') }]);
     case 'restore':
-      return posted(healed(network, [act.target]), [
+      return reactionWithMessages(clearSlowActors(network, [act.target]), [
         { to: act.target, message: signal('RESTORE') },
       ]);
     case 'crash-zone':
     case 'restore-zone':
-      return zone(network, act.az, act.op === 'crash-zone');
+      return crashOrRestoreZone(network, act.az, act.op === 'crash-zone');
     case 'slow': {
-      const others = network.slow.filter((id) => id !== act.target);
-      const slow = act.on ? [...others, act.target] : others;
+      const others = network.slowActors.filter((id) => id !== act.target);
+      const slowActors = act.on ? [...others, act.target] : others;
       const message = signal(act.on ? 'SLOW' : 'NORMAL');
-      return posted({ cast: network.cast, slow }, [{ to: act.target, message }]);
+      return reactionWithMessages({ setup: network.setup, slowActors }, [
+        { to: act.target, message },
+      ]);
     }
     case 'sql': {
       const { session, statements, text } = act;
-      const submit: Submit = { type: 'SUBMIT', statements, text };
-      return posted(network, [{ to: clientOfSession(session), message: submit }]);
+      const submit: SubmitStatementsMessage = { type: 'SUBMIT', statements, text };
+      return reactionWithMessages(network, [{ to: clientOfSession(session), message: submit }]);
     }
     case 'write': {
-      const burst: Burst = { type: 'BURST', count: act.count };
-      return posted(network, [{ to: LOAD, message: burst }]);
+      const burst: WriteBurstMessage = { type: 'BURST', count: act.count };
+      return reactionWithMessages(network, [{ to: LOAD_GENERATOR_ID, message: burst }]);
     }
     case 'read': {
-      const read: ReadOnce = { type: 'READ_ONCE' };
-      return posted(network, [{ to: LOAD, message: read }]);
+      const read: ReadOnceMessage = { type: 'READ_ONCE' };
+      return reactionWithMessages(network, [{ to: LOAD_GENERATOR_ID, message: read }]);
     }
     case 'workload': {
-      const set: SetWorkload = { type: 'SET_WORKLOAD', workload: act.workload };
-      return posted(network, [{ to: LOAD, message: set }]);
+      const set: SetWorkloadMessage = { type: 'SET_WORKLOAD', workload: act.workload };
+      return reactionWithMessages(network, [{ to: LOAD_GENERATOR_ID, message: set }]);
     }
   }
 }
 
 /** What is brought back comes back at its own speed. */
-const healed = ({ cast, slow }: BaselineNetwork, back: readonly ActorId[]): BaselineNetwork => ({
-  cast,
-  slow: slow.filter((id) => !back.includes(id)),
+const clearSlowActors = (
+  { setup, slowActors }: BaselineNetwork,
+  restored: readonly ActorId[],
+): BaselineNetwork => ({
+  setup,
+  slowActors: slowActors.filter((id) => !restored.includes(id)),
 });
 
-const posted = (
+const reactionWithMessages = (
   network: BaselineNetwork,
   messages: readonly ExternalMessage[],
-): InterventionResult<Baseline> => ({
+): InterventionResult<BaselineSystem> => ({
   network,
   messages,
   notes: [],
 });
 
 /** A whole zone: instance, volume and mirror. Volumes come back before who reads them. */
-function zone(network: BaselineNetwork, az: Zone, down: boolean): InterventionResult<Baseline> {
-  const members = membersOf(az);
-  const message = signal(down ? 'CRASH' : 'RESTORE');
-  const order = down ? members : members.toReversed();
+function crashOrRestoreZone(
+  network: BaselineNetwork,
+  az: Zone,
+  isCrash: boolean,
+): InterventionResult<BaselineSystem> {
+  const members = actorsInZone(az);
+  const message = signal(isCrash ? 'CRASH' : 'RESTORE');
+  const order = isCrash ? members : members.toReversed();
   return {
-    network: down ? network : healed(network, members),
+    network: isCrash ? network : clearSlowActors(network, members),
     messages: order.map((to) => ({ to, message })),
-    notes: [{ type: 'zone', az, state: down ? 'down' : 'restored' }],
+    notes: [{ type: 'zone', az, state: isCrash ? 'down' : 'restored' }],
   };
 }

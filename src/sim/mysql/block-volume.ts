@@ -15,23 +15,29 @@ import {
 } from '../engine/effect.ts';
 import { type Signal, type SignalDelivery, signal } from '../engine/signal.ts';
 import type { Micros } from '../engine/time.ts';
-import { bytesOf, iosOf, type Store, type VolumeBlock, written } from './blocks.ts';
+import {
+  applyBlockWrite,
+  blockBytes,
+  ioCountForBytes,
+  type VolumeBlock,
+  type VolumeContents,
+} from './blocks.ts';
 import type {
-  AllRead,
-  LogRead,
-  MirrorBlock,
-  Mirrored,
-  PageRead,
-  Reading,
-  ReadVolume,
-  WriteBlock,
-  Written,
+  FullReadReply,
+  LogReadReply,
+  MirrorBlockAck,
+  MirrorBlockRequest,
+  PageReadReply,
+  VolumeReadRequest,
+  VolumeReadTarget,
+  WriteBlockAck,
+  WriteBlockRequest,
 } from './messages.ts';
-import { note } from './notes.ts';
+import { noteEffect } from './notes.ts';
 
-type Job =
+type IoJob =
   | { readonly kind: 'write'; readonly io: number; readonly block: VolumeBlock }
-  | { readonly kind: 'read'; readonly what: Reading };
+  | { readonly kind: 'read'; readonly request: VolumeReadTarget };
 
 /** One block volume (or the mirror of one): what is on it, and what waits for its bandwidth. */
 export interface BlockVolume {
@@ -43,9 +49,9 @@ export interface BlockVolume {
   readonly iops: number;
   readonly bytesPerSecond: number;
   /** Pages that had content at the start and have not been written since. */
-  readonly initial: ReadonlyMap<PageNo, Page>;
-  readonly store: Store;
-  readonly queue: readonly Job[];
+  readonly initialPages: ReadonlyMap<PageNo, Page>;
+  readonly store: VolumeContents;
+  readonly queue: readonly IoJob[];
   /** The bandwidth is taken up to here. */
   readonly busyUntilUs: Micros;
   /** Blocks that are here but not on the mirror yet. */
@@ -57,12 +63,12 @@ export interface BlockVolume {
 
 export type BlockVolumeInput = Omit<BlockVolume, 'queue' | 'busyUntilUs' | 'unmirrored'>;
 
-const TIMER = 'bandwidth';
+const BANDWIDTH_TIMER = 'bandwidth';
 
 /** Written out: a spread costs V8 twenty times as much. */
 const volumeWith = (
   volume: BlockVolume,
-  store: Store,
+  store: VolumeContents,
   queue: BlockVolume['queue'],
   busyUntilUs: Micros,
   unmirrored: BlockVolume['unmirrored'],
@@ -72,7 +78,7 @@ const volumeWith = (
   mirror: volume.mirror,
   iops: volume.iops,
   bytesPerSecond: volume.bytesPerSecond,
-  initial: volume.initial,
+  initialPages: volume.initialPages,
   store,
   queue,
   busyUntilUs,
@@ -80,71 +86,71 @@ const volumeWith = (
 });
 
 /** How long a job takes up the volume: latency is the hop's, this is bandwidth (protocol choice). */
-function occupancyUs({ iops, bytesPerSecond }: BlockVolume, job: Job): Micros {
-  const bytes = job.kind === 'write' ? bytesOf(job.block) : 0;
-  const byCount = Math.ceil((iosOf(bytes) * 1_000_000) / iops);
+function occupancyUs({ iops, bytesPerSecond }: BlockVolume, job: IoJob): Micros {
+  const bytes = job.kind === 'write' ? blockBytes(job.block) : 0;
+  const byCount = Math.ceil((ioCountForBytes(bytes) * 1_000_000) / iops);
   return Math.max(byCount, Math.ceil((bytes * 1_000_000) / bytesPerSecond));
 }
 
 /** A job is done at once while there is bandwidth, and otherwise in its turn. */
-function taken(volume: BlockVolume, job: Job, atUs: Micros): RuleResult<BlockVolume> {
+function submitJob(volume: BlockVolume, job: IoJob, atUs: Micros): RuleResult<BlockVolume> {
   const { store, queue, busyUntilUs, unmirrored } = volume;
-  if (queue.length === 0 && busyUntilUs <= atUs) return done(volume, job, atUs);
+  if (queue.length === 0 && busyUntilUs <= atUs) return runJob(volume, job, atUs);
   const waiting = volumeWith(volume, store, [...queue, job], busyUntilUs, unmirrored);
   if (queue.length > 0) return [waiting, NO_EFFECTS];
-  return [waiting, [arm(TIMER, busyUntilUs - atUs, signal('BANDWIDTH'))]];
+  return [waiting, [arm(BANDWIDTH_TIMER, busyUntilUs - atUs, signal('BANDWIDTH'))]];
 }
 
 /** Bandwidth is free again: the next in the queue, and the turn after it. */
-function next(
+function runNextJob(
   volume: BlockVolume,
   { atUs }: Delivery<Signal<'BANDWIDTH'>>,
 ): RuleResult<BlockVolume> {
   const [job, ...queue] = volume.queue;
   if (job === undefined) return [volume, NO_EFFECTS];
   const { store, busyUntilUs, unmirrored } = volume;
-  const shorter = volumeWith(volume, store, queue, busyUntilUs, unmirrored);
-  const [after, effects] = done(shorter, job, atUs);
+  const dequeued = volumeWith(volume, store, queue, busyUntilUs, unmirrored);
+  const [after, effects] = runJob(dequeued, job, atUs);
   if (queue.length === 0) return [after, effects];
-  const turn = arm(TIMER, after.busyUntilUs - atUs, signal('BANDWIDTH'));
-  return [after, [...effects, turn]];
+  const timer = arm(BANDWIDTH_TIMER, after.busyUntilUs - atUs, signal('BANDWIDTH'));
+  return [after, [...effects, timer]];
 }
 
-function done(volume: BlockVolume, job: Job, atUs: Micros): RuleResult<BlockVolume> {
+function runJob(volume: BlockVolume, job: IoJob, atUs: Micros): RuleResult<BlockVolume> {
   const busyUntilUs = atUs + occupancyUs(volume, job);
   const { queue, unmirrored } = volume;
   if (job.kind === 'read') {
     const after = volumeWith(volume, volume.store, queue, busyUntilUs, unmirrored);
-    return [after, [send(volume.owner, buildReadReply(volume, job.what))]];
+    return [after, [send(volume.owner, buildReadReply(volume, job.request))]];
   }
   const { io, block } = job;
-  const bytes = bytesOf(block);
-  const stored = note({
+  const bytes = blockBytes(block);
+  const storedNote = noteEffect({
     type: 'block-stored',
     volume: volume.id,
     block: block.kind,
     bytes,
-    ios: iosOf(bytes),
+    ios: ioCountForBytes(bytes),
   });
-  const store = written(volume.store, block);
+  const store = applyBlockWrite(volume.store, block);
   if (volume.mirror === null) {
-    const mirrored: Mirrored = { type: 'MIRRORED', io };
+    const mirrorAck: MirrorBlockAck = { type: 'MIRRORED', io };
     const after = volumeWith(volume, store, queue, busyUntilUs, unmirrored);
-    return [after, [stored, send(volume.owner, mirrored)]];
+    return [after, [storedNote, send(volume.owner, mirrorAck)]];
   }
   const waiting = put(unmirrored, io, { block, persistedUs: atUs });
-  const onward: MirrorBlock = { type: 'MIRROR_BLOCK', io, block };
+  const mirrorRequest: MirrorBlockRequest = { type: 'MIRROR_BLOCK', io, block };
   const after = volumeWith(volume, store, queue, busyUntilUs, waiting);
-  return [after, [stored, send(volume.mirror, onward)]];
+  return [after, [storedNote, send(volume.mirror, mirrorRequest)]];
 }
 
 function buildReadReply(
-  { store, initial }: BlockVolume,
-  what: Reading,
-): PageRead | LogRead | AllRead {
-  switch (what.kind) {
+  { store, initialPages }: BlockVolume,
+  request: VolumeReadTarget,
+): PageReadReply | LogReadReply | FullReadReply {
+  switch (request.kind) {
     case 'page':
-      return { type: 'PAGE_READ', page: pageOn(store, initial, what.page) };
+      return { type: 'PAGE_READ', page: storedPage(store, initialPages, request.page) };
     case 'log':
       return { type: 'LOG_READ', checkpoint: store.checkpoint, records: store.log.slice(0) };
     case 'all':
@@ -152,30 +158,33 @@ function buildReadReply(
   }
 }
 
-const pageOn = ({ pages }: Store, initial: BlockVolume['initial'], no: PageNo): Page =>
-  get(pages, no) ?? initial.get(no) ?? emptyPage(no);
+const storedPage = (
+  { pages }: VolumeContents,
+  initial: BlockVolume['initialPages'],
+  no: PageNo,
+): Page => get(pages, no) ?? initial.get(no) ?? emptyPage(no);
 
-const write = (
+const onWrite = (
   volume: BlockVolume,
-  { message, atUs }: Delivery<WriteBlock | MirrorBlock>,
+  { message, atUs }: Delivery<WriteBlockRequest | MirrorBlockRequest>,
 ): RuleResult<BlockVolume> =>
-  taken(volume, { kind: 'write', io: message.io, block: message.block }, atUs);
+  submitJob(volume, { kind: 'write', io: message.io, block: message.block }, atUs);
 
-const read = (
+const onRead = (
   volume: BlockVolume,
-  { message, atUs }: Delivery<ReadVolume>,
-): RuleResult<BlockVolume> => taken(volume, { kind: 'read', what: message.what }, atUs);
+  { message, atUs }: Delivery<VolumeReadRequest>,
+): RuleResult<BlockVolume> => submitJob(volume, { kind: 'read', request: message.what }, atUs);
 
 /** The mirror has the block too: only now the instance is told (SIGMOD'17 §3.1: steps 1 and 2). */
-function mirrored(
+function onMirrored(
   volume: BlockVolume,
-  { message, atUs }: Delivery<Mirrored>,
+  { message, atUs }: Delivery<MirrorBlockAck>,
 ): RuleResult<BlockVolume> {
   const { io } = message;
   const waiting = get(volume.unmirrored, io);
   if (waiting === undefined) return [volume, NO_EFFECTS];
   const { store, queue, busyUntilUs, unmirrored } = volume;
-  const ack: Written = {
+  const ack: WriteBlockAck = {
     type: 'WRITTEN',
     io,
     persistedUs: waiting.persistedUs,
@@ -186,34 +195,37 @@ function mirrored(
 }
 
 /** Power lost: what waited for bandwidth is gone; what is stored stays. */
-function crash(volume: BlockVolume): RuleResult<BlockVolume> {
+function onCrash(volume: BlockVolume): RuleResult<BlockVolume> {
   const { store, unmirrored } = volume;
   return [volumeWith(volume, store, [], 0, unmirrored), [disarm('*')]];
 }
 
 /** Back: whoever writes here repeats what was not answered, and so does this volume to its mirror. */
-const restore = (volume: BlockVolume): RuleResult<BlockVolume> => [
+const onRestore = (volume: BlockVolume): RuleResult<BlockVolume> => [
   volume,
-  [send(volume.owner, signal('VOLUME_UP')), ...repeated(volume)],
+  [send(volume.owner, signal('VOLUME_UP')), ...resendUnmirrored(volume)],
 ];
 
 /** The mirror is back: it is sent what it has not confirmed. */
-const repeat = (volume: BlockVolume): RuleResult<BlockVolume> => [volume, repeated(volume)];
+const onMirrorUp = (volume: BlockVolume): RuleResult<BlockVolume> => [
+  volume,
+  resendUnmirrored(volume),
+];
 
-function repeated({ mirror, unmirrored }: BlockVolume): readonly Effect[] {
+function resendUnmirrored({ mirror, unmirrored }: BlockVolume): readonly Effect[] {
   const effects: Effect[] = [];
   forEachEntry(unmirrored, (io, { block }) => {
-    const onward: MirrorBlock = { type: 'MIRROR_BLOCK', io, block };
-    if (mirror !== null) effects.push(send(mirror, onward));
+    const mirrorRequest: MirrorBlockRequest = { type: 'MIRROR_BLOCK', io, block };
+    if (mirror !== null) effects.push(send(mirror, mirrorRequest));
   });
   return effects;
 }
 
 type BlockVolumeEvent =
-  | Delivery<WriteBlock>
-  | Delivery<MirrorBlock>
-  | Delivery<Mirrored>
-  | Delivery<ReadVolume>
+  | Delivery<WriteBlockRequest>
+  | Delivery<MirrorBlockRequest>
+  | Delivery<MirrorBlockAck>
+  | Delivery<VolumeReadRequest>
   | SignalDelivery<'BANDWIDTH' | 'VOLUME_UP' | 'CRASH' | 'RESTORE' | 'SLOW' | 'NORMAL'>;
 
 /** A block volume: serving at its speed, or down. It never votes: each one must take every write. */
@@ -228,19 +240,19 @@ export const blockVolumeMachine = setup({
     up: {
       initial: 'normal',
       on: {
-        WRITE_BLOCK: { actions: ruleAction(write) },
-        MIRROR_BLOCK: { actions: ruleAction(write) },
-        MIRRORED: { actions: ruleAction(mirrored) },
-        READ_VOLUME: { actions: ruleAction(read) },
-        BANDWIDTH: { actions: ruleAction(next) },
-        VOLUME_UP: { actions: ruleAction(repeat) },
-        CRASH: { target: 'down', actions: ruleAction(crash) },
+        WRITE_BLOCK: { actions: ruleAction(onWrite) },
+        MIRROR_BLOCK: { actions: ruleAction(onWrite) },
+        MIRRORED: { actions: ruleAction(onMirrored) },
+        READ_VOLUME: { actions: ruleAction(onRead) },
+        BANDWIDTH: { actions: ruleAction(runNextJob) },
+        VOLUME_UP: { actions: ruleAction(onMirrorUp) },
+        CRASH: { target: 'down', actions: ruleAction(onCrash) },
       },
       states: {
         normal: { on: { SLOW: { target: 'slow' } } },
         slow: { on: { NORMAL: { target: 'normal' }, RESTORE: { target: 'normal' } } },
       },
     },
-    down: { on: { RESTORE: { target: 'up', actions: ruleAction(restore) } } },
+    down: { on: { RESTORE: { target: 'up', actions: ruleAction(onRestore) } } },
   },
 });

@@ -21,12 +21,12 @@ export type VolumeBlock =
   /** Marks all there is as out of date, before a copy. */
   | { readonly kind: 'erase' }
   /** A whole volume, for a standby that has missed writes. */
-  | { readonly kind: 'copy'; readonly store: Store };
+  | { readonly kind: 'copy'; readonly store: VolumeContents };
 
 export type BlockKind = VolumeBlock['kind'];
 
 /** What is on a volume. Blocks share structure with the instance that wrote them. */
-export interface Store {
+export interface VolumeContents {
   readonly pages: SortedMap<PageNo, Page>;
   /** Redo above the checkpoint. */
   readonly log: AppendLog<RecordWithLsn>;
@@ -34,7 +34,7 @@ export interface Store {
 }
 
 /** A volume that holds nothing above its first checkpoint. */
-export const emptyStore = (checkpoint: Lsn): Store => ({
+export const emptyVolumeContents = (checkpoint: Lsn): VolumeContents => ({
   pages: null,
   log: AppendLog.empty(),
   checkpoint,
@@ -45,17 +45,17 @@ const SECTOR_BYTES = 512;
 /** A definition file takes two pages of a file system. */
 const METADATA_BYTES = 8_192;
 /** A larger request counts, and takes, as several (what a block volume calls one I/O). */
-const LARGEST_IO_BYTES = 262_144;
+const MAX_IO_BYTES = 262_144;
 
-const inSectors = (bytes: number): number => Math.ceil(bytes / SECTOR_BYTES) * SECTOR_BYTES;
+const roundUpToSectors = (bytes: number): number => Math.ceil(bytes / SECTOR_BYTES) * SECTOR_BYTES;
 
 /** Nominal bytes of a block on its way to a volume. */
-export function bytesOf(block: VolumeBlock): number {
+export function blockBytes(block: VolumeBlock): number {
   switch (block.kind) {
     case 'redo':
-      return inSectors(block.records.reduce((sum, { delta }) => sum + deltaBytes(delta), 0));
+      return roundUpToSectors(block.records.reduce((sum, { delta }) => sum + deltaBytes(delta), 0));
     case 'binlog':
-      return inSectors(block.bytes);
+      return roundUpToSectors(block.bytes);
     case 'double-write':
       return block.pages.length * PAGE_BYTES;
     case 'page':
@@ -66,26 +66,27 @@ export function bytesOf(block: VolumeBlock): number {
     case 'metadata':
       return block.files * METADATA_BYTES;
     case 'copy':
-      return sizeOf(block.store) * PAGE_BYTES;
+      return storedPageCount(block.store) * PAGE_BYTES;
   }
 }
 
 /** How many I/Os a volume counts for so many bytes. */
-export const iosOf = (bytes: number): number => Math.max(1, Math.ceil(bytes / LARGEST_IO_BYTES));
+export const ioCountForBytes = (bytes: number): number =>
+  Math.max(1, Math.ceil(bytes / MAX_IO_BYTES));
 
 /** The store after one write. Writing a block again changes nothing, so it may be repeated. */
-export function written(store: Store, block: VolumeBlock): Store {
+export function applyBlockWrite(store: VolumeContents, block: VolumeBlock): VolumeContents {
   switch (block.kind) {
     case 'redo':
-      return appended(store, block.records);
+      return appendRedo(store, block.records);
     case 'page':
       return withPage(store, block.page);
     case 'checkpoint':
-      return checkpointed(store, block.lsn);
+      return applyCheckpoint(store, block.lsn);
     case 'erase':
-      return emptyStore(0);
+      return emptyVolumeContents(0);
     case 'copy':
-      return merged(block.store, store);
+      return mergeResyncCopy(block.store, store);
     case 'binlog':
     case 'double-write':
     case 'metadata':
@@ -93,38 +94,38 @@ export function written(store: Store, block: VolumeBlock): Store {
   }
 }
 
-function appended(store: Store, records: readonly RecordWithLsn[]): Store {
+function appendRedo(store: VolumeContents, records: readonly RecordWithLsn[]): VolumeContents {
   const newest = store.log.last?.lsn ?? store.checkpoint;
   let { log } = store;
   for (const record of records) if (record.lsn > newest) log = log.push(record);
   return { pages: store.pages, log, checkpoint: store.checkpoint };
 }
 
-const withPage = ({ pages, log, checkpoint }: Store, page: Page): Store => ({
+const withPage = ({ pages, log, checkpoint }: VolumeContents, page: Page): VolumeContents => ({
   pages: put(pages, page.no, page),
   log,
   checkpoint,
 });
 
-function checkpointed({ pages, log, checkpoint }: Store, lsn: Lsn): Store {
+function applyCheckpoint({ pages, log, checkpoint }: VolumeContents, lsn: Lsn): VolumeContents {
   if (lsn <= checkpoint) return { pages, log, checkpoint };
   return { pages, log: log.drop(log.firstIndex((record) => record.lsn > lsn)), checkpoint: lsn };
 }
 
 /** A copy brought up to date with what was written here while it was made. */
-function merged(copy: Store, here: Store): Store {
+function mergeResyncCopy(copy: VolumeContents, local: VolumeContents): VolumeContents {
   const newest = copy.log.last?.lsn ?? copy.checkpoint;
-  const later = here.log.slice(here.log.firstIndex(({ lsn }) => lsn > newest));
-  let store = appended(copy, later);
-  forEachEntry(here.pages, (no, page) => {
+  const later = local.log.slice(local.log.firstIndex(({ lsn }) => lsn > newest));
+  let store = appendRedo(copy, later);
+  forEachEntry(local.pages, (no, page) => {
     const existing = get(store.pages, no);
     if (existing === undefined || existing.lsn < page.lsn) store = withPage(store, page);
   });
-  return checkpointed(store, here.checkpoint);
+  return applyCheckpoint(store, local.checkpoint);
 }
 
 /** Pages that have ever been written to the volume. */
-export function sizeOf(store: Store): number {
+export function storedPageCount(store: VolumeContents): number {
   let pages = 0;
   forEachEntry(store.pages, () => {
     pages++;

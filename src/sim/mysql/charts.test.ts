@@ -4,12 +4,17 @@ import type { Statement } from '../database/statements/statement.ts';
 import { createInterpretedDriver } from '../engine/charts/driver.ts';
 import { Timeline } from '../engine/timeline.ts';
 import type { BaselineAct } from './act.ts';
-import { type BaselineTimeline, CONFIG, seconds, timelineOf } from './baseline.testkit.ts';
-import { baselineModel } from './baseline.ts';
+import {
+  BASELINE_TEST_CONFIG,
+  type BaselineTimeline,
+  createBaselineTimeline,
+  seconds,
+} from './baseline.testkit.ts';
+import { createBaselineModel } from './baseline.ts';
 import { blockVolumeMachine } from './block-volume.ts';
 import { clientMachine } from './client.ts';
-import { loadMachine } from './load.ts';
-import { activeMachine, standbyMachine } from './server/mysql-chart.ts';
+import { loadGeneratorMachine } from './load.ts';
+import { activeInstanceMachine, standbyInstanceMachine } from './server/mysql-chart.ts';
 
 /**
  * Every chart, written out: a state, the events it accepts, and where they lead. The runs below take each
@@ -51,11 +56,11 @@ const EXPECTED = [
 ];
 
 const NAMES = new Map<AnyStateMachine, string>([
-  [activeMachine, 'instance'],
-  [standbyMachine, 'instance'],
+  [activeInstanceMachine, 'instance'],
+  [standbyInstanceMachine, 'instance'],
   [blockVolumeMachine, 'volume'],
   [clientMachine, 'client'],
-  [loadMachine, 'load'],
+  [loadGeneratorMachine, 'load'],
 ]);
 
 type Node = {
@@ -145,11 +150,11 @@ const ask = (session: number, times = 1): BaselineAct => ({
 });
 const crash = (target: string): BaselineAct => ({ op: 'crash', target });
 const restore = (target: string): BaselineAct => ({ op: 'restore', target });
-const QUICK = { takeOverUs: 400_000, giveUpUs: 150_000 };
+const QUICK = { failoverTimeoutUs: 400_000, standbyTimeoutUs: 150_000 };
 
 /** Runs that between them go everywhere. */
 const RUNS: readonly (readonly [
-  Parameters<typeof timelineOf>[0],
+  Parameters<typeof createBaselineTimeline>[0],
   readonly (readonly [number, BaselineAct])[],
   number,
 ])[] = [
@@ -234,7 +239,7 @@ const RUNS: readonly (readonly [
   [{ source: 'records', cachePages: 16 }, [], seconds(1)],
   // A statement whose volume never answers.
   [
-    { ...QUICK, giveUpUs: seconds(60) },
+    { ...QUICK, standbyTimeoutUs: seconds(60) },
     [
       [100_000, crash('ebsB')],
       [200_000, { op: 'write', count: 30 }],
@@ -252,16 +257,16 @@ it('the charts are those written out here', () => {
 it('every transition of every chart is taken', () => {
   const taken = new Set<string>();
   for (const [changes, acts, untilUs] of RUNS)
-    for (const each of takenIn(timelineOf(changes, acts), untilUs)) taken.add(each);
+    for (const each of takenIn(createBaselineTimeline(changes, acts), untilUs)) taken.add(each);
   expect(EXPECTED.filter((each) => !taken.has(each))).toEqual([]);
 }, 120_000);
 
 it('the fast driver and XState’s own agree, and a run can be sought', () => {
   for (const [changes, acts] of RUNS.slice(0, 4)) {
     const run = acts.map(([timeUs, act]) => ({ at: { timeUs, n: 0 }, act }));
-    const fast = timelineOf(changes, acts);
+    const fast = createBaselineTimeline(changes, acts);
     const slow = new Timeline(
-      baselineModel({ ...CONFIG, ...changes }),
+      createBaselineModel({ ...BASELINE_TEST_CONFIG, ...changes }),
       7,
       run,
       createInterpretedDriver(),

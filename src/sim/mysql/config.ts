@@ -22,14 +22,14 @@ export interface BaselineConfig {
   readonly iops: number;
   readonly bytesPerSecond: number;
   /** Records the redo log files hold; when they are full, changes wait for a checkpoint. */
-  readonly logRecords: number;
+  readonly logCapacity: number;
   /** How often dirty pages are written in the background, and how many at a time. */
   readonly flushEveryUs: Micros;
-  readonly flushPages: number;
+  readonly flushBatchPages: number;
   /** A standby that hears nothing for so long takes over. */
-  readonly takeOverUs: Micros;
+  readonly failoverTimeoutUs: Micros;
   /** A standby that has not confirmed a write for so long is given up, and writes go on without it. */
-  readonly giveUpUs: Micros;
+  readonly standbyTimeoutUs: Micros;
   readonly workload: WorkloadConfig;
   readonly volume: VolumeSpec;
   /** Values are compared as the cluster beside it does it. */
@@ -43,20 +43,20 @@ export const BASELINE_DEFAULTS = {
   // The paper's comparison ran on volumes with 30,000 provisioned I/Os a second (SIGMOD'17 §6.1).
   iops: 30_000,
   bytesPerSecond: 500_000_000,
-  logRecords: 4_000,
+  logCapacity: 4_000,
   flushEveryUs: 100_000,
-  flushPages: 32,
-  takeOverUs: 30_000_000,
-  giveUpUs: 5_000_000,
+  flushBatchPages: 32,
+  failoverTimeoutUs: 30_000_000,
+  standbyTimeoutUs: 5_000_000,
 } as const satisfies Partial<BaselineConfig>;
 
 /** The service's default before MySQL 8.4, whatever the data (Amazon RDS User Guide, "Size limits on redo logs"). */
-const LOG_BYTES = 256_000_000;
+const REDO_LOG_BYTES = 256_000_000;
 /** What the pages of one group stand for. */
 const GROUP_BYTES = 10_000_000_000;
 /** The mean of what an UPDATE writes: undo (116 bytes), the row (84) and the commit (58). */
-const RECORD_BYTES = 86;
+const MEAN_RECORD_BYTES = 86;
 
 /** That log, made smaller by as much as the data is. */
-export const logRecordsFor = (pagesPerGroup: number): number =>
-  Math.round((LOG_BYTES * pagesPerGroup * PAGE_BYTES) / GROUP_BYTES / RECORD_BYTES);
+export const redoLogCapacityFor = (pagesPerGroup: number): number =>
+  Math.round((REDO_LOG_BYTES * pagesPerGroup * PAGE_BYTES) / GROUP_BYTES / MEAN_RECORD_BYTES);

@@ -1,8 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { BaselineAct } from './act.ts';
-import { at, notesOf, only, seconds, timelineOf } from './baseline.testkit.ts';
+import {
+  createBaselineTimeline,
+  notesOfType,
+  notesUntil,
+  seconds,
+  valueAtPermille,
+} from './baseline.testkit.ts';
 import type { BlockKind } from './blocks.ts';
-import { baselineViewOf } from './view.ts';
+import { buildBaselineView } from './view.ts';
 
 const ONE_AT_A_TIME = {
   on: true,
@@ -13,12 +19,12 @@ const ONE_AT_A_TIME = {
 };
 
 const chainsUs = (
-  changes: Parameters<typeof timelineOf>[0],
+  changes: Parameters<typeof createBaselineTimeline>[0],
   acts: readonly (readonly [number, BaselineAct])[] = [],
   untilUs = seconds(500),
 ): readonly number[] =>
-  only(
-    timelineOf({ source: 'records', workload: ONE_AT_A_TIME, ...changes }, acts),
+  notesOfType(
+    createBaselineTimeline({ source: 'records', workload: ONE_AT_A_TIME, ...changes }, acts),
     untilUs,
     'write-done',
   )
@@ -37,7 +43,7 @@ describe('a write through both mirrors and the standby', () => {
     (_, changes, reference) => {
       const took = chainsUs({ tailUs: 20_000, ...changes });
       expect(took.length).toBeGreaterThan(9_900);
-      const here = [500, 900, 990, 999].map((permille) => at(took, permille));
+      const here = [500, 900, 990, 999].map((permille) => valueAtPermille(took, permille));
       here.forEach((us, i) => {
         // The last of them stands for ten writes in ten thousand.
         expect(Math.abs(us / reference[i]! - 1)).toBeLessThan(i === 3 ? 0.1 : 0.035);
@@ -47,7 +53,7 @@ describe('a write through both mirrors and the standby', () => {
   );
 
   it('does its steps one after the other: each begins where the one before ends', () => {
-    const writes = only(timelineOf({}), seconds(1), 'write-done');
+    const writes = notesOfType(createBaselineTimeline({}), seconds(1), 'write-done');
     expect(writes.length).toBeGreaterThan(100);
     for (const { hops, tookUs, atUs } of writes) {
       expect(hops.map(({ step }) => step)).toEqual([
@@ -69,15 +75,15 @@ describe('a write through both mirrors and the standby', () => {
     'is as slow as its slowest party: %s ten times slower slows every write',
     (target) => {
       const slow = chainsUs({}, [[0, { op: 'slow', target, on: true }]], seconds(30));
-      expect(at(slow, 500)).toBeGreaterThan(2 * 3_790);
+      expect(valueAtPermille(slow, 500)).toBeGreaterThan(2 * 3_790);
     },
     60_000,
   );
 
   it('waits while one of the four volumes is down, and goes on when it is back', () => {
     for (const target of ['ebsA', 'mirrorA', 'ebsB', 'mirrorB']) {
-      const notes = only(
-        timelineOf({}, [
+      const notes = notesOfType(
+        createBaselineTimeline({}, [
           [seconds(1), { op: 'crash', target }],
           [seconds(2), { op: 'restore', target }],
         ]),
@@ -92,7 +98,7 @@ describe('a write through both mirrors and the standby', () => {
 });
 
 it('every kind of block is written, and every byte is counted once', () => {
-  const timeline = timelineOf({}, [
+  const timeline = createBaselineTimeline({}, [
     [
       0,
       {
@@ -112,9 +118,9 @@ it('every kind of block is written, and every byte is counted once', () => {
     ],
   ]);
   const sums = new Map<string, number>();
-  for (const { block, bytes } of only(timeline, seconds(2), 'write-begun'))
+  for (const { block, bytes } of notesOfType(timeline, seconds(2), 'write-begun'))
     sums.set(block, (sums.get(block) ?? 0) + bytes);
-  const { counters } = baselineViewOf(timeline.kernel);
+  const { counters } = buildBaselineView(timeline.kernel);
   expect([...sums.keys()].toSorted()).toEqual([
     'binlog',
     'checkpoint',
@@ -128,7 +134,7 @@ it('every kind of block is written, and every byte is counted once', () => {
 
 it('a page is written in its place only when its double-write is on all four volumes', () => {
   const steps: string[] = [];
-  for (const [note] of notesOf(timelineOf({}), seconds(2))) {
+  for (const [note] of notesUntil(createBaselineTimeline({}), seconds(2))) {
     if (note.type === 'flush-begun') steps.push('flush');
     else if (note.type === 'write-done' && note.block === 'double-write') steps.push('doubled');
     else if (note.type === 'write-begun' && note.block === 'page') steps.push('page');

@@ -20,18 +20,27 @@ import {
 } from '../engine/effect.ts';
 import { type SignalDelivery, signal } from '../engine/signal.ts';
 import type { BaselineConfig } from './config.ts';
-import type { Burst, Raw, ReadOnce, SetWorkload, Submit } from './messages.ts';
-import { INSTANCES } from './places.ts';
+import type {
+  RawWriteMessage,
+  ReadOnceMessage,
+  SetWorkloadMessage,
+  SubmitStatementsMessage,
+  WriteBurstMessage,
+} from './messages.ts';
+import { INSTANCE_IDS } from './places.ts';
 
 /** The application: the same transactions, at the same pace, as the other system is given. */
-export interface Load {
+export interface LoadGenerator {
   readonly workload: WorkloadConfig;
   readonly source: BaselineConfig['source'];
   readonly connections: number;
   readonly count: number;
 }
 
-function setWorkload(load: Load, { message }: Delivery<SetWorkload>): RuleResult<Load> {
+function onSetWorkload(
+  load: LoadGenerator,
+  { message }: Delivery<SetWorkloadMessage>,
+): RuleResult<LoadGenerator> {
   const { workload } = message;
   const { on, perSecond } = workload;
   const effects: Effect[] = [disarm('tick')];
@@ -40,54 +49,70 @@ function setWorkload(load: Load, { message }: Delivery<SetWorkload>): RuleResult
 }
 
 /** One transaction starts, and the next is due after a time around the mean. */
-function tick(load: Load, { random }: SignalDelivery<'TICK'>): RuleResult<Load> {
-  const due = arm('tick', nextTransactionDelay(load.workload), signal('TICK'));
-  return [counted(load, 1), [due, transaction(load, random)]];
+function onTick(
+  load: LoadGenerator,
+  { random }: SignalDelivery<'TICK'>,
+): RuleResult<LoadGenerator> {
+  const timer = arm('tick', nextTransactionDelay(load.workload), signal('TICK'));
+  return [addTransactionCount(load, 1), [timer, startTransaction(load, random)]];
 }
 
-const counted = ({ workload, source, connections, count }: Load, more: number): Load => ({
+const addTransactionCount = (
+  { workload, source, connections, count }: LoadGenerator,
+  added: number,
+): LoadGenerator => ({
   workload,
   source,
   connections,
-  count: count + more,
+  count: count + added,
 });
 
-function transaction(load: Load, random: number): Effect {
+function startTransaction(load: LoadGenerator, random: number): Effect {
   if (load.source === 'records') {
-    const raw: Raw = { type: 'RAW', page: RAW_RECORDS_PAGE };
-    return send(INSTANCES.A, raw);
+    const raw: RawWriteMessage = { type: 'RAW', page: RAW_RECORDS_PAGE };
+    return send(INSTANCE_IDS.A, raw);
   }
-  return submitTo(load, load.count, generateTransaction(load.workload, random));
+  return submitToNextClient(load, load.count, generateTransaction(load.workload, random));
 }
 
-function submitTo(load: Load, turn: number, statements: readonly Statement[]): Effect {
-  const submit: Submit = { type: 'SUBMIT', statements, text: '' };
-  return send(clientOfSession((turn % load.connections) + 1), submit);
+function submitToNextClient(
+  load: LoadGenerator,
+  sequence: number,
+  statements: readonly Statement[],
+): Effect {
+  const submit: SubmitStatementsMessage = { type: 'SUBMIT', statements, text: '' };
+  return send(clientOfSession((sequence % load.connections) + 1), submit);
 }
 
 /** So many write transactions at once, over all connections. */
-function burst(load: Load, { message, random }: Delivery<Burst>): RuleResult<Load> {
+function onBurst(
+  load: LoadGenerator,
+  { message, random }: Delivery<WriteBurstMessage>,
+): RuleResult<LoadGenerator> {
   const effects = generateWriteBurst(load.workload, message.count, random).map((statements, i) =>
-    submitTo(load, load.count + i, statements),
+    submitToNextClient(load, load.count + i, statements),
   );
-  return [counted(load, message.count), effects];
+  return [addTransactionCount(load, message.count), effects];
 }
 
 /** One read of a row. */
-function readOnce(load: Load, { random }: Delivery<ReadOnce>): RuleResult<Load> {
+function onReadOnce(
+  load: LoadGenerator,
+  { random }: Delivery<ReadOnceMessage>,
+): RuleResult<LoadGenerator> {
   const statements = generateTransaction({ ...load.workload, readPermille: 1000 }, random);
-  return [counted(load, 1), [submitTo(load, load.count, statements)]];
+  return [addTransactionCount(load, 1), [submitToNextClient(load, load.count, statements)]];
 }
 
 type LoadEvent =
-  | Delivery<SetWorkload>
-  | Delivery<Burst>
-  | Delivery<ReadOnce>
+  | Delivery<SetWorkloadMessage>
+  | Delivery<WriteBurstMessage>
+  | Delivery<ReadOnceMessage>
   | SignalDelivery<'TICK'>;
 
 /** The application's load: one state, because a tick that is not armed never comes. */
-export const loadMachine = setup({
-  types: {} as { context: Load; events: LoadEvent; input: Load },
+export const loadGeneratorMachine = setup({
+  types: {} as { context: LoadGenerator; events: LoadEvent; input: LoadGenerator },
   actions: protocolActions,
 }).createMachine({
   id: 'application',
@@ -96,10 +121,10 @@ export const loadMachine = setup({
   states: {
     ready: {
       on: {
-        SET_WORKLOAD: { actions: ruleAction(setWorkload) },
-        TICK: { actions: ruleAction(tick) },
-        BURST: { actions: ruleAction(burst) },
-        READ_ONCE: { actions: ruleAction(readOnce) },
+        SET_WORKLOAD: { actions: ruleAction(onSetWorkload) },
+        TICK: { actions: ruleAction(onTick) },
+        BURST: { actions: ruleAction(onBurst) },
+        READ_ONCE: { actions: ruleAction(onReadOnce) },
       },
     },
   },

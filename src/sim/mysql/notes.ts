@@ -5,7 +5,7 @@ import type { BlockKind } from './blocks.ts';
 import type { Zone } from './places.ts';
 
 /** One step of a mirrored write, with its beginning and end. */
-export interface Hop {
+export interface WriteHop {
   readonly step: 'volume' | 'mirror' | 'to standby' | 'standby volume' | 'standby mirror' | 'ack';
   readonly fromUs: Micros;
   readonly toUs: Micros;
@@ -41,7 +41,7 @@ export type BaselineNote =
       readonly io: number;
       readonly block: BlockKind;
       readonly tookUs: Micros;
-      readonly hops: readonly Hop[];
+      readonly hops: readonly WriteHop[];
     }
   // Commit
   | {
@@ -85,4 +85,4 @@ export type BaselineNoteOf<T extends BaselineNoteType> = Extract<
 >;
 
 /** A typed fact for the account of this event. */
-export const note = (fact: BaselineNote): Effect => ({ kind: 'note', note: fact });
+export const noteEffect = (entry: BaselineNote): Effect => ({ kind: 'note', note: entry });

@@ -1,9 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { Statement } from '../database/statements/statement.ts';
 import type { BaselineAct } from './act.ts';
-import { type BaselineTimeline, CONFIG, only, seconds, timelineOf } from './baseline.testkit.ts';
+import {
+  BASELINE_TEST_CONFIG,
+  type BaselineTimeline,
+  createBaselineTimeline,
+  notesOfType,
+  seconds,
+} from './baseline.testkit.ts';
 import type { BaselineConfig } from './config.ts';
-import type { Reply } from './messages.ts';
+import type { QueryReply } from './messages.ts';
 
 const TABLE = { database: 'shop', table: 'orders' } as const;
 const insert = (id: number): Statement => ({
@@ -20,7 +26,7 @@ const everything: Statement = {
   where: [{ column: 'id', is: '<', value: 1_000 }],
   limit: null,
 };
-const QUIET = { ...CONFIG.workload, on: false };
+const QUIET = { ...BASELINE_TEST_CONFIG.workload, on: false };
 const sql = (session: number, statements: readonly Statement[]): BaselineAct => ({
   op: 'sql',
   session,
@@ -32,8 +38,8 @@ const sql = (session: number, statements: readonly Statement[]): BaselineAct => 
 function answersOf(
   timeline: BaselineTimeline,
   untilUs: number,
-): readonly (readonly [string, Reply])[] {
-  const out: (readonly [string, Reply])[] = [];
+): readonly (readonly [string, QueryReply])[] {
+  const out: (readonly [string, QueryReply])[] = [];
   for (let at = timeline.nextUs(); at !== null && at <= untilUs; at = timeline.nextUs()) {
     const event = timeline.stepForward();
     if (event === null) break;
@@ -57,7 +63,7 @@ function insertsAnd(
   // A first try may find out that somebody else is active now.
   const reads = [0, 1].map((n) => [readAtUs + seconds(n), sql(110, [everything])] as const);
   const acts = [...inserts, ...faults, ...reads].toSorted(([a], [b]) => a - b);
-  const timeline = timelineOf({ workload: QUIET, ...changes }, acts);
+  const timeline = createBaselineTimeline({ workload: QUIET, ...changes }, acts);
   const asked = new Map<string, number[]>();
   for (let i = 0; i < count; i++) {
     const client = `you${(i % 4) + 1}`;
@@ -87,12 +93,12 @@ describe('what a client was told is not lost', () => {
     [
       'the loss of zone A and a take-over',
       [[400_000, { op: 'crash-zone', az: 'A' }]],
-      { takeOverUs: 300_000 },
+      { failoverTimeoutUs: 300_000 },
     ],
     [
       'the loss of zone B, given up',
       [[400_000, { op: 'crash-zone', az: 'B' }]],
-      { giveUpUs: 100_000 },
+      { standbyTimeoutUs: 100_000 },
     ],
     [
       'zone B away and back, then zone A lost',
@@ -101,7 +107,7 @@ describe('what a client was told is not lost', () => {
         [350_000, { op: 'restore-zone', az: 'B' }],
         [600_000, { op: 'crash-zone', az: 'A' }],
       ],
-      { giveUpUs: 50_000, takeOverUs: 300_000 },
+      { standbyTimeoutUs: 50_000, failoverTimeoutUs: 300_000 },
     ],
     [
       'a take-over, the old one back, and a take-over the other way',
@@ -110,7 +116,7 @@ describe('what a client was told is not lost', () => {
         [2_500_000, { op: 'restore-zone', az: 'A' }],
         [3_500_000, { op: 'crash-zone', az: 'B' }],
       ],
-      { takeOverUs: 1_500_000 },
+      { failoverTimeoutUs: 1_500_000 },
     ],
     [
       'a crash in the middle of recovery',
@@ -138,7 +144,7 @@ describe('what a client was told is not lost', () => {
 });
 
 it('a transaction that the crash cut off is rolled back', () => {
-  const timeline = timelineOf({ workload: QUIET }, [
+  const timeline = createBaselineTimeline({ workload: QUIET }, [
     [0, sql(101, [{ kind: 'begin' }, insert(1), insert(2)])],
     [100_000, sql(102, [insert(3)])],
     [300_000, { op: 'crash', target: 'mysqlA' }],
@@ -152,11 +158,11 @@ it('a transaction that the crash cut off is rolled back', () => {
 
 /** Commits without a checkpoint for so long, a crash and a restart: what recovery had to do. */
 function recoveryAfter(activeUs: number) {
-  const timeline = timelineOf({ flushEveryUs: seconds(60), logRecords: 1_000_000 }, [
+  const timeline = createBaselineTimeline({ flushEveryUs: seconds(60), logCapacity: 1_000_000 }, [
     [activeUs, { op: 'crash', target: 'mysqlA' }],
     [activeUs + 500_000, { op: 'restore', target: 'mysqlA' }],
   ]);
-  const [recovered] = only(timeline, activeUs + seconds(20), 'recovered');
+  const [recovered] = notesOfType(timeline, activeUs + seconds(20), 'recovered');
   return recovered!;
 }
 
@@ -171,10 +177,10 @@ it('recovery takes as long as there is log since the last checkpoint', () => {
 }, 60_000);
 
 it('a take-over waits for silence, and the new active instance serves the old one’s clients', () => {
-  const timeline = timelineOf({ takeOverUs: seconds(2) }, [
+  const timeline = createBaselineTimeline({ failoverTimeoutUs: seconds(2) }, [
     [seconds(1), { op: 'crash-zone', az: 'A' }],
   ]);
-  const commits = only(timeline, seconds(6), 'commit-returned').map(({ atUs }) => atUs);
+  const commits = notesOfType(timeline, seconds(6), 'commit-returned').map(({ atUs }) => atUs);
   expect(commits.some((atUs) => atUs > seconds(1) + 50_000 && atUs < seconds(3))).toBe(false);
   expect(commits.filter((atUs) => atUs > seconds(4)).length).toBeGreaterThan(100);
 });

@@ -2,13 +2,13 @@ import { forEachEntry, type SortedMap } from '../database/sorted-map.ts';
 import { startMachine } from '../engine/charts/driver.ts';
 import type { ActorId } from '../engine/effect.ts';
 import type { Kernel } from '../engine/kernel/kernel.ts';
-import { birthOf } from './baseline.ts';
-import type { Baseline } from './baseline-happening.ts';
+import { baselineActorSpec } from './baseline.ts';
+import type { BaselineSystem } from './baseline-happening.ts';
 import type { BlockVolume } from './block-volume.ts';
-import { INSTANCES, MIRRORS, VOLUMES, ZONES, type Zone } from './places.ts';
-import type { BaselineCounters, Mysql } from './server/mysql.ts';
+import { INSTANCE_IDS, MIRROR_IDS, VOLUME_IDS, ZONES, type Zone } from './places.ts';
+import type { BaselineCounters, MysqlInstance } from './server/mysql.ts';
 
-export type BaselineWorld = Kernel<Baseline>;
+export type BaselineKernel = Kernel<BaselineSystem>;
 
 /** What may be shown of the mirrored database at one moment: plain data. */
 export interface BaselineView {
@@ -37,45 +37,52 @@ interface VolumeView {
   readonly kind: 'volume' | 'mirror';
   readonly state: 'up' | 'slow' | 'down';
   /** Requests that wait for bandwidth. */
-  readonly queue: number;
+  readonly queueLength: number;
   readonly lastLsn: number;
 }
 
 /** Everything that may be shown of the present moment. Pure. */
-export function baselineViewOf(world: BaselineWorld): BaselineView {
-  const both = ZONES.map((zone) => seen<Mysql>(world, INSTANCES[zone]));
-  const active = both.map(({ context }) => context).filter(({ role }) => role === 'active');
+export function buildBaselineView(world: BaselineKernel): BaselineView {
+  const instanceStates = ZONES.map((zone) =>
+    getActorState<MysqlInstance>(world, INSTANCE_IDS[zone]),
+  );
+  const active = instanceStates
+    .map(({ context }) => context)
+    .filter(({ role }) => role === 'active');
   const [newest] = active.toSorted((a, b) => b.term - a.term);
   const volumes = ZONES.flatMap((zone) => [
     volumeView(world, zone, 'volume'),
     volumeView(world, zone, 'mirror'),
   ]);
-  const writer = newest ?? (both[0] as Seen<Mysql>).context;
-  const instances = ZONES.map((zone, i) => instanceView(zone, both[i] as Seen<Mysql>));
-  const lead = instances.find(({ id }) => id === writer.setup.id);
+  const writer = newest ?? (instanceStates[0] as ActorState<MysqlInstance>).context;
+  const instances = ZONES.map((zone, i) =>
+    instanceView(zone, instanceStates[i] as ActorState<MysqlInstance>),
+  );
+  const writerView = instances.find(({ id }) => id === writer.setup.id);
   // A chain needs every link: the instance, its two disks, and while the standby is in sync that and its two.
-  const isBroken = [...instances, ...volumes].some(
-    ({ state, zone }) => state === 'down' && (writer.standby === 'in sync' || zone === lead?.zone),
+  const isChainBroken = [...instances, ...volumes].some(
+    ({ state, zone }) =>
+      state === 'down' && (writer.standby === 'in sync' || zone === writerView?.zone),
   );
   return {
     instances,
-    isStopped: isBroken || lead?.state !== 'open',
+    isStopped: isChainBroken || writerView?.state !== 'open',
     volumes,
     counters: writer.counters,
   };
 }
 
-interface Seen<C> {
+interface ActorState<C> {
   readonly context: C;
   readonly state: string;
 }
 
 /** An actor as it is, or as it will begin. The last word of its chart's state says most. */
-function seen<C>(world: BaselineWorld, id: ActorId): Seen<C> {
+function getActorState<C>(world: BaselineKernel, id: ActorId): ActorState<C> {
   const actor = world.actor(id);
   if (actor !== undefined)
     return { context: actor.context as C, state: leafStateName(actor.snapshot.value) };
-  const { machine, input } = birthOf(world.network.cast, id);
+  const { machine, input } = baselineActorSpec(world.network.setup, id);
   const { context, snapshot } = startMachine(machine, input);
   return { context: context as C, state: leafStateName(snapshot.value) };
 }
@@ -85,7 +92,7 @@ function leafStateName(value: unknown): string {
   return leafStateName(Object.values(value)[0]);
 }
 
-function sizeOf<V>(map: SortedMap<number, V>): number {
+function mapSize<V>(map: SortedMap<number, V>): number {
   let size = 0;
   forEachEntry(map, () => {
     size++;
@@ -93,29 +100,32 @@ function sizeOf<V>(map: SortedMap<number, V>): number {
   return size;
 }
 
-function instanceView(zone: Zone, { context, state }: Seen<Mysql>): BaselineInstanceView {
+function instanceView(
+  zone: Zone,
+  { context, state }: ActorState<MysqlInstance>,
+): BaselineInstanceView {
   const { setup, group, recovery } = context;
   return {
     id: setup.id,
     zone,
     role: context.role,
     state,
-    dirtyPages: sizeOf(context.dirty),
+    dirtyPages: mapSize(context.dirty),
     waitingCommits: context.commits.length + (group?.commits.length ?? 0),
-    recovery: recovery && { applied: recovery.next, records: recovery.records.length },
+    recovery: recovery && { applied: recovery.appliedCount, records: recovery.records.length },
   };
 }
 
-function volumeView(world: BaselineWorld, zone: Zone, kind: VolumeView['kind']): VolumeView {
-  const id = kind === 'volume' ? VOLUMES[zone] : MIRRORS[zone];
-  const { context, state } = seen<BlockVolume>(world, id);
+function volumeView(world: BaselineKernel, zone: Zone, kind: VolumeView['kind']): VolumeView {
+  const id = kind === 'volume' ? VOLUME_IDS[zone] : MIRROR_IDS[zone];
+  const { context, state } = getActorState<BlockVolume>(world, id);
   const { queue, store } = context;
   return {
     id,
     zone,
     kind,
     state: state === 'slow' || state === 'down' ? state : 'up',
-    queue: queue.length,
+    queueLength: queue.length,
     lastLsn: store.log.last?.lsn ?? store.checkpoint,
   };
 }

@@ -1,10 +1,15 @@
 import { expect, it } from 'vitest';
-import { at, config, sql, TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
-import { narrate } from '../../sim/aurora/narration/narrate.ts';
+import {
+  actAt,
+  sqlAct,
+  TestCluster,
+  testConfig,
+} from '../../sim/aurora/integration/trial.testkit.ts';
+import { narrateEvent } from '../../sim/aurora/narration/narrate.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import { select } from '../../sim/database/world.testkit.ts';
 import { endOfInstant, millis, START_POSITION } from '../../sim/engine/time.ts';
-import { timelineOf } from '../../sim/mysql/baseline.testkit.ts';
+import { createBaselineTimeline } from '../../sim/mysql/baseline.testkit.ts';
 import { checked } from '../../verify/checked.testkit.ts';
 import { fuzzed } from '../../verify/fuzz/batch.ts';
 
@@ -29,16 +34,16 @@ it.each([
     const opening: Statement[] =
       engine === 6 ? [{ kind: 'begin' }, FIRST] : [FIRST, { kind: 'begin', snapshot: true }];
     const trial = new TestCluster(
-      config({ engine, segmentBytes: 1_000_000, backupEveryUs: 50_000 }),
+      testConfig({ engine, segmentBytes: 1_000_000, backupEveryUs: 50_000 }),
       [
-        at(30, sql(102, opening, 'R1')),
-        at(50, sql(101, [ALTER])),
-        at(70, sql(102, [FIRST, { kind: 'commit' }, FIRST], 'R1')),
-        at(200, { op: 'restore-volume', toUs: millis(toMs) }),
-        at(230, sql(103, [FIRST], 'restored')),
-        at(240, { op: 'crash', target: 'W' }),
-        at(241, { op: 'restore', target: 'W' }),
-        at(300, sql(104, [FIRST], 'cluster')),
+        actAt(30, sqlAct(102, opening, 'R1')),
+        actAt(50, sqlAct(101, [ALTER])),
+        actAt(70, sqlAct(102, [FIRST, { kind: 'commit' }, FIRST], 'R1')),
+        actAt(200, { op: 'restore-volume', toUs: millis(toMs) }),
+        actAt(230, sqlAct(103, [FIRST], 'restored')),
+        actAt(240, { op: 'crash', target: 'W' }),
+        actAt(241, { op: 'restore', target: 'W' }),
+        actAt(300, sqlAct(104, [FIRST], 'cluster')),
       ],
     );
     checked(trial);
@@ -48,11 +53,11 @@ it.each([
         answers.push(message.result);
     });
     // Only reads of the workload that are running when the ALTER arrives may fail.
-    const failed = trial.to(239).notesOf('statement-failed');
+    const failed = trial.runTo(239).notesOf('statement-failed');
     expect(failed.map(({ atUs }) => atUs)).toEqual(
       trial.notesOf('ddl-disconnect').map(({ atUs }) => atUs),
     );
-    trial.until(() => answers.length === 5, 5);
+    trial.runUntil(() => answers.length === 5, 5);
     expect(answers).toMatchObject([BEFORE, BEFORE, AFTER, restored, AFTER]);
   },
 );
@@ -60,12 +65,12 @@ it.each([
 it('the ALTER is told, and each page that the workload brings forward', () => {
   const lookups = { hostOf: () => 'A1', groupOf: () => 0, writer: 'W' } as const;
   const told: string[] = [];
-  new TestCluster(config(), [at(5, sql(101, [ALTER]))])
+  new TestCluster(testConfig(), [actAt(5, sqlAct(101, [ALTER]))])
     .watch((event) => {
-      for (const { source, sentence } of narrate(event, lookups))
+      for (const { source, sentence } of narrateEvent(event, lookups))
         if (source.endsWith('§7.3')) told.push(sentence);
     })
-    .to(600);
+    .runTo(600);
   expect(told).toEqual([
     expect.stringContaining('to add 1 column to table orders'),
     ...Array(20).fill(expect.stringMatching(/upgrades page \d+ to schema version 2/)),
@@ -73,7 +78,7 @@ it('the ALTER is told, and each page that the workload brings forward', () => {
 });
 
 it('mirrored MySQL adds it too, and writes the table’s metadata', () => {
-  const timeline = timelineOf({}, [
+  const timeline = createBaselineTimeline({}, [
     [millis(10), { op: 'sql', session: 101, statements: [ALTER, FIRST], text: '' }],
   ]);
   timeline.seek(endOfInstant(millis(120)));

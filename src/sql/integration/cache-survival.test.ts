@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { config, type TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
+import { type TestCluster, testConfig } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { cachedPages } from '../../sim/database/pages/page-cache.ts';
 import { fuzzed } from '../../verify/fuzz/batch.ts';
@@ -27,7 +27,7 @@ describe.each(['W', 'R1'])('the buffer cache of %s', (id) => {
       [[1, ADD], [50, READ, 102, id], ...fault, [3_000, READ, 103, id]],
       { engine },
     );
-    cluster.to(3_100);
+    cluster.runTo(3_100);
     expect(replies.at(-1)).toEqual([['tea']]);
     return pagesFetched(cluster, id, 3_000);
   }
@@ -57,7 +57,7 @@ it.each<string | Act>(['ALTER SYSTEM CRASH DISPATCHER', { op: 'patch', target: '
       [100, restart],
       [1_000, READ],
     ]);
-    cluster.to(1_100);
+    cluster.runTo(1_100);
     expect(cluster.notesOf('volume-opened')).toHaveLength(1);
     expect(replies.at(-1)).toEqual([['tea']]);
     expect(pagesFetched(cluster, 'W', 1_000)).toBe(0);
@@ -73,15 +73,15 @@ it('a change that recovery truncates does not survive in the cache', async () =>
     [110, { op: 'loss', ppm: 0 }],
     [2_000, READ, 103],
   ]);
-  const before = cachedPages(cluster.to(90).writer.db.cache);
+  const before = cachedPages(cluster.runTo(90).writer.db.cache);
   const durable = before.filter(({ lsn }) => lsn <= cluster.writer.volume.vdl);
   expect(durable.length).toBeLessThan(before.length);
-  expect(cachedPages(cluster.to(105).writer.db.cache)).toEqual(durable);
+  expect(cachedPages(cluster.runTo(105).writer.db.cache)).toEqual(durable);
   expect(cluster.notesOf('instance')[0]).toMatchObject({
     state: 'down',
     cachedPages: durable.length,
   });
-  cluster.to(2_100);
+  cluster.runTo(2_100);
   expect(replies.at(-1)).toEqual([['tea']]);
 });
 
@@ -93,7 +93,7 @@ it('a replica applies to its surviving cache what was committed while it restart
     [150, CHANGE],
     [500, READ, 102, 'R1'],
   ]);
-  cluster.to(600);
+  cluster.runTo(600);
   expect(replies.at(-1)).toEqual([['rum']]);
   expect(pagesFetched(cluster, 'R1', 100)).toBe(0);
   expect(cluster.notesOf('instance').at(-1)).toMatchObject({
@@ -114,12 +114,12 @@ it('a replica that restarts for lagging keeps only pages that are still current'
     ],
     { replicaBehindUs: 2_000_000 },
   );
-  const before = cluster.to(4_000).replica('R1').cache.size;
-  const after = cluster.to(8_000).replica('R1').cache.size;
+  const before = cluster.runTo(4_000).replica('R1').cache.size;
+  const after = cluster.runTo(8_000).replica('R1').cache.size;
   expect(cluster.notesOf('fallen-behind')).toHaveLength(1);
   expect(after).toBeGreaterThan(0);
   expect(after).toBeLessThan(before);
-  cluster.to(9_100);
+  cluster.runTo(9_100);
   expect(replies.at(-1)).toEqual([['rum']]);
 });
 
@@ -130,10 +130,10 @@ it.each<[string, Step[]]>([
   const { cluster } = await typedInto(
     [[1, ADD], ...steps, [100, { op: 'promote', target: 'R1' }]],
     {
-      detection: { ...config().detection, on: true },
+      detection: { ...testConfig().detection, on: true },
     },
   );
-  cluster.to(10_000);
+  cluster.runTo(10_000);
   expect(cluster.stateOf('W')).toBe('following');
   expect(cluster.replica('W').cache.size).toBe(0);
 });

@@ -1,8 +1,8 @@
 import {
-  at,
-  type Changes,
-  quiet,
-  sql,
+  actAt,
+  type ConfigOverrides,
+  idleConfig,
+  sqlAct,
   TestCluster,
 } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
@@ -12,14 +12,14 @@ import { parseSql } from '../parse-sql.ts';
 export type Step = readonly [ms: number, what: string | Act, session?: number, endpoint?: string];
 
 /** A quiet cluster with every rule looking on, in which people type. `replies` is what they hear, and `replyTimesMs` when. */
-export async function typedInto(steps: readonly Step[], changes: Changes = {}) {
+export async function typedInto(steps: readonly Step[], changes: ConfigOverrides = {}) {
   const acts = steps.map(async ([ms, what, session = 101, endpoint = 'cluster']) => {
-    if (typeof what !== 'string') return at(ms, what);
+    if (typeof what !== 'string') return actAt(ms, what);
     const parsed = await parseSql(what);
     if (!parsed.ok) throw new Error(parsed.problem);
-    return at(ms, sql(session, parsed.value, endpoint));
+    return actAt(ms, sqlAct(session, parsed.value, endpoint));
   });
-  const cluster = new TestCluster(quiet(changes), await Promise.all(acts));
+  const cluster = new TestCluster(idleConfig(changes), await Promise.all(acts));
   checked(cluster);
   const replies: unknown[] = [];
   const replyTimesMs: number[] = [];

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { messagesOf, tracesOf } from '../../scenario/sequence/ownership.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import {
-  at,
-  type Changes,
-  quiet,
-  sql,
+  actAt,
+  type ConfigOverrides,
+  idleConfig,
+  sqlAct,
   TestCluster,
 } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
@@ -33,16 +33,16 @@ async function played(
   level: string,
   steps: readonly Step[],
   untilMs = 1_000,
-  changes: Changes = {},
+  changes: ConfigOverrides = {},
 ) {
   const all: readonly Step[] = [[0, `${READ}; ${set(level)}`], ...steps];
   const acts = all.map(async ([ms, what, endpoint = 'R1', session = 101]) => {
-    if (typeof what !== 'string') return at(ms, what);
+    if (typeof what !== 'string') return actAt(ms, what);
     const parsed = await parseSql(what);
     if (!parsed.ok) throw new Error(parsed.problem);
-    return at(ms, sql(session, parsed.value, endpoint));
+    return actAt(ms, sqlAct(session, parsed.value, endpoint));
   });
-  const trial = new TestCluster(quiet(changes), await Promise.all(acts));
+  const trial = new TestCluster(idleConfig(changes), await Promise.all(acts));
   const checker = checked(trial);
   const said: unknown[] = [];
   trial.watch(({ envelope: { type, message } }) => {
@@ -50,7 +50,7 @@ async function played(
     const { result, problem } = message;
     said.push(result?.kind === 'rows' ? result.rows.flat() : (result?.says ?? problem));
   });
-  trial.to(untilMs);
+  trial.runTo(untilMs);
   return { trial, checker, said: said.slice(2), last: said.at(-1) };
 }
 
@@ -139,12 +139,12 @@ describe('a read after a write', () => {
     const rules = lazyReplicaForwarding.module;
     lazyReplicaForwarding.load({
       ...rules,
-      takeStatement(replica, ...rest) {
-        const forwarders = replica.forwarders.map((each) => ({
+      onForwardingSessionQuery(replica, ...rest) {
+        const forwardingSessions = replica.forwardingSessions.map((each) => ({
           ...each,
           level: 'eventual' as const,
         }));
-        return rules.takeStatement({ ...replica, forwarders }, ...rest);
+        return rules.onForwardingSessionQuery({ ...replica, forwardingSessions }, ...rest);
       },
     });
     await expect(
@@ -184,7 +184,7 @@ describe('a session that forwards', () => {
   it('has both ways through the replica in the diagram of its transaction', async () => {
     const { trial } = await played('session', [[20, ADD]], 19);
     const events: AuroraEvent[] = [];
-    trial.watch((each) => events.push(each)).to(30);
+    trial.watch((each) => events.push(each)).runTo(30);
     const owned = messagesOf(tracesOf(trial.notesOf('commit-returned')[0]!.txn, events)!, events);
     const types = events.flatMap(({ envelope }) =>
       owned.has(envelope.order) ? [envelope.type] : [],

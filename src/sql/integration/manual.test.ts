@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { config, TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
+import { TestCluster, testConfig } from '../../sim/aurora/integration/trial.testkit.ts';
 import { endOfInstant, millis, START_POSITION } from '../../sim/engine/time.ts';
-import { timelineOf } from '../../sim/mysql/baseline.testkit.ts';
+import { createBaselineTimeline } from '../../sim/mysql/baseline.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
 import { typedInto } from './cluster.testkit.ts';
 
@@ -16,8 +16,8 @@ describe('UPDATE Statement: “If you set a column to the value it currently has
       [1, set('a')],
       [100, `${set('a')}; ${upsert}`],
     ]);
-    const { nextLsn } = cluster.to(99).writer;
-    expect(cluster.to(200).writer.nextLsn).toBe(nextLsn);
+    const { nextLsn } = cluster.runTo(99).writer;
+    expect(cluster.runTo(200).writer.nextLsn).toBe(nextLsn);
     const same = '0 rows updated. 1 row already had these values and needed no redo records.';
     expect(replies).toEqual(['1 row updated.', same, same]);
   });
@@ -27,7 +27,7 @@ describe('UPDATE Statement: “If you set a column to the value it currently has
       [1, `${set('a')}; BEGIN; ${set('a')}`],
       [100, set('b'), 102],
     ]);
-    expect(cluster.to(200).notesOf('lock-wait')).toHaveLength(1);
+    expect(cluster.runTo(200).notesOf('lock-wait')).toHaveLength(1);
   });
 });
 
@@ -38,7 +38,7 @@ it('an upsert says what it did, and a key of text how it is compared', async () 
   const { cluster, replies } = await typedInto([
     [1, `${script.join(';')}; CREATE TABLE t (name CHAR(3) PRIMARY KEY)`],
   ]);
-  cluster.to(100);
+  cluster.runTo(100);
   expect(replies).toEqual([
     '1 row inserted.',
     '1 row updated.',
@@ -57,7 +57,7 @@ describe('innodb_lock_wait_timeout: “The default value is 50 seconds.”', () 
       [100, `BEGIN; ${set('kept', 1_020)}; UPDATE orders SET item = 'lost' WHERE id <= 1010`, 102],
       [60_000, "COMMIT; SELECT id FROM orders WHERE item IN ('kept', 'lost')", 102],
     ]);
-    cluster.to(61_000);
+    cluster.runTo(61_000);
     expect(replies.slice(4)).toEqual([TIMED_OUT, 'Transaction committed.', [[1_020]]]);
     expect(Math.floor((replyTimesMs[4] ?? 0) / 100)).toBe(501);
   });
@@ -71,7 +71,7 @@ describe('innodb_lock_wait_timeout: “The default value is 50 seconds.”', () 
       [1_200, HOLD],
       [1_300, lock, 102],
     ]);
-    cluster.to(5_000);
+    cluster.runTo(5_000);
     expect(replies).toContainEqual([[1_010]]);
     expect([replies.at(-1), Math.floor((replyTimesMs.at(-1) ?? 0) / 100)]).toEqual([TIMED_OUT, 33]);
   });
@@ -81,8 +81,8 @@ describe('innodb_lock_wait_timeout: “The default value is 50 seconds.”', () 
       [1, 'BEGIN; SELECT * FROM orders FOR UPDATE'],
       [100, { op: 'write', count: 4 }],
     ]);
-    expect(cluster.to(49_000).notesOf('statement-failed')).toEqual([]);
-    expect(cluster.to(51_000).notesOf('statement-failed').length).toBeGreaterThan(0);
+    expect(cluster.runTo(49_000).notesOf('statement-failed')).toEqual([]);
+    expect(cluster.runTo(51_000).notesOf('statement-failed').length).toBeGreaterThan(0);
   });
 
   it('does not hold for DROP, which waits for a lock of another kind', async () => {
@@ -90,7 +90,7 @@ describe('innodb_lock_wait_timeout: “The default value is 50 seconds.”', () 
       [1, HOLD],
       [100, 'DROP TABLE orders', 102],
     ]);
-    cluster.to(60_000);
+    cluster.runTo(60_000);
     expect(replies).toHaveLength(2);
   });
 
@@ -99,7 +99,7 @@ describe('innodb_lock_wait_timeout: “The default value is 50 seconds.”', () 
       const parsed = await parseSql(text);
       return { op: 'sql', session, statements: parsed.ok ? parsed.value : [], text } as const;
     };
-    const timeline = timelineOf({ workload: { ...config().workload, on: false } }, [
+    const timeline = createBaselineTimeline({ workload: { ...testConfig().workload, on: false } }, [
       [millis(1), await act(101, HOLD)],
       [millis(100), await act(102, `SET innodb_lock_wait_timeout = 1; ${set('b', 1_010)}`)],
     ]);
@@ -114,7 +114,7 @@ describe('innodb_lock_wait_timeout: “The default value is 50 seconds.”', () 
 it('a run in which nobody types is that of engine 5', () => {
   const workload = { perSecond: 5_000, skewPermille: 900, statementsPerTransaction: 4 };
   const [before, now] = ([5, 6] as const).map((engine) =>
-    new TestCluster(config({ engine, workload }), []).to(100),
+    new TestCluster(testConfig({ engine, workload }), []).runTo(100),
   );
   expect(now?.notesOf('lock-wait').length).toBeGreaterThan(0);
   expect(now?.kernel.hash()).toBe(before?.kernel.hash());

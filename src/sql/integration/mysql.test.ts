@@ -2,8 +2,13 @@ import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
 import { statementSchema } from '../../scenario/statements/statement-schema.ts';
-import { at, quiet, sql, TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
-import type { Reply } from '../../sim/aurora/messages/messages.ts';
+import {
+  actAt,
+  idleConfig,
+  sqlAct,
+  TestCluster,
+} from '../../sim/aurora/integration/trial.testkit.ts';
+import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
 import type { Value } from '../../sim/database/ids.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
 import { checked } from '../../verify/checked.testkit.ts';
@@ -23,7 +28,7 @@ const cell = (value: Value): string =>
     .replaceAll('\n', '\\n')
     .replaceAll('\t', '\\t');
 
-function textOf(statement: string, reply: Reply | undefined): string {
+function textOf(statement: string, reply: QueryReply | undefined): string {
   if (reply === undefined) return 'no answer';
   const { result } = reply;
   if (result === null) return 'refused';
@@ -40,12 +45,14 @@ async function answersHere(): Promise<readonly string[]> {
       expect(v.parse(statementSchema, statement)).toEqual(statement);
     }
   }
-  const acts = read.flatMap((parsed, i) => (parsed.ok ? [at(50 * i, sql(101, parsed.value))] : []));
-  const trial = new TestCluster(quiet({ groups: 8 }), acts);
+  const acts = read.flatMap((parsed, i) =>
+    parsed.ok ? [actAt(50 * i, sqlAct(101, parsed.value))] : [],
+  );
+  const trial = new TestCluster(idleConfig({ groups: 8 }), acts);
   checked(trial);
-  const replies: Reply[] = [];
+  const replies: QueryReply[] = [];
   trial.watch(({ envelope: { message } }) => message.type === 'REPLY' && replies.push(message));
-  trial.to(50 * read.length);
+  trial.runTo(50 * read.length);
   return STATEMENTS.map((text, i) => (read[i]?.ok ? textOf(text, replies.shift()) : 'refused'));
 }
 

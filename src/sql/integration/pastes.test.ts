@@ -20,7 +20,7 @@ async function outcomeOf(text: string): Promise<string> {
     [1, ACCOUNTS],
     [50, text],
   ]);
-  const [failure] = cluster.to(100).notesOf('statement-failed');
+  const [failure] = cluster.runTo(100).notesOf('statement-failed');
   return failure ? `refused: ${failure.problem}` : `answered: ${JSON.stringify(replies.slice(2))}`;
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lowestReadPoint } from '../../sim/aurora/writer/read-floor.ts';
+import { minReadPoint } from '../../sim/aurora/writer/read-floor.ts';
 import { fuzzed } from '../../verify/fuzz/batch.ts';
 import { type Step, typedInto } from './cluster.testkit.ts';
 
@@ -25,11 +25,11 @@ describe('DDL on the writer', () => {
       onR1(600, 'SELECT 1'),
     ]);
     const lost: boolean[] = [];
-    cluster.to(499);
-    expect(lowestReadPoint(cluster.writer)).toBe(cluster.writer.volume.vdl);
+    cluster.runTo(499);
+    expect(minReadPoint(cluster.writer)).toBe(cluster.writer.volume.vdl);
     cluster
       .watch(({ envelope }) => envelope.type === 'REPLY' && lost.push(envelope.message.lost))
-      .to(700);
+      .runTo(700);
     expect(replies.slice(-2)).toEqual([lostTo(name), [[1]]]);
     expect(lost).toEqual([true, false]);
     expect(cluster.notesOf('ddl-disconnect')).toMatchObject([{ replica: 'R1', session: 102 }]);
@@ -50,7 +50,7 @@ describe('DDL on the writer', () => {
       ],
       { engine },
     );
-    cluster.to(300);
+    cluster.runTo(300);
     expect(replies.slice(-2)).toEqual([[['tea']], 'Transaction committed.']);
   });
 
@@ -61,7 +61,7 @@ describe('DDL on the writer', () => {
       [[1, congest], onR1(10, 'SELECT * FROM orders'), [100, ALTER], onR1(2_000, READ)],
       { cachePages: 16 },
     );
-    cluster.to(2_100);
+    cluster.runTo(2_100);
     expect(replies.slice(1)).toEqual(expect.arrayContaining([lostTo('ALTER TABLE')]));
     expect(replies).toHaveLength(4);
     expect(replies.at(-1)).toEqual([]);
@@ -73,7 +73,7 @@ describe('DDL on the writer', () => {
       [100, ALTER],
       onR1(200, 'SELECT @@version'),
     ]);
-    cluster.to(300);
+    cluster.runTo(300);
     expect(replies.at(-1)).toEqual(lostTo('ALTER TABLE'));
   });
 
@@ -85,7 +85,7 @@ describe('DDL on the writer', () => {
       onR1(300, 'COMMIT'),
       [400, READ],
     ]);
-    cluster.to(500);
+    cluster.runTo(500);
     expect(replies.slice(-2)).toEqual([lostTo('ALTER TABLE'), [['rum']]]);
   });
 
@@ -97,9 +97,9 @@ describe('DDL on the writer', () => {
       [200, `ROLLBACK`, 103],
       [300, READ],
     ]);
-    cluster.to(150);
+    cluster.runTo(150);
     expect(replies.slice(-2)).toContainEqual(lostTo('ALTER TABLE'));
-    cluster.to(400);
+    cluster.runTo(400);
     expect(replies.at(-1)).toEqual([]);
   });
 });

@@ -22,7 +22,7 @@ async function afterSetup(setup: string, engine: 6 | 7 = 7) {
     ],
     { engine },
   );
-  cluster.to(200);
+  cluster.runTo(200);
   return { said: replies, secondRead: String(replies.at(-2)), level: String(replies.at(-1)) };
 }
 
@@ -63,7 +63,7 @@ describe(VARIABLE, () => {
       [20, show, 103, 'R1'],
       [40, `${ON}; ${show}`],
     ]);
-    cluster.to(100);
+    cluster.runTo(100);
     expect(replies.slice(1)).toEqual([
       [[1, 0]],
       [[VARIABLE, 'ON']],

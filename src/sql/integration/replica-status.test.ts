@@ -18,7 +18,7 @@ const cut = (from: string, to: string, on = true): Act => ({
 async function statusAt(endpoint: string, steps: readonly Step[], atSeconds: readonly number[]) {
   const queries = atSeconds.map((s): Step => [s * 1_000, STATUS, 120, endpoint]);
   const { cluster, replies } = await typedInto([...steps, ...queries]);
-  cluster.to(Math.max(...atSeconds) * 1_000 + 500);
+  cluster.runTo(Math.max(...atSeconds) * 1_000 + 500);
   return (replies.filter(Array.isArray) as string[][][])
     .flat()
     .map(([lagMs, timestamp]) => [
@@ -97,7 +97,7 @@ describe.each(['W', 'R1'])('replica_host_status on %s', (endpoint) => {
     cluster.watch(
       ({ envelope }) => envelope.type === 'REPLY' && problems.push(envelope.message.problem),
     );
-    cluster.to(1_000);
+    cluster.runTo(1_000);
     expect(problems).toEqual([expect.stringContaining('was lost')]);
   });
 });
@@ -115,7 +115,7 @@ it('a patch waits for a status query', async () => {
     [100, STATUS],
     [120, { op: 'patch', target: 'W' }],
   ]);
-  cluster.to(1_000);
+  cluster.runTo(1_000);
   expect(replies).toEqual([[expect.any(Array)]]);
   expect(cluster.notesOf('writer-patch').at(-1)?.state).toBe('done');
 });

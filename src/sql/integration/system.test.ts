@@ -9,8 +9,8 @@ import { waitsForSomebody } from '../../app/reading/standstill.ts';
 import { counterpartOf } from '../../scenario/comparison/counterpart.ts';
 import { statementSchema } from '../../scenario/statements/statement-schema.ts';
 import type { TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
-import { config } from '../../sim/aurora/integration/trial.testkit.ts';
-import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import { testConfig } from '../../sim/aurora/integration/trial.testkit.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { describeClusterStatus } from '../../status/cluster/situation.ts';
@@ -23,8 +23,8 @@ const LAG = `SELECT replica_lag_in_milliseconds FROM information_schema.replica_
 const simulate = (what: string, seconds = 1): string =>
   `ALTER SYSTEM SIMULATE ${what} FOR INTERVAL ${seconds} SECOND`;
 const viewAt = (trial: TestCluster, ms: number) => {
-  trial.to(ms).kernel.advanceClock(endOfInstant(millis(ms)).timeUs);
-  return viewOf(trial.kernel);
+  trial.runTo(ms).kernel.advanceClock(endOfInstant(millis(ms)).timeUs);
+  return buildClusterView(trial.kernel);
 };
 
 it.each([
@@ -66,7 +66,7 @@ it('each instance and session tells of itself', async () => {
     [50, `SET aurora_replica_read_consistency = session; ${ask}`, 102, 'R1'],
     [60, "SHOW VARIABLES LIKE 'max_conn%'"],
   ]);
-  cluster.to(100);
+  cluster.runTo(100);
   expect([replies[1], replies[4], replies[6], replies[7]]).toEqual([
     [['W', 0, '', 'REPEATABLE-READ']],
     [],
@@ -83,7 +83,7 @@ it('replica_host_status has the lag that each replica measured', async () => {
     [500, ask],
     [510, `${ask} WHERE session_id != 'MASTER_SESSION_ID'`, 102, 'R2'],
   ]);
-  cluster.to(600);
+  cluster.runTo(600);
   const [first, second] = ['R1', 'R2'].map((id) => {
     const lagUs =
       cluster.notesOf('read-view').findLast(({ replica }) => replica === id)?.lagUs ?? 0;
@@ -99,7 +99,7 @@ it('the lag grows while a replica says nothing, and is gone when it has caught u
     [9_000, LAG],
     [60_000, LAG],
   ]);
-  cluster.to(60_100);
+  cluster.runTo(60_100);
   expect(replies.slice(2).map((rows) => Math.round(Number(rows) / 1_000))).toEqual([9, 0]);
 });
 
@@ -108,7 +108,7 @@ it('the lag is there before a replica has told it by itself', async () => {
     [1, ADD],
     [20, LAG],
   ]);
-  const { lagUs } = cluster.to(50).replica('R1');
+  const { lagUs } = cluster.runTo(50).replica('R1');
   expect(lagUs).toBeGreaterThan(0);
   expect(replies[1]).toEqual([[(lagUs / 1_000).toFixed(3)]]);
   expect(replyTimesMs[1]).toBeLessThan(25);
@@ -124,7 +124,7 @@ it('a replica with an old read view that has missed the end of the stream lags, 
     ],
     [1_500, LAG],
   ]);
-  cluster.to(10_000);
+  cluster.runTo(10_000);
   expect(cluster.replica('R1').vdl).toBe(cluster.writer.volume.vdl);
   expect(Number(replies.at(-1))).toBeGreaterThan(1_000);
 });
@@ -137,12 +137,12 @@ it('a restored volume says where to ask for variables', async () => {
     ],
     { segmentBytes: 1_000_000, backupEveryUs: 50_000 },
   );
-  cluster.to(400);
+  cluster.runTo(400);
   expect(replies).toEqual(['This statement runs only on the writer or a read replica.']);
 });
 
 describe('ALTER SYSTEM CRASH', () => {
-  const detection = { ...config().detection, on: true };
+  const detection = { ...testConfig().detection, on: true };
 
   it('ends connections and open transactions, and the writer is back without a failover', async () => {
     const { cluster, replies } = await typedInto(
@@ -152,7 +152,7 @@ describe('ALTER SYSTEM CRASH', () => {
       ],
       { detection },
     );
-    cluster.to(20_000);
+    cluster.runTo(20_000);
     expect(replies.slice(3)).toEqual([
       expect.stringContaining('W crashed as requested'),
       [['W']],
@@ -169,7 +169,7 @@ describe('ALTER SYSTEM CRASH', () => {
     ]);
     expect(
       cluster
-        .to(500)
+        .runTo(500)
         .notesOf('instance')
         .map(({ instance, state }) => `${instance} ${state}`),
     ).toEqual(['R1 down', 'R1 restarting', 'R1 up']);
@@ -190,12 +190,12 @@ describe('ALTER SYSTEM SIMULATE', () => {
     );
     expect(replyTimesMs[1]).toBeLessThan(50);
     expect(failing.map(({ scl }) => scl < view.volume.vdl)).toEqual([true, true]);
-    expect(describeClusterStatus(view, config().detection)).toMatchObject({
+    expect(describeClusterStatus(view, testConfig().detection)).toMatchObject({
       headline: 'Writes continue. A query injected a disk failure.',
       why: '4 of 6 segments are available. The fault ends within 1 s.',
     });
     const after = viewAt(cluster, 4_000);
-    expect(describeClusterStatus(after, config().detection)).toBeNull();
+    expect(describeClusterStatus(after, testConfig().detection)).toBeNull();
     expect(new Set(after.groups[0]?.segments.map(({ scl }) => scl)).size).toBe(1);
   });
 
@@ -204,18 +204,18 @@ describe('ALTER SYSTEM SIMULATE', () => {
     const { cluster, replyTimesMs } = await typedInto([
       [1, `${simulate(all, 2)}; ${simulate(all)}; ${ADD}`],
     ]);
-    let standing = initialVolumeStatus(config());
+    let standing = initialVolumeStatus(testConfig());
     cluster.watch((event) => {
-      standing = volumeStatusAfterEvent(standing, event, config());
+      standing = volumeStatusAfterEvent(standing, event, testConfig());
     });
-    expect(describeClusterStatus(viewAt(cluster, 1_500), config().detection)?.headline).toMatch(
+    expect(describeClusterStatus(viewAt(cluster, 1_500), testConfig().detection)?.headline).toMatch(
       /^Writes are blocked/,
     );
     expect(waitsForSomebody(viewAt(cluster, 1_500))).toBe(false);
-    expect(availabilityOf(standing, config()).worst?.healthy).toBe(0);
-    cluster.to(5_000);
+    expect(availabilityOf(standing, testConfig()).worst?.healthy).toBe(0);
+    cluster.runTo(5_000);
     expect(replyTimesMs[2]).toBeGreaterThan(2_000);
-    expect(availabilityOf(standing, config())).toMatchObject({ writes: 'yes', worst: null });
+    expect(availabilityOf(standing, testConfig())).toMatchObject({ writes: 'yes', worst: null });
   });
 
   it('congestion delays a commit by what was asked for', async () => {
@@ -225,7 +225,7 @@ describe('ALTER SYSTEM SIMULATE', () => {
       [500, ADD],
       [1_500, 'DELETE FROM orders WHERE id = 7'],
     ]);
-    cluster.to(2_000);
+    cluster.runTo(2_000);
     const [slow, usual] = [(replyTimesMs[2] ?? 0) - 500, (replyTimesMs[3] ?? 0) - 1_500];
     expect(slow).toBeGreaterThan(30);
     expect(slow).toBeLessThan(40 + 10);
@@ -239,7 +239,7 @@ describe('ALTER SYSTEM SIMULATE', () => {
       [510, READ, 103, 'R2'],
       [3_000, READ, 102, 'R1'],
     ]);
-    cluster.to(3_100);
+    cluster.runTo(3_100);
     expect(replies.slice(2)).toEqual([[], [['tea']], [['tea']]]);
   });
 
@@ -260,7 +260,7 @@ describe('ALTER SYSTEM SIMULATE', () => {
     'says that writes of engine 6 wait while a silent replica holds back purge: %j',
     async (fault) => {
       const small = { engine: 6, groups: 1, pagesPerGroup: 31 } as const;
-      const workload = { ...config().workload, on: true };
+      const workload = { ...testConfig().workload, on: true };
       const { cluster } = await typedInto(
         [
           [1, { op: 'workload', workload }],
@@ -270,15 +270,15 @@ describe('ALTER SYSTEM SIMULATE', () => {
       );
       const commitsAt = (ms: number) => viewAt(cluster, ms).counters.commits;
       expect(commitsAt(1_000)).toBe(commitsAt(1_500));
-      expect(describeClusterStatus(viewAt(cluster, 1_500), config().detection)).toMatchObject({
+      expect(describeClusterStatus(viewAt(cluster, 1_500), testConfig().detection)).toMatchObject({
         headline: 'Writes are waiting for undo space.',
         why: expect.stringContaining('R1 is not responding'),
         isHalted: true,
       });
       expect(commitsAt(3_500)).toBeLessThan(commitsAt(4_000));
-      expect(describeClusterStatus(viewAt(cluster, 4_000), config().detection)?.isHalted).not.toBe(
-        true,
-      );
+      expect(
+        describeClusterStatus(viewAt(cluster, 4_000), testConfig().detection)?.isHalted,
+      ).not.toBe(true);
     },
   );
 
@@ -289,7 +289,7 @@ describe('ALTER SYSTEM SIMULATE', () => {
     ['0 PERCENT DISK FAILURE', 'No fault was injected'],
   ])('%s begins nothing, and says why', async (what, part) => {
     const { cluster, replies } = await typedInto([[1, simulate(what)]]);
-    expect(cluster.to(100).notesOf('simulated-fault')).toEqual([]);
+    expect(cluster.runTo(100).notesOf('simulated-fault')).toEqual([]);
     expect(replies).toEqual([expect.stringContaining(part)]);
   });
 

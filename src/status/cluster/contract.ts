@@ -1,4 +1,4 @@
-import type { DetectionConfig } from '../../sim/aurora/settings/config.ts';
+import type { FailureDetectionConfig } from '../../sim/aurora/settings/config.ts';
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { Help } from './help.ts';
 
@@ -18,7 +18,7 @@ export interface ClusterStatus {
 /** What a situation is made of. */
 export interface StatusContext {
   readonly view: ClusterView;
-  readonly detection: DetectionConfig;
+  readonly detection: FailureDetectionConfig;
   /** Who needs the copies: the writer, or whoever opens the volume. */
   readonly asker: InstanceView | undefined;
   /** The protection group that is worst off, and how many more copies it needs. */

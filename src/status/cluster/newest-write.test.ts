@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { SIX_COPIES } from '../../scenario/six-copies.ts';
-import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { describeLatestWrite } from './newest-write.ts';
 import { Walk } from './walk.testkit.ts';
@@ -8,12 +8,12 @@ import { Walk } from './walk.testkit.ts';
 it('tells a write from nothing to all six copies, each time what is so', () => {
   const { config } = SIX_COPIES;
   const walk = new Walk({ ...config, workload: { ...config.workload, on: false } }, 114);
-  expect(describeLatestWrite(viewOf(walk.world))).toBe('Nothing has been written yet.');
+  expect(describeLatestWrite(buildClusterView(walk.world))).toBe('Nothing has been written yet.');
   walk.act([{ op: 'write', count: 1 }]);
   const told: string[] = [];
   while (walk.world.position.timeUs < millis(5)) {
     walk.pass(1);
-    const says = describeLatestWrite(viewOf(walk.world));
+    const says = describeLatestWrite(buildClusterView(walk.world));
     if (says !== told.at(-1)) told.push(says);
   }
   expect(told).toEqual([

@@ -1,4 +1,4 @@
-import type { ClusterView, GroupView, MeterView } from '../../sim/aurora/view/view.ts';
+import type { ClusterView, GroupView, QuorumMeterView } from '../../sim/aurora/view/view.ts';
 import { capitalize, spellCount, spellNumber } from '../../text/format.ts';
 import { newestGroup } from '../components/groups.ts';
 import { nth } from '../components/words.ts';
@@ -15,7 +15,11 @@ const describeAcks = (acked: number, looked: LookedAt | null): string =>
     ? `${looked.host} sent the ${nth(looked.place)} ack.`
     : `${capitalize(spellCount(acked, 'ack'))} received.`;
 
-function unsafe({ acked, needed }: MeterView, copies: number, looked: LookedAt | null): string {
+function unsafe(
+  { acked, needed }: QuorumMeterView,
+  copies: number,
+  looked: LookedAt | null,
+): string {
   if (acked === 0)
     return `The latest redo record is on its way to ${spellCount(copies, 'storage node')}.`;
   const missing = needed - acked;
@@ -25,7 +29,7 @@ function unsafe({ acked, needed }: MeterView, copies: number, looked: LookedAt |
   return `${describeAcks(acked, looked)} ${more}`;
 }
 
-function safe({ acked, needed }: MeterView, copies: number, looked: LookedAt | null): string {
+function safe({ acked, needed }: QuorumMeterView, copies: number, looked: LookedAt | null): string {
   if (looked) {
     const made =
       looked.place === needed

@@ -1,4 +1,4 @@
-import type { DetectionConfig } from '../../sim/aurora/settings/config.ts';
+import type { FailureDetectionConfig } from '../../sim/aurora/settings/config.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import { worstGroup } from '../components/groups.ts';
 import { classifyWriter } from './classify.ts';
@@ -15,7 +15,7 @@ import { describeWriterStatus } from './tell-writer.ts';
 /** Of all that is true of a cluster, what everybody waits for; null while nothing is amiss. */
 export function describeClusterStatus(
   view: ClusterView,
-  detection: DetectionConfig,
+  detection: FailureDetectionConfig,
   looked: GroupView | null = null,
 ): ClusterStatus | null {
   const asker = classifyWriter(view).instance;

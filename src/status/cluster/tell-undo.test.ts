@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { quiet, TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
-import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import { idleConfig, TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { describeClusterStatus } from './situation.ts';
 
 function situationWith(entries: number, isAtLimit: boolean) {
-  const { kernel, config } = new TestCluster(quiet()).to(10);
-  const view = viewOf(kernel);
+  const { kernel, config } = new TestCluster(idleConfig()).runTo(10);
+  const view = buildClusterView(kernel);
   const undoOverflow = { entries, limit: 1_000, isAtLimit };
   const instances = view.instances.map((each) =>
     each.role === 'writer' ? { ...each, undoOverflow } : each,

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { actDone, flagText, OFFERS } from '../../scenario/acts/acts.ts';
-import { at, quiet, TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
+import { actAt, idleConfig, TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { describeClusterStatus } from './situation.ts';
 
@@ -33,13 +33,13 @@ function verbOf(act: Act): readonly [command: string, past: string] | null {
   }
 }
 
-const CONFIG = quiet();
+const CONFIG = idleConfig();
 const viewAfter = (...acts: readonly Act[]): ClusterView =>
-  viewOf(
+  buildClusterView(
     new TestCluster(
       CONFIG,
-      acts.map((act) => at(1, act)),
-    ).to(2).kernel,
+      acts.map((act) => actAt(1, act)),
+    ).runTo(2).kernel,
   );
 
 /** Every action that the menus or the caption offer, with its labels. */

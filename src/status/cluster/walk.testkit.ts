@@ -1,7 +1,7 @@
-import { auroraModel } from '../../sim/aurora/aurora.ts';
+import { createAuroraModel } from '../../sim/aurora/aurora.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
-import { viewOf, type World } from '../../sim/aurora/view/cluster-view.ts';
+import { buildClusterView, type World } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { createCompiledDriver } from '../../sim/engine/charts/driver.ts';
 import { Kernel } from '../../sim/engine/kernel/kernel.ts';
@@ -33,7 +33,7 @@ const runTo = (world: World, untilUs: Micros): void => {
   world.advanceClock(untilUs);
 };
 
-const commitsIn = (world: World): number => viewOf(world).counters.commits;
+const commitsIn = (world: World): number => buildClusterView(world).counters.commits;
 
 const spoken = (status: ClusterStatus | null): string =>
   status
@@ -62,7 +62,7 @@ export class Walk {
 
   constructor(config: ClusterConfig, seed: number) {
     this.config = config;
-    this.#world = new Kernel(auroraModel(config), seed, [], driver) as World;
+    this.#world = new Kernel(createAuroraModel(config), seed, [], driver) as World;
   }
 
   get world(): World {
@@ -70,7 +70,7 @@ export class Walk {
   }
 
   status(world = this.#world): ClusterStatus | null {
-    return describeClusterStatus(viewOf(world), this.config.detection);
+    return describeClusterStatus(buildClusterView(world), this.config.detection);
   }
 
   pass(us: Micros): void {
@@ -102,12 +102,12 @@ export class Walk {
 
   /** Whether time alone changes how the cluster stands. */
   changes(): boolean {
-    const before = clusterFingerprint(viewOf(this.#world));
+    const before = clusterFingerprint(buildClusterView(this.#world));
     const fork = this.#world.fork([]) as World;
     const untilUs = fork.position.timeUs + PROGRESS_TIMEOUT_US;
     while (fork.position.timeUs < untilUs) {
       runTo(fork, fork.position.timeUs + POLL_INTERVAL_US);
-      if (clusterFingerprint(viewOf(fork)) !== before) return true;
+      if (clusterFingerprint(buildClusterView(fork)) !== before) return true;
     }
     return false;
   }
@@ -132,7 +132,7 @@ export function troubled(seed: number): Walk {
 function wrongNow(walk: Walk, status: ClusterStatus | null): string | null {
   if (status?.awaits && !walk.changes()) return 'time does not help';
   if (!status?.isHalted) return walk.commitsOrReportsBlock() ? null : 'writes do not go on';
-  const isRescued = viewOf(walk.world).restored?.state === 'open';
+  const isRescued = buildClusterView(walk.world).restored?.state === 'open';
   return status.awaits || status.action || isRescued ? null : 'nothing is proposed';
 }
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { newsOf } from '../../graphics/scene/layout/service-news.ts';
-import { at, quiet, TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
+import { actAt, idleConfig, TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
-import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { HostView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { groupStatus } from './groups.ts';
 import { isNodeReachable, isOff, nodeStatus } from './machines.ts';
@@ -53,13 +53,13 @@ it('labels use the standard terms', () => {
 
 it('a new instance is starting, and one that was killed is restarting', () => {
   const labelsAt = (ms: number, acts: readonly Intervention[]) =>
-    viewOf(new TestCluster(quiet({ replicas: 0 }), acts).to(ms).kernel).instances.map(
-      (each) => `${each.id} ${nodeStatus(each).label}`,
-    );
-  const add = at(1, { op: 'add-instance', az: 'B' });
-  const kill = (target: string) => at(10, { op: 'crash', target });
-  const restart = (target: string) => at(11, { op: 'restore', target });
-  const failOver = at(11, { op: 'promote', target: null });
+    buildClusterView(
+      new TestCluster(idleConfig({ replicas: 0 }), acts).runTo(ms).kernel,
+    ).instances.map((each) => `${each.id} ${nodeStatus(each).label}`);
+  const add = actAt(1, { op: 'add-instance', az: 'B' });
+  const kill = (target: string) => actAt(10, { op: 'crash', target });
+  const restart = (target: string) => actAt(11, { op: 'restore', target });
+  const failOver = actAt(11, { op: 'promote', target: null });
   expect(labelsAt(15, [add])).toContain('R1 starting');
   expect(labelsAt(15, [kill('W'), failOver])).toContain('W2 starting');
   expect(labelsAt(15, [kill('W'), restart('W')])).toContain('W restarting');
@@ -68,16 +68,20 @@ it('a new instance is starting, and one that was killed is restarting', () => {
 
 it('a protection group does not say that writes continue while there is no writer', () => {
   const statusAfter = (...acts: readonly Intervention[]) => {
-    const view = viewOf(new TestCluster(quiet(), acts).to(2).kernel);
+    const view = buildClusterView(new TestCluster(idleConfig(), acts).runTo(2).kernel);
     return groupStatus(view, view.groups[0]!);
   };
   expect(statusAfter()).toBe('writes continue');
-  expect(statusAfter(at(1, { op: 'crash', target: 'W' }))).toBe('write quorum intact, no writer');
+  expect(statusAfter(actAt(1, { op: 'crash', target: 'W' }))).toBe(
+    'write quorum intact, no writer',
+  );
 });
 
 it('a blocked failover is not labeled as choosing a writer', () => {
-  const acts = [at(1, { op: 'crash-zone', az: 'A' }), at(2, { op: 'promote', target: null })];
-  const view = viewOf(new TestCluster(quiet({ replicas: 0 }), acts).to(10).kernel);
+  const acts = [actAt(1, { op: 'crash-zone', az: 'A' }), actAt(2, { op: 'promote', target: null })];
+  const view = buildClusterView(
+    new TestCluster(idleConfig({ replicas: 0 }), acts).runTo(10).kernel,
+  );
   expect(newsOf(view, 'control')?.variants).toContain('failover blocked');
 });
 

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import type { Reply } from '../../sim/aurora/messages/messages.ts';
-import { NOTHING } from '../../sim/aurora/messages/reply.ts';
+import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
+import { EMPTY_REPLY } from '../../sim/aurora/messages/reply.ts';
 import type { Value } from '../../sim/database/ids.ts';
 import { DEFAULT_VOLUME } from '../../sim/database/volume.ts';
 import { parseSql } from '../../sql/parse-sql.ts';
 import { ClientHistory } from './client-history.ts';
 
-type Answer = Partial<Reply> | 'pending';
+type Answer = Partial<QueryReply> | 'pending';
 
 const changed = (count: number): Answer => ({ result: { kind: 'done', changed: count, says: '' } });
 const OK = changed(0);
 const IGNORED: Answer = { result: { kind: 'done', changed: 0, says: '', ignored: true } };
 const committed = (lsn: number, count = 1): Answer => ({
-  ...(changed(count) as Reply),
+  ...(changed(count) as QueryReply),
   commit: { txn: lsn, lsn },
 });
 const rows = (...found: Value[][]): Answer => ({
@@ -37,7 +37,7 @@ async function brokenBy(...steps: readonly Step[]): Promise<readonly string[]> {
     const [client = '', instance = 'W'] = who.split('@');
     if (text !== null) history.request(client, instance, await queryOf(text));
     if (answer === 'pending') continue;
-    const anomaly = history.reply(client, instance, { ...NOTHING, session: 101, ...answer });
+    const anomaly = history.reply(client, instance, { ...EMPTY_REPLY, session: 101, ...answer });
     if (anomaly) broken.push(anomaly.rule);
   }
   return broken;

@@ -7,7 +7,7 @@
  * read can be checked when it returns, without a search over all orders.
  */
 
-import type { Query, Reply } from '../../sim/aurora/messages/messages.ts';
+import type { QueryMessage, QueryReply } from '../../sim/aurora/messages/messages.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { VolumeSpec } from '../../sim/database/volume.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
@@ -23,7 +23,7 @@ import { type Dml, isDml, type Write, writesOf } from './writes.ts';
 /** A statement that waits for its reply. */
 interface Request {
   readonly connection: ConnectionState;
-  readonly query: Query;
+  readonly query: QueryMessage;
   readonly sentAt: Tick;
   /** What it may commit. */
   readonly doubt: InDoubt | null;
@@ -53,7 +53,7 @@ export class ClientHistory {
     this.#commits.moveEndpoint(writer, ++this.#now);
   }
 
-  request(client: ActorId, instance: ActorId, query: Query): void {
+  request(client: ActorId, instance: ActorId, query: QueryMessage): void {
     const sentAt = ++this.#now;
     const { statement } = query;
     const connection = this.#connection(client, instance);
@@ -68,7 +68,7 @@ export class ClientHistory {
   }
 
   /** A client that gives up on a statement sends the reply to itself. Late replies of other instances are ignored. */
-  reply(client: ActorId, from: ActorId, reply: Reply): Anomaly | null {
+  reply(client: ActorId, from: ActorId, reply: QueryReply): Anomaly | null {
     const request = this.#requests.get(client);
     if (!request || (from !== client && from !== request.connection.instance)) return null;
     this.#requests.delete(client);
@@ -93,7 +93,7 @@ export class ClientHistory {
     return mayAutocommit ? writesOf(this.#tables, statement, null) : null;
   }
 
-  #failed({ connection, query: { statement }, doubt }: Request, reply: Reply): Anomaly | null {
+  #failed({ connection, query: { statement }, doubt }: Request, reply: QueryReply): Anomaly | null {
     const wasRun = reply.refused === null;
     if (reply.lost) {
       connection.transaction = null;
@@ -105,7 +105,7 @@ export class ClientHistory {
     return wasRun && !isDml(statement) ? null : this.#notCommitted(doubt);
   }
 
-  #succeeded(request: Request, { result, commit }: Reply): Anomaly | null {
+  #succeeded(request: Request, { result, commit }: QueryReply): Anomaly | null {
     const { connection, query, snapshot } = request;
     const { statement } = query;
     const lsn = commit?.lsn ?? null;

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import '../../scenario/load-all-modules.ts';
 import {
-  at,
-  type Changes,
-  quiet,
-  sql,
+  actAt,
+  type ConfigOverrides,
+  idleConfig,
+  sqlAct,
   TestCluster,
 } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
@@ -15,16 +15,20 @@ import { fuzzed } from '../fuzz/batch.ts';
 import { SeededRng } from '../fuzz/dice.ts';
 import { USER_PROFILES } from '../fuzz/profiles/users/user-profiles.ts';
 
-async function violationsOf(steps: readonly Step[], untilMs: number, changes: Changes = {}) {
+async function violationsOf(
+  steps: readonly Step[],
+  untilMs: number,
+  changes: ConfigOverrides = {},
+) {
   const acts = steps.map(async ([ms, what, session = 101, endpoint = 'cluster']) => {
-    if (typeof what !== 'string') return at(ms, what);
+    if (typeof what !== 'string') return actAt(ms, what);
     const parsed = await parseSql(what);
     if (!parsed.ok) throw new Error(`${what}: ${parsed.problem}`);
-    return at(ms, sql(session, parsed.value, endpoint));
+    return actAt(ms, sqlAct(session, parsed.value, endpoint));
   });
-  const trial = new TestCluster(quiet(changes), await Promise.all(acts));
+  const trial = new TestCluster(idleConfig(changes), await Promise.all(acts));
   const checker = new Checker(trial.kernel);
-  trial.watch((event) => checker.see(event, trial.kernel)).to(untilMs);
+  trial.watch((event) => checker.see(event, trial.kernel)).runTo(untilMs);
   return checker.violations;
 }
 
@@ -35,7 +39,7 @@ describe('a COMMIT after a failover', () => {
     [5_000, 'COMMIT'],
     [6_000, 'SELECT * FROM orders WHERE id = 7'],
   ];
-  const rules = async (untilMs: number, changes?: Changes) =>
+  const rules = async (untilMs: number, changes?: ConfigOverrides) =>
     (await violationsOf(steps, untilMs, changes)).map(({ invariant }) => invariant);
 
   it('is a violation in engine 6 at once, and again when the row is missing', async () => {
@@ -54,7 +58,7 @@ describe('a COMMIT after a failover', () => {
 });
 
 describe('the late reply to a statement that the client gave up', () => {
-  const detection = { ...quiet().detection, endpointUs: 20_000 };
+  const detection = { ...idleConfig().detection, endpointUs: 20_000 };
   // Session 101 waits for a row at W, gives up after the failover, and asks W again just as the row is released.
   const steps: readonly Step[] = [
     [1, "BEGIN; REPLACE INTO orders VALUES (1, 'a')", 102, 'W'],
@@ -75,7 +79,7 @@ describe('the late reply to a statement that the client gave up', () => {
     const { cluster, replies } = await typedInto([...steps, look, [230, look[1], 101, 'W']], {
       detection,
     });
-    cluster.to(300);
+    cluster.runTo(300);
     expect(replies).toContainEqual(expect.stringContaining('has not answered'));
     expect(replies.at(-1)).toEqual([]);
   });

@@ -1,14 +1,14 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
-import { firstMembership, writeSet } from '../../sim/aurora/volume/membership.ts';
-import { satisfies } from '../../sim/aurora/volume/quorum.ts';
+import { initialMembership, writeQuorumOf } from '../../sim/aurora/volume/membership.ts';
+import { satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
 import {
   AZS,
   type Az,
   hostIds,
   hostOfSegment,
+  INITIAL_WRITER_ID,
   replicaId,
-  WRITER,
   zoneOfHost,
   zoneOfInstance,
 } from '../../sim/aurora/volume/topology.ts';
@@ -80,7 +80,7 @@ function zoneFaults(
 function longRead(endpoint: ActorId): SingleFault {
   const statements: readonly Statement[] = [{ kind: 'begin' }, SCAN];
   return {
-    kind: `long read on ${endpoint === WRITER ? 'writer' : 'replica'}`,
+    kind: `long read on ${endpoint === INITIAL_WRITER_ID ? 'writer' : 'replica'}`,
     name: `long read on ${endpoint}`,
     acts: [{ op: 'sql', session: FIRST_CONSOLE_SESSION, endpoint, statements, text: '' }],
     silences: [],
@@ -98,11 +98,11 @@ const only = (name: string, ...acts: Act[]): SingleFault => ({
 export function singleFaults(config: ClusterConfig): readonly SingleFault[] {
   const nodes = hostIds(config.hostsPerZone);
   const replicas = Array.from({ length: config.replicas }, (_, i) => replicaId(i));
-  const zones = AZS.filter((az) => az !== zoneOfInstance(WRITER));
+  const zones = AZS.filter((az) => az !== zoneOfInstance(INITIAL_WRITER_ID));
   return [
     only('no fault'),
     only('control plane down', { op: 'control', on: false }),
-    ...[WRITER, ...replicas].map(longRead),
+    ...[INITIAL_WRITER_ID, ...replicas].map(longRead),
     ...replicas.flatMap(replicaFaults),
     ...nodes.flatMap(nodeFaults),
     ...zones.flatMap((az) => zoneFaults(az, nodes, replicas)),
@@ -118,8 +118,8 @@ export function promisesProgress(config: ClusterConfig, { silences }: SingleFaul
   return (
     config.mutations.length === 0 &&
     groups.every((group) =>
-      satisfies(
-        writeSet(firstMembership(config, group)),
+      satisfiesQuorum(
+        writeQuorumOf(initialMembership(config, group)),
         (segment) => !silences.includes(hostOfSegment(config.hostsPerZone, segment)),
       ),
     )

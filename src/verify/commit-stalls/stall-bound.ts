@@ -1,4 +1,4 @@
-import { QUICK_RETRY_US } from '../../sim/aurora/control/control-growth.ts';
+import { GROWTH_QUICK_RETRY_US } from '../../sim/aurora/control/control-growth.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { type Micros, millis, seconds } from '../../sim/engine/time.ts';
 import type { Violation } from '../invariants/invariant.ts';
@@ -28,7 +28,7 @@ export function commitStallViolations(
 ): readonly Violation[] {
   // A new protection group may wait one round for each storage node of a zone that does not answer.
   const boundUs =
-    stallBoundUs(config) + (includesGrowth ? config.hostsPerZone * QUICK_RETRY_US : 0);
+    stallBoundUs(config) + (includesGrowth ? config.hostsPerZone * GROWTH_QUICK_RETRY_US : 0);
   if (lengthUs <= boundUs) return [];
   return [
     {

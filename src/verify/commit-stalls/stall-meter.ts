@@ -1,5 +1,5 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import type { Reply } from '../../sim/aurora/messages/messages.ts';
+import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import { isApplicationClient } from '../../sim/database/statements/connections.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
@@ -52,7 +52,7 @@ export class StallMeter {
   }
 
   /** A reply without a session acknowledges a bare record. */
-  #replied({ session, problem }: Reply, timeUs: Micros): void {
+  #replied({ session, problem }: QueryReply, timeUs: Micros): void {
     if (session !== null && !this.#arrivedUs.has(session)) return;
     this.#longest = this.longest(timeUs);
     if (session !== null) this.#arrivedUs.delete(session);

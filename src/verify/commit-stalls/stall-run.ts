@@ -1,4 +1,4 @@
-import { auroraModel } from '../../sim/aurora/aurora.ts';
+import { createAuroraModel } from '../../sim/aurora/aurora.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { createCompiledDriver } from '../../sim/engine/charts/driver.ts';
 import { Kernel } from '../../sim/engine/kernel/kernel.ts';
@@ -24,7 +24,7 @@ export function longestStall(
   const readPermille = config.workload.readPermille < 1_000 ? config.workload.readPermille : 500;
   const loaded = { ...config, workload: { ...config.workload, on: true, readPermille } };
   const interventions = fault.acts.map((act) => ({ at: { timeUs: FAULT_AT_US, n: 0 }, act }));
-  const world = new Kernel(auroraModel(loaded), seed, interventions, driver);
+  const world = new Kernel(createAuroraModel(loaded), seed, interventions, driver);
   const stopsAtGrowth = fault.acts.some(({ op }) => op === 'control');
   const meter = new StallMeter();
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= lengthUs) {

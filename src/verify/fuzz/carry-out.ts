@@ -1,4 +1,4 @@
-import { auroraModel } from '../../sim/aurora/aurora.ts';
+import { createAuroraModel } from '../../sim/aurora/aurora.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { InvariantError } from '../../sim/engine/assert.ts';
@@ -31,7 +31,7 @@ const LIVENESS_CHECK_EVERY_EVENTS = 128;
 const driver = createCompiledDriver();
 
 const worldOf = ({ config, seed, interventions }: Schedule): World =>
-  new Kernel(auroraModel(config), seed, interventions, driver);
+  new Kernel(createAuroraModel(config), seed, interventions, driver);
 
 /**
  * Carries a schedule out with every invariant looking on. First it may only not go wrong; once it has

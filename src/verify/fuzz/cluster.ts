@@ -1,4 +1,4 @@
-import { type ClusterConfig, HARDINESS } from '../../sim/aurora/settings/config.ts';
+import { type ClusterConfig, DEFAULT_CLUSTER_TUNING } from '../../sim/aurora/settings/config.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { DEFAULT_VOLUME } from '../../sim/database/volume.ts';
 import { type Micros, millis } from '../../sim/engine/time.ts';
@@ -37,7 +37,7 @@ export function smallCluster(rng: SeededRng, changes: ClusterChanges): ClusterCo
   return {
     engine: ENGINE_VERSION,
     source,
-    ...HARDINESS,
+    ...DEFAULT_CLUSTER_TUNING,
     groups,
     pagesPerGroup: groups < 3 ? 31 : 16,
     hostsPerZone: rng.pick([2, 3, 4]),

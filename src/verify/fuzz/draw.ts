@@ -3,7 +3,7 @@ import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import {
   AZS,
-  isInstance,
+  isInstanceId,
   SLOTS,
   segmentId,
   zoneOfHost,
@@ -149,7 +149,7 @@ function undoes(healing: Act, fault: Act): boolean {
 function zoneHitBy(act: Act): string | null {
   if ('az' in act) return act.az;
   if (!('target' in act) || act.target === null) return null;
-  return isInstance(act.target) ? zoneOfInstance(act.target) : zoneOfHost(act.target);
+  return isInstanceId(act.target) ? zoneOfInstance(act.target) : zoneOfHost(act.target);
 }
 
 /** Everything broken is whole again, and the load stops. */

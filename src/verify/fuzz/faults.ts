@@ -2,13 +2,13 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import {
   AZS,
-  CONTROL,
+  CONTROL_PLANE_ID,
   hostIds,
+  INITIAL_WRITER_ID,
+  OBJECT_STORE_ID,
   replicaId,
   SLOTS,
-  STORE,
   segmentId,
-  WRITER,
 } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { millis } from '../../sim/engine/time.ts';
@@ -22,7 +22,7 @@ export const hostsOf = ({ hostsPerZone }: ClusterConfig): readonly ActorId[] =>
 export const replicasOf = ({ replicas }: ClusterConfig): readonly ActorId[] =>
   Array.from({ length: replicas }, (_, i) => replicaId(i));
 export const instancesOf = (cluster: ClusterConfig): readonly ActorId[] => [
-  WRITER,
+  INITIAL_WRITER_ID,
   ...replicasOf(cluster),
 ];
 
@@ -38,7 +38,7 @@ const ofOne =
     return target === undefined ? [] : [act(target)];
   };
 
-const writer = (): readonly ActorId[] => [WRITER];
+const writer = (): readonly ActorId[] => [INITIAL_WRITER_ID];
 const crash = (target: ActorId): Act => ({ op: 'crash', target });
 const restore = (target: ActorId): Act => ({ op: 'restore', target });
 
@@ -70,7 +70,7 @@ export const slow: Fault = (rng, cluster) => {
 export const dropNext: Fault = (rng, cluster) => {
   const target = rng.permille(500)
     ? anySegment(rng, cluster)
-    : (rng.pick([...hostsOf(cluster), ...instancesOf(cluster)]) ?? WRITER);
+    : (rng.pick([...hostsOf(cluster), ...instancesOf(cluster)]) ?? INITIAL_WRITER_ID);
   return [{ op: 'drop-next', target }];
 };
 
@@ -101,7 +101,9 @@ export const partition: Fault = (rng, cluster) => {
 /** An instance hears nothing of some of the storage, or is not heard there, or both. */
 export const partitionWriter: Fault = (rng, cluster) => {
   const hosts = hostsOf(cluster);
-  const target = rng.permille(700) ? WRITER : (rng.pick(instancesOf(cluster)) ?? WRITER);
+  const target = rng.permille(700)
+    ? INITIAL_WRITER_ID
+    : (rng.pick(instancesOf(cluster)) ?? INITIAL_WRITER_ID);
   return cut(rng, [target], rng.some(hosts, rng.between(1, hosts.length)));
 };
 
@@ -116,7 +118,7 @@ function cut(rng: SeededRng, from: readonly ActorId[], to: readonly ActorId[]): 
 export const healPartitions: Fault = (_, cluster) => [healPartitionsAct(cluster)];
 
 export const healPartitionsAct = (cluster: ClusterConfig): Act => {
-  const all = [...hostsOf(cluster), ...instancesOf(cluster), CONTROL, STORE];
+  const all = [...hostsOf(cluster), ...instancesOf(cluster), CONTROL_PLANE_ID, OBJECT_STORE_ID];
   return { op: 'partition', from: all, to: all, on: false };
 };
 
@@ -124,7 +126,7 @@ export const healPartitionsAct = (cluster: ClusterConfig): Act => {
 export const cutStore: Fault = (rng, cluster) => {
   const hosts = hostsOf(cluster);
   const from = rng.some(hosts, rng.between(1, hosts.length));
-  return [{ op: 'partition', from, to: [STORE], on: on(rng) }];
+  return [{ op: 'partition', from, to: [OBJECT_STORE_ID], on: on(rng) }];
 };
 
 /** A replica hears nothing of the writer, though the writer may hear it. */
@@ -132,7 +134,7 @@ export const deafReplica: Fault = (rng, cluster) => {
   const target = rng.pick(replicasOf(cluster));
   return target === undefined
     ? []
-    : [{ op: 'partition', from: [WRITER], to: [target], on: on(rng) }];
+    : [{ op: 'partition', from: [INITIAL_WRITER_ID], to: [target], on: on(rng) }];
 };
 
 export const control: Fault = (rng) => [{ op: 'control', on: rng.permille(400) }];

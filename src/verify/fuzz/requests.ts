@@ -1,6 +1,10 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
-import { nextWriterId, RESTORED, WRITER } from '../../sim/aurora/volume/topology.ts';
+import {
+  INITIAL_WRITER_ID,
+  nextWriterId,
+  RESTORED_INSTANCE_ID,
+} from '../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { SeededRng } from './dice.ts';
 import { replicasOf } from './faults.ts';
@@ -10,7 +14,7 @@ const begin: Statement = { kind: 'begin' };
 const ITEMS = ['anvil', 'bell', 'comb', 'drum'] as const;
 
 /** An instance that comes into being when nobody is left to take over; before, it serves nobody. */
-const NOBODY = nextWriterId([WRITER]);
+const NOBODY = nextWriterId([INITIAL_WRITER_ID]);
 
 /** Few keys, so that sessions meet; some below 1,000, where the workload never goes. */
 const keyFrom = (rng: SeededRng): number =>
@@ -70,7 +74,7 @@ export function request(rng: SeededRng, cluster: ClusterConfig): Act {
     ? [begin, ...statements, ...(end === null ? [] : [end])]
     : [];
   const sent = transaction.length > 0 ? transaction : statements;
-  return { op: 'sql', session, endpoint: WRITER, statements: sent, text: '' };
+  return { op: 'sql', session, endpoint: INITIAL_WRITER_ID, statements: sent, text: '' };
 }
 
 /** One mini-transaction over some groups, for the log alone. */
@@ -80,9 +84,11 @@ function bareRecords(rng: SeededRng, { groups }: ClusterConfig): Act {
 }
 
 function reading(rng: SeededRng, cluster: ClusterConfig): Act {
-  const endpoint = rng.pick([WRITER, RESTORED, NOBODY, ...replicasOf(cluster)]) ?? WRITER;
+  const endpoint =
+    rng.pick([INITIAL_WRITER_ID, RESTORED_INSTANCE_ID, NOBODY, ...replicasOf(cluster)]) ??
+    INITIAL_WRITER_ID;
   const session = rng.between(105, 107);
-  if (rng.permille(200) && endpoint !== RESTORED && endpoint !== NOBODY)
+  if (rng.permille(200) && endpoint !== RESTORED_INSTANCE_ID && endpoint !== NOBODY)
     return { op: 'read', target: endpoint };
   return { op: 'sql', session, endpoint, statements: reads(rng), text: '' };
 }

@@ -1,5 +1,5 @@
 import type { AnyMachineSnapshot, AnyStateMachine, StateValue } from 'xstate';
-import { birthOf } from '../../sim/aurora/aurora.ts';
+import { actorSpecFor } from '../../sim/aurora/aurora.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { startMachine } from '../../sim/engine/charts/driver.ts';
@@ -103,7 +103,7 @@ export class ChartTally {
   #born(machine: AnyStateMachine, id: ActorId, { network }: World): AnyMachineSnapshot {
     let born = this.#births.get(machine);
     if (born === undefined) {
-      born = startMachine(machine, birthOf(network.cluster, id).input).snapshot;
+      born = startMachine(machine, actorSpecFor(network.cluster, id).input).snapshot;
       this.#births.set(machine, born);
     }
     return born;

@@ -1,26 +1,26 @@
 /** The conditions under which the papers promise progress, judged from which machines really work. */
 
-import { membershipsIn } from '../../sim/aurora/control/control-work.ts';
+import { currentMemberships } from '../../sim/aurora/control/control-work.ts';
 import {
-  controlIn,
+  getControlPlane,
+  getSegment,
+  getStorageNode,
   instanceIds,
-  nodeIn,
-  segmentIn,
   type World,
 } from '../../sim/aurora/view/view-actors.ts';
 import {
   type Membership,
   membersOf,
-  readSet,
-  writeSet,
+  readQuorumOf,
+  writeQuorumOf,
 } from '../../sim/aurora/volume/membership.ts';
-import { satisfies } from '../../sim/aurora/volume/quorum.ts';
+import { satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
 import {
   azOfSlot,
   hostOfSegment,
-  isInstance,
+  INITIAL_WRITER_ID,
+  isInstanceId,
   type SegmentId,
-  WRITER,
   zoneOfHost,
   zoneOfInstance,
 } from '../../sim/aurora/volume/topology.ts';
@@ -29,26 +29,26 @@ import type { Ledger } from '../ledger/books.ts';
 
 /** True for a storage node or instance that has power and a network. */
 export function isInService(world: World, node: ActorId): boolean {
-  const { state } = nodeIn(world, node);
+  const { state } = getStorageNode(world, node);
   // An instance whose launch crossed the start of an outage never finishes starting.
-  if (isInstance(node) && world.network.outages.includes(zoneOfInstance(node))) return false;
+  if (isInstanceId(node) && world.network.outages.includes(zoneOfInstance(node))) return false;
   return state !== 'down' && state !== 'lost' && !world.network.isolated.includes(node);
 }
 
 /** True if every protection group has a read quorum and enough nodes for a write quorum, and an instance can run. */
 export function isProgressPossible(ledger: Ledger): boolean {
-  const { state, context } = controlIn(ledger.world);
+  const { state, context } = getControlPlane(ledger.world);
   if (state === 'unavailable' || !ledger.cluster.config.detection.on) return false;
   return (
     canRunInstance(ledger) &&
-    membershipsIn(context.repair).every((each) => canHeal(ledger.world, each))
+    currentMemberships(context.repair).every((each) => canHeal(ledger.world, each))
   );
 }
 
 /** An instance is alive, or the control plane can create one in the first writer's zone. */
 function canRunInstance(ledger: Ledger): boolean {
   const { world, outages } = ledger;
-  const az = zoneOfInstance(WRITER);
+  const az = zoneOfInstance(INITIAL_WRITER_ID);
   const canCreate = !outages.has(az) && !world.network.isolated.includes(az);
   return canCreate || instanceIds(world).some((id) => isInService(world, id));
 }
@@ -57,12 +57,12 @@ const hostOf = ({ network }: World, id: SegmentId) =>
   hostOfSegment(network.cluster.config.hostsPerZone, id);
 
 export const isSegmentAlive = (world: World, id: SegmentId): boolean =>
-  isInService(world, hostOf(world, id)) && segmentIn(world, id).state !== 'absent';
+  isInService(world, hostOf(world, id)) && getSegment(world, id).state !== 'absent';
 
 /** True if the group has a read quorum, and spare nodes enough to get back to a write quorum. */
 export function canHeal(world: World, membership: Membership): boolean {
   const isAlive = (id: SegmentId): boolean => isSegmentAlive(world, id);
-  if (!satisfies(readSet(membership), isAlive)) return false;
+  if (!satisfiesQuorum(readQuorumOf(membership), isAlive)) return false;
   const taken = membersOf(membership).map((id) => hostOf(world, id));
   const spares = world.network.cluster.hosts.filter(
     (host) => !taken.includes(host) && isInService(world, host),
@@ -74,7 +74,7 @@ export function canHeal(world: World, membership: Membership): boolean {
     return spare >= 0 && spares.splice(spare, 1).length > 0;
   });
   const places = membership.places.map((place) => ({ ...place, replacement: null }));
-  return satisfies(writeSet({ ...membership, places }), (id) =>
+  return satisfiesQuorum(writeQuorumOf({ ...membership, places }), (id) =>
     held.some(({ member }) => member === id),
   );
 }

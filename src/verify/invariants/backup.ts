@@ -1,10 +1,14 @@
-import { type ObjectStore, upToOf } from '../../sim/aurora/backup/object-store.ts';
-import { pageIn, type RestoredVolume } from '../../sim/aurora/backup/restored-volume.ts';
+import { backedUpLsn, type ObjectStore } from '../../sim/aurora/backup/object-store.ts';
+import { getRestoredPage, type RestoredVolume } from '../../sim/aurora/backup/restored-volume.ts';
 import { isSegment } from '../../sim/aurora/cluster/cluster.ts';
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
-import { isFull } from '../../sim/aurora/volume/membership.ts';
-import { satisfies } from '../../sim/aurora/volume/quorum.ts';
-import { partsOf, type SegmentId, STORE } from '../../sim/aurora/volume/topology.ts';
+import { isFullSegment } from '../../sim/aurora/volume/membership.ts';
+import { satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
+import {
+  OBJECT_STORE_ID,
+  parseSegmentId,
+  type SegmentId,
+} from '../../sim/aurora/volume/topology.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { Page } from '../../sim/database/pages/page.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
@@ -15,11 +19,11 @@ import { readSetOf } from './quorums.ts';
 
 /** Log up to a floor is gone at one segment: the object store and full members have it. */
 export function notBackedUp(ledger: Ledger, segment: SegmentId, floor: Lsn): Breach | null {
-  const { group } = partsOf(segment);
+  const { group } = parseSegmentId(segment);
   const tail = ledger.line.tail(group, floor);
   const evidence = { segments: [segment], lsns: [floor] };
-  const store = ledger.world.actor(STORE)?.context as ObjectStore | undefined;
-  const stored = store === undefined ? ledger.cluster.firstLsn : upToOf(store, group);
+  const store = ledger.world.actor(OBJECT_STORE_ID)?.context as ObjectStore | undefined;
+  const stored = store === undefined ? ledger.cluster.firstLsn : backedUpLsn(store, group);
   if (ledger.cluster.config.backupEveryUs > 0 && stored < tail)
     return breach(
       `${segment} discarded redo records up to LSN ${floor}, but the backup has them only up to LSN ${stored}.`,
@@ -36,8 +40,9 @@ export function notBackedUp(ledger: Ledger, segment: SegmentId, floor: Lsn): Bre
   if (writerGroup === undefined) return null;
   // Who is gone for good answers nobody, as part of no quorum.
   const lacks = (id: SegmentId): boolean =>
-    !ledger.disk(id).isWiped && (!isFull(writerGroup.membership, id) || ledger.disk(id).scl < tail);
-  if (!satisfies(readSetOf(writerGroup), lacks)) return null;
+    !ledger.disk(id).isWiped &&
+    (!isFullSegment(writerGroup.membership, id) || ledger.disk(id).scl < tail);
+  if (!satisfiesQuorum(readSetOf(writerGroup), lacks)) return null;
   return breach(
     `${segment} discarded redo records up to LSN ${floor}, but one read quorum has no full segment that holds them.`,
     evidence,
@@ -86,7 +91,7 @@ export function restoredTruly(
   const restored = ledger.world.actor(volume)?.context as RestoredVolume | undefined;
   if (restored === undefined) return null;
   return firstBreach(line.pageNumbers(), (no) => {
-    const wrong = ledger.wrongPage(line, pageIn(restored, no), lsn);
+    const wrong = ledger.wrongPage(line, getRestoredPage(restored, no), lsn);
     return wrong === null ? null : breach(`${volume} has ${wrong}.`, { ...evidence, pages: [no] });
   });
 }

@@ -1,4 +1,4 @@
-import { satisfies } from '../../sim/aurora/volume/quorum.ts';
+import { satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
 import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { WriterGroup } from '../../sim/aurora/writer/writer.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
@@ -47,4 +47,4 @@ const isFound = (
   group: WriterGroup,
   holds: (segment: SegmentId) => boolean,
 ): boolean =>
-  !satisfies(readSetOf(group), (segment) => !ledger.disk(segment).isWiped && !holds(segment));
+  !satisfiesQuorum(readSetOf(group), (segment) => !ledger.disk(segment).isWiped && !holds(segment));

@@ -1,11 +1,11 @@
 import {
-  isFull,
+  isFullSegment,
   type Membership,
   membersOf,
-  readSet,
-  writeSet,
+  readQuorumOf,
+  writeQuorumOf,
 } from '../../sim/aurora/volume/membership.ts';
-import { type Quorum, satisfies } from '../../sim/aurora/volume/quorum.ts';
+import { type Quorum, satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
 import { hostOfSegment, type SegmentId, zoneOfHost } from '../../sim/aurora/volume/topology.ts';
 import type { Ledger } from '../ledger/books.ts';
 import {
@@ -58,14 +58,17 @@ type Test = (quorum: Quorum<SegmentId>) => boolean;
 function* partings(members: readonly SegmentId[]): Generator<readonly [Test, Test]> {
   for (let mask = 0; mask < 1 << members.length; mask++) {
     const isIn = (id: SegmentId): boolean => (mask & (1 << members.indexOf(id))) !== 0;
-    yield [(quorum) => satisfies(quorum, isIn), (quorum) => satisfies(quorum, (id) => !isIn(id))];
+    yield [
+      (quorum) => satisfiesQuorum(quorum, isIn),
+      (quorum) => satisfiesQuorum(quorum, (id) => !isIn(id)),
+    ];
   }
 }
 
 function disjoint(membership: Membership): Breach | null {
   const members = membersOf(membership);
-  const write = writeSet(membership);
-  const read = readSet(membership);
+  const write = writeQuorumOf(membership);
+  const read = readQuorumOf(membership);
   for (const [here, rightSatisfies] of partings(members)) {
     if (!here(write) || !(rightSatisfies(read) || rightSatisfies(write))) continue;
     const what = rightSatisfies(read) ? 'a read quorum' : 'another write quorum';
@@ -81,7 +84,7 @@ function disjointFrom(before: Membership | null, after: Membership): Breach | nu
   // Who learns of several steps at once was shut out of all but the last.
   if (before === null || after.epoch > before.epoch + 1) return null;
   const members = [...new Set([...membersOf(before), ...membersOf(after)])];
-  const [earlier, later] = [writeSet(before), writeSet(after)];
+  const [earlier, later] = [writeQuorumOf(before), writeQuorumOf(after)];
   for (const [here, rightSatisfies] of partings(members))
     if (here(earlier) && rightSatisfies(later))
       return breach(
@@ -97,7 +100,7 @@ function misplaced(membership: Membership, { cluster }: Ledger): Breach | null {
   const zones = new Map<string, boolean[]>();
   for (const { member } of membership.places) {
     const zone = zoneOfHost(hostOf(member));
-    zones.set(zone, [...(zones.get(zone) ?? []), isFull(membership, member)]);
+    zones.set(zone, [...(zones.get(zone) ?? []), isFullSegment(membership, member)]);
   }
   const mixed = membership.places.some(({ kind }) => kind === 'tail');
   const wrong =

@@ -1,5 +1,5 @@
 import { isSegment } from '../../sim/aurora/cluster/cluster.ts';
-import type { DiskDone, GossipFill } from '../../sim/aurora/messages/messages.ts';
+import type { DiskDoneMessage, GossipFillMessage } from '../../sim/aurora/messages/messages.ts';
 import type { Segment } from '../../sim/aurora/storage/segment.ts';
 import type { Envelope } from '../../sim/engine/happening.ts';
 import { isAnnulled } from '../ledger/annulled.ts';
@@ -9,7 +9,10 @@ import type { Incarnation } from '../ledger/incarnation.ts';
 import { type Breach, breach } from './invariant.ts';
 
 /** A segment acknowledges what an older epoch's writer sent, though it has promised a newer one. */
-export function storedForOld({ to, message }: Envelope<DiskDone>, ledger: Ledger): Breach | null {
+export function storedForOld(
+  { to, message }: Envelope<DiskDoneMessage>,
+  ledger: Ledger,
+): Breach | null {
   const { job } = message;
   if (job.kind !== 'write' || !isSegment(to)) return null;
   const promised = ledger.disk(to).epochs.volume;
@@ -53,12 +56,12 @@ export function secondWriter({ instance, epoch }: Incarnation, ledger: Ledger): 
 
 /** Looked at when the ranges or the records above the first gap have changed; I5 sees the rest. */
 export function keepsAnnulled(
-  { id, ranges, log, ahead }: Segment,
+  { id, ranges, log, aboveGap }: Segment,
   { line }: SegmentDisk,
 ): Breach | null {
   if (ranges.length === 0) return null;
   const annulled =
-    ahead.find((record) => isAnnulled(ranges, record)) ??
+    aboveGap.find((record) => isAnnulled(ranges, record)) ??
     (log.last && line.record(log.last.lsn) === undefined ? log.last : undefined);
   if (annulled === undefined) return null;
   return breach(
@@ -72,7 +75,7 @@ export function keepsAnnulled(
 
 /** What a segment knows to be annulled it gives to no peer (SIGMOD'17 §4.3). */
 export function handsOnAnnulled(
-  { from, message }: Envelope<GossipFill>,
+  { from, message }: Envelope<GossipFillMessage>,
   ledger: Ledger,
 ): Breach | null {
   const { records } = message;

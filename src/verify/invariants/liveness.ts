@@ -1,14 +1,14 @@
 import type { Client } from '../../sim/aurora/client/client-connection.ts';
-import { membershipsIn } from '../../sim/aurora/control/control-work.ts';
+import { currentMemberships } from '../../sim/aurora/control/control-work.ts';
 import {
   clientIds,
   clientIn,
-  controlIn,
+  getControlPlane,
+  getStorageNode,
   instanceIds,
-  nodeIn,
 } from '../../sim/aurora/view/view-actors.ts';
 import { type Membership, membersOf } from '../../sim/aurora/volume/membership.ts';
-import { CLUSTER } from '../../sim/aurora/volume/topology.ts';
+import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
 import type { Writer } from '../../sim/aurora/writer/writer.ts';
 import { get } from '../../sim/database/sorted-map.ts';
 import { clientOfSession } from '../../sim/database/statements/connections.ts';
@@ -55,7 +55,7 @@ export const AFTER_HEALING: readonly Liveness[] = [
     open(ledger) {
       if (openWriter(ledger) === null) return null;
       // By the metadata: a writer may learn only when it writes again who keeps a group.
-      for (const membership of membershipsIn(controlIn(ledger.world).context.repair)) {
+      for (const membership of currentMemberships(getControlPlane(ledger.world).context.repair)) {
         const { group } = membership;
         const { last } = ledger.line.chain(group);
         const behind = membersOf(membership).filter((id) => !ledger.disk(id).isCompleteTo(last));
@@ -136,7 +136,9 @@ function lackOfProgress(ledger: Ledger): Breach | null {
   const writer = openWriter(ledger);
   const alive = instanceIds(world).filter((id) => isInService(world, id));
   if (writer === null || !alive.includes(writer.id)) {
-    const states = alive.map((id) => ` ${id} is in state "${nodeIn(world, id).chart}".`).join('');
+    const states = alive
+      .map((id) => ` ${id} is in state "${getStorageNode(world, id).chart}".`)
+      .join('');
     return breach(`No live instance is open for writing.${states}`, { instances: alive });
   }
   const instances = [writer.id];
@@ -157,12 +159,12 @@ function lackOfProgress(ledger: Ledger): Breach | null {
 
 /** A transaction that a user left open may hold a row lock for good, which is no failure of the cluster. */
 const awaitsWriter = ({ current }: Client, { db }: Writer): boolean =>
-  current?.endpoint === CLUSTER &&
+  current?.endpoint === CLUSTER_ENDPOINT &&
   !db.waiting.some((id) => get(db.sessions, id)?.waiting?.wait.reason === 'row-lock');
 
 /** A group with a place that has two members, or with two quorum models. */
 function unfinished({ world }: Ledger): Membership | undefined {
-  return membershipsIn(controlIn(world).context.repair).find(
+  return currentMemberships(getControlPlane(world).context.repair).find(
     ({ places, towards }) =>
       towards !== null || places.some(({ replacement }) => replacement !== null),
   );
@@ -172,12 +174,12 @@ function unfinished({ world }: Ledger): Membership | undefined {
 function openWriter(ledger: Ledger): Writer | null {
   const { instance } = ledger.incarnation;
   const writer = ledger.writerIn(instance);
-  return writer !== null && nodeIn(ledger.world, instance).state === 'open' ? writer : null;
+  return writer !== null && getStorageNode(ledger.world, instance).state === 'open' ? writer : null;
 }
 
 function stuckReader(ledger: Ledger, writer: Writer, id: ActorId): string | null {
   if (ledger.world.actor(id) === undefined) return null;
-  const { state, chart } = nodeIn(ledger.world, id);
+  const { state, chart } = getStorageNode(ledger.world, id);
   if (state === 'absent') return null;
   if (id === writer.id)
     return writer.reads.length === 0
@@ -201,7 +203,7 @@ function stuckForwarding(
   const open = through.find(({ id }) => get(db.sessions, id)?.txn);
   if (open)
     return `The transaction that ${replica} forwarded for session ${open.id} is still open.`;
-  const waiting = [...through, ...(ledger.replicaIn(replica)?.forwarders ?? [])].find(
+  const waiting = [...through, ...(ledger.replicaIn(replica)?.forwardingSessions ?? [])].find(
     ({ id }) => clientIn(ledger.world, clientOfSession(id)).context.current !== null,
   );
   return waiting ? `Session ${waiting.id} got no reply from ${replica}.` : null;

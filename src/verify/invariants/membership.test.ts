@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { MEMBERSHIP_SCRIPTS } from '../../sim/aurora/integration/charts-membership.testkit.ts';
 import {
-  at,
-  type Changes,
-  config,
+  actAt,
+  type ConfigOverrides,
   TestCluster,
+  testConfig,
 } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
@@ -14,10 +14,10 @@ import type { Breach } from './invariant.ts';
 import { MEMBERSHIP_INVARIANTS } from './membership.ts';
 
 /** A cluster in which a copy takes a tenth of a second. */
-const quick = (changes: Changes = {}) =>
-  config({ copyMbps: 800_000, workload: { perSecond: 300, readPermille: 0 }, ...changes });
+const quick = (changes: ConfigOverrides = {}) =>
+  testConfig({ copyMbps: 800_000, workload: { perSecond: 300, readPermille: 0 }, ...changes });
 
-const replaced = [at(50, { op: 'replace', target: '0/f', reason: 'hot' })];
+const replaced = [actAt(50, { op: 'replace', target: '0/f', reason: 'hot' })];
 
 /** A run with the checker looking on. */
 function checked(trial: TestCluster): Checker {
@@ -30,7 +30,7 @@ function checked(trial: TestCluster): Checker {
 function brokenBy(mutation: MutationName): readonly string[] {
   const trial = new TestCluster(quick({ mutations: [mutation] }), replaced);
   const checker = checked(trial);
-  trial.to(2_000);
+  trial.runTo(2_000);
   expect(trial.notesOf('membership').length).toBeGreaterThan(1);
   return checker.violations.map(({ invariant }) => invariant);
 }
@@ -39,7 +39,7 @@ describe('members that come and go', () => {
   it.each(MEMBERSHIP_SCRIPTS)('keep to every invariant for %s ms of a script', (ms, script) => {
     const trial = script();
     const checker = checked(trial);
-    trial.to(ms);
+    trial.runTo(ms);
     checker.finish();
     expect(checker.violations).toEqual([]);
   });
@@ -59,7 +59,7 @@ describe('members that come and go', () => {
   it('have all of it once a change that nothing disturbs is over', () => {
     const trial = new TestCluster(quick(), replaced);
     const checker = checked(trial);
-    trial.to(2_000);
+    trial.runTo(2_000);
     expect(trial.notesOf('membership').map(({ step }) => step)).toEqual(['added', 'forward']);
     expect(trial.notesOf('segment-state')).toContainEqual(
       expect.objectContaining({ segment: '0/f', state: 'absent' }),
@@ -71,7 +71,7 @@ describe('members that come and go', () => {
 describe('the map of the volume (I32)', () => {
   const [geometry] = MEMBERSHIP_INVARIANTS.filter(({ id }) => id === 'I32');
   const { checks } = geometry!;
-  const books = (): Ledger => new Ledger(new TestCluster(config()).kernel);
+  const books = (): Ledger => new Ledger(new TestCluster(testConfig()).kernel);
   const judged = (note: AuroraNote & { type: 'group-founded' | 'geometry' }): Breach | null =>
     note.type === 'geometry'
       ? checks.notes!.geometry!(note, books())
@@ -93,7 +93,7 @@ describe('the map of the volume (I32)', () => {
   });
 
   it('is followed by segments, writers and every page', () => {
-    const trial = new TestCluster(config()).to(30);
+    const trial = new TestCluster(testConfig()).runTo(30);
     const known = new Ledger(trial.kernel);
     const segment = trial.segment('1/a');
     const { epochs } = segment;
@@ -122,9 +122,9 @@ describe('the map of the volume (I32)', () => {
   });
 
   it('grows in a run as it says', () => {
-    const trial = new TestCluster(config(), [at(10, { op: 'grow' })]);
+    const trial = new TestCluster(testConfig(), [actAt(10, { op: 'grow' })]);
     const checker = checked(trial);
-    trial.to(200);
+    trial.runTo(200);
     expect(trial.notesOf('group-founded')).toHaveLength(1);
     expect(checker.violations).toEqual([]);
   });
@@ -134,25 +134,25 @@ describe('a change of members (L4)', () => {
   it('is open until it has gone forwards or back', () => {
     const trial = new TestCluster(quick(), [
       ...replaced,
-      at(120, { op: 'control', on: false }),
-      at(2_000, { op: 'control', on: true }),
+      actAt(120, { op: 'control', on: false }),
+      actAt(2_000, { op: 'control', on: true }),
     ]);
     const checker = checked(trial);
     const open = (): readonly string[] => checker.open().map(({ invariant }) => invariant);
     expect(open()).not.toContain('L4');
-    trial.to(1_900);
+    trial.runTo(1_900);
     expect(open()).toContain('L4');
-    expect(trial.until(() => !open().includes('L4'), 2)).toBe(true);
+    expect(trial.runUntil(() => !open().includes('L4'), 2)).toBe(true);
     expect(trial.notesOf('membership').at(-1)?.step).toBe('forward');
   });
 
   it('ends in a group that is added while a zone is given up, too', () => {
     const trial = new TestCluster(quick({ groups: 3 }), [
-      at(10, { op: 'grow' }),
-      at(10, { op: 'extended-loss', az: 'C', on: true }),
+      actAt(10, { op: 'grow' }),
+      actAt(10, { op: 'extended-loss', az: 'C', on: true }),
     ]);
     const checker = checked(trial);
-    trial.to(1_500);
+    trial.runTo(1_500);
     expect(trial.notesOf('group-founded')).toHaveLength(1);
     const steps = trial.notesOf('membership').filter(({ step }) => step === 'without the zone');
     expect(steps.map(({ group }) => group).toSorted()).toEqual([0, 1, 2, 3]);

@@ -1,6 +1,6 @@
 import type { AuroraEnvelope } from '../../sim/aurora/aurora-happening.ts';
 import { isSegment } from '../../sim/aurora/cluster/cluster.ts';
-import { partsOf, type SegmentId } from '../../sim/aurora/volume/topology.ts';
+import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { Ledger } from '../ledger/books.ts';
 import { type Breach, breach, type Invariant } from './invariant.ts';
@@ -79,7 +79,7 @@ export const MEMBERSHIP_INVARIANTS: readonly Invariant[] = [
 function unfilled(ledger: Ledger, segment: SegmentId, does: string): Breach | null {
   const durable = ledger.changes.durableBefore(segment);
   if (durable === undefined) return null;
-  const requiredLsn: Lsn = ledger.line.tail(partsOf(segment).group, durable);
+  const requiredLsn: Lsn = ledger.line.tail(parseSegmentId(segment).group, durable);
   const { scl, wasCompleteTo } = ledger.disk(segment);
   // Its word may be older than the loss of its disk.
   if (Math.max(scl, wasCompleteTo) >= requiredLsn) return null;

@@ -1,5 +1,5 @@
 import { oldestReadPoint as oldestOfReplica } from '../../sim/aurora/replica/replica-stream.ts';
-import { nodeIn } from '../../sim/aurora/view/view-actors.ts';
+import { getStorageNode } from '../../sim/aurora/view/view-actors.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { oldestReadPoint as oldestOfDatabase } from '../../sim/database/purge.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
@@ -18,7 +18,8 @@ export function oldestNeeded(ledger: Ledger): { readonly instance: ActorId; read
   for (const { readPoint } of writer.reads) consider(instance, readPoint);
   for (const { id, attached } of writer.replicas) {
     const replica = ledger.replicaIn(id);
-    if (!attached || replica === null || nodeIn(ledger.world, id).state !== 'following') continue;
+    if (!attached || replica === null || getStorageNode(ledger.world, id).state !== 'following')
+      continue;
     consider(id, oldestOfReplica(replica));
   }
   return needed;

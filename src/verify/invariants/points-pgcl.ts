@@ -1,5 +1,5 @@
-import type { Ack } from '../../sim/aurora/messages/messages.ts';
-import { satisfies } from '../../sim/aurora/volume/quorum.ts';
+import type { WriteAckMessage } from '../../sim/aurora/messages/messages.ts';
+import { satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
 import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { WriterGroup } from '../../sim/aurora/writer/writer.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
@@ -10,7 +10,7 @@ import { type Breach, breach } from './invariant.ts';
 import { writeSetOf } from './quorums.ts';
 
 /** An acknowledgement says no more than is true (SIGMOD'18 §2.3: the writer's copies are lower bounds). */
-export function ackIsTrue({ message }: Envelope<Ack>, ledger: Ledger): Breach | null {
+export function ackIsTrue({ message }: Envelope<WriteAckMessage>, ledger: Ledger): Breach | null {
   const { segment, scl } = message;
   const disk = ledger.disk(segment);
   if (disk.line !== ledger.line || scl <= disk.scl || disk.isCompleteTo(scl)) return null;
@@ -25,7 +25,10 @@ export function ackIsTrue({ message }: Envelope<Ack>, ledger: Ledger): Breach | 
 }
 
 /** PGCL has moved to a point that a write quorum is complete to, by what their disks have. */
-export function pgclIsSound({ to, message }: Envelope<Ack>, ledger: Ledger): Breach | null {
+export function pgclIsSound(
+  { to, message }: Envelope<WriteAckMessage>,
+  ledger: Ledger,
+): Breach | null {
   const incarnation = ledger.writing(to);
   const writer = ledger.writerIn(to);
   const group = writer?.groups.at(message.group);
@@ -51,7 +54,7 @@ export function pgclIsSound({ to, message }: Envelope<Ack>, ledger: Ledger): Bre
 
 type Has = (segment: SegmentId) => boolean;
 
-const shortOf = (group: WriterGroup, has: Has): boolean => !satisfies(writeSetOf(group), has);
+const shortOf = (group: WriterGroup, has: Has): boolean => !satisfiesQuorum(writeSetOf(group), has);
 
 function isCompleteTo(ledger: Ledger, segment: SegmentId, lsn: Lsn): boolean {
   const disk = ledger.disk(segment);
@@ -75,7 +78,10 @@ function firstShort(
 }
 
 /** PGCL never goes back while its writer lives. */
-export function pgclGrows({ to, message }: Envelope<Ack>, ledger: Ledger): Breach | null {
+export function pgclGrows(
+  { to, message }: Envelope<WriteAckMessage>,
+  ledger: Ledger,
+): Breach | null {
   const group = ledger.writerIn(to)?.groups.at(message.group);
   const previousPgcl = group && (ledger.writing(to)?.pgcl.get(group.id) ?? 0);
   if (group === undefined || previousPgcl === undefined || group.points.pgcl >= previousPgcl)

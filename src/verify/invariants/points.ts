@@ -1,4 +1,4 @@
-import { lowestReadPoint } from '../../sim/aurora/writer/read-floor.ts';
+import { minReadPoint } from '../../sim/aurora/writer/read-floor.ts';
 import { formatCount } from '../../text/format.ts';
 import { breach, type Invariant } from './invariant.ts';
 import { ackIsTrue, pgclGrows, pgclIsSound } from './points-pgcl.ts';
@@ -10,16 +10,16 @@ export const POINT_INVARIANTS: readonly Invariant[] = [
     title: 'SCL is exact',
     says: 'A segment has no gaps in its redo log between its garbage collection point and its SCL. It does not yet have the first record after its SCL.',
     checks: {
-      segment({ id, scl, floor, log, ahead }, disk) {
+      segment({ id, scl, floor, log, aboveGap }, disk) {
         const wrong =
           (!disk.isCompleteTo(scl) &&
             `its SCL is ${scl}, but its disk is complete only up to LSN ${disk.scl}`) ||
           (floor > scl && `it garbage collected up to LSN ${floor}, above its SCL of ${scl}`) ||
           (log.length !== disk.countRecordsAbove(floor) &&
             `it holds ${formatCount(log.length, 'redo record')} instead of ${disk.countRecordsAbove(floor)}`) ||
-          (ahead[0] !== undefined &&
-            ahead[0].prevSegmentLsn <= scl &&
-            `its SCL should have advanced to LSN ${ahead[0].lsn}`);
+          (aboveGap[0] !== undefined &&
+            aboveGap[0].prevSegmentLsn <= scl &&
+            `its SCL should have advanced to LSN ${aboveGap[0].lsn}`);
         return wrong ? breach(`${id}: ${wrong}.`, { segments: [id], lsns: [scl] }) : null;
       },
     },
@@ -80,7 +80,7 @@ export const POINT_INVARIANTS: readonly Invariant[] = [
       },
       writer(writer, { instance }) {
         const { volume, prevVolumeLsn, settings } = writer;
-        const lowest = lowestReadPoint(writer);
+        const lowest = minReadPoint(writer);
         const issued = Math.max(prevVolumeLsn, volume.vcl);
         const inOrder =
           lowest <= volume.vdl &&
@@ -116,7 +116,7 @@ export const POINT_INVARIANTS: readonly Invariant[] = [
         );
       },
       writer(writer, { instance, pgmrpl }) {
-        const now = lowestReadPoint(writer);
+        const now = minReadPoint(writer);
         if (now >= pgmrpl) return null;
         return breach(
           `The minimum read point (PGMRPL) of ${instance} decreased from ${pgmrpl} to ${now}.`,

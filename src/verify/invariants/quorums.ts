@@ -1,4 +1,8 @@
-import { type Membership, readSet, writeSet } from '../../sim/aurora/volume/membership.ts';
+import {
+  type Membership,
+  readQuorumOf,
+  writeQuorumOf,
+} from '../../sim/aurora/volume/membership.ts';
 import type { Quorum } from '../../sim/aurora/volume/quorum.ts';
 import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { WriterGroup } from '../../sim/aurora/writer/writer.ts';
@@ -14,7 +18,7 @@ const quorumCache = new WeakMap<Membership, Sets>();
 function setsOf({ membership }: WriterGroup): Sets {
   let sets = quorumCache.get(membership);
   if (sets === undefined) {
-    sets = { write: writeSet(membership), read: readSet(membership) };
+    sets = { write: writeQuorumOf(membership), read: readQuorumOf(membership) };
     quorumCache.set(membership, sets);
   }
   return sets;

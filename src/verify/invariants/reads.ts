@@ -1,7 +1,7 @@
 import { isSegment } from '../../sim/aurora/cluster/cluster.ts';
-import type { ReadPage, Reply } from '../../sim/aurora/messages/messages.ts';
-import { soundImage } from '../../sim/aurora/storage/rebuild-page.ts';
-import { partsOf } from '../../sim/aurora/volume/topology.ts';
+import type { QueryReply, ReadPageRequest } from '../../sim/aurora/messages/messages.ts';
+import { materializePage } from '../../sim/aurora/storage/rebuild-page.ts';
+import { parseSegmentId } from '../../sim/aurora/volume/topology.ts';
 import { cachedPages, peekPage } from '../../sim/database/pages/page-cache.ts';
 import type { Envelope } from '../../sim/engine/happening.ts';
 import type { Ledger } from '../ledger/books.ts';
@@ -42,7 +42,7 @@ export const READ_INVARIANTS: readonly Invariant[] = [
       notes: {
         'page-base'({ segment, readPoint, lsn }, ledger) {
           const disk = ledger.disk(segment);
-          const tail = disk.line.tail(partsOf(segment).group, readPoint);
+          const tail = disk.line.tail(parseSegmentId(segment).group, readPoint);
           const { floor } = disk;
           if (disk.scl >= tail && readPoint >= floor && lsn <= readPoint) return null;
           return breach(
@@ -120,7 +120,7 @@ function storedTruly(ledger: Ledger): Breach | null {
   if (disk === null || segment === null || segment.pages.length === 0) return null;
   const readPoint = Math.min(ledger.incarnation.vdl, disk.scl);
   if (disk.line !== ledger.line || readPoint < segment.floor) return null;
-  const page = soundImage(segment, turn % segment.pages.length, readPoint);
+  const page = materializePage(segment, turn % segment.pages.length, readPoint);
   // A damaged version is never answered: whoever needs it mends it first.
   const wrong = page && ledger.wrongPage(disk.line, page, readPoint);
   if (page === null || wrong === null) return null;
@@ -133,7 +133,7 @@ function storedTruly(ledger: Ledger): Breach | null {
 
 /** A reader that knows less than the segment is told so, and not answered. */
 function checkStaleReadRejected(
-  { to, from, message }: Envelope<ReadPage>,
+  { to, from, message }: Envelope<ReadPageRequest>,
   ledger: Ledger,
 ): Breach | null {
   const { epochs } = message;
@@ -211,7 +211,7 @@ function cachesAreCurrent(ledger: Ledger): Breach | null {
 }
 
 /** The answer to a SELECT is what the transactions committed at its snapshot made. */
-function checkSelectResult({ from, message }: Envelope<Reply>, ledger: Ledger): Breach | null {
+function checkSelectResult({ from, message }: Envelope<QueryReply>, ledger: Ledger): Breach | null {
   const { session, result } = message;
   const select = session === null ? undefined : ledger.pendingSelects(from).get(session);
   if (select === undefined || result?.kind !== 'rows') return null;

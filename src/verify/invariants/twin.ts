@@ -1,7 +1,7 @@
-import { auroraModel } from '../../sim/aurora/aurora.ts';
+import { createAuroraModel } from '../../sim/aurora/aurora.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
-import { replicaId, WRITER } from '../../sim/aurora/volume/topology.ts';
+import { INITIAL_WRITER_ID, replicaId } from '../../sim/aurora/volume/topology.ts';
 import { Kernel } from '../../sim/engine/kernel/kernel.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { type Breach, breach } from './invariant.ts';
@@ -20,7 +20,7 @@ export function waitsForReplicas(
   const replicas = Array.from({ length: config.replicas }, (_, i) => replicaId(i));
   const cut: Intervention = {
     at: { timeUs: 0, n: 0 },
-    act: { op: 'partition', from: [WRITER], to: replicas, on: true },
+    act: { op: 'partition', from: [INITIAL_WRITER_ID], to: replicas, on: true },
   };
   const usual = commitsOf(config, seed, [], untilUs);
   const alone = commitsOf(config, seed, [cut], untilUs);
@@ -43,7 +43,7 @@ function commitsOf(
   interventions: readonly Intervention[],
   untilUs: Micros,
 ): ReadonlyMap<number, Micros> {
-  const world = new Kernel(auroraModel(config), seed, interventions);
+  const world = new Kernel(createAuroraModel(config), seed, interventions);
   const commits = new Map<number, Micros>();
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) {
     const event = world.step();

@@ -4,14 +4,19 @@ import type {
   AuroraMessage,
 } from '../../sim/aurora/aurora-happening.ts';
 import { isSegment } from '../../sim/aurora/cluster/cluster.ts';
-import { membershipIn } from '../../sim/aurora/control/control-work.ts';
-import type { Attached, DiskDone, Query, Reply } from '../../sim/aurora/messages/messages.ts';
+import { currentMembership } from '../../sim/aurora/control/control-work.ts';
+import type {
+  DiskDoneMessage,
+  QueryMessage,
+  QueryReply,
+  ReplicaAttachResponse,
+} from '../../sim/aurora/messages/messages.ts';
 import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
-import { controlIn } from '../../sim/aurora/view/view-actors.ts';
+import { getControlPlane } from '../../sim/aurora/view/view-actors.ts';
 import type { TruncationRange } from '../../sim/aurora/volume/epochs.ts';
 import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
 import { zoneOfHost } from '../../sim/aurora/volume/topology.ts';
-import { lowestReadPoint } from '../../sim/aurora/writer/read-floor.ts';
+import { minReadPoint } from '../../sim/aurora/writer/read-floor.ts';
 import type { Envelope } from '../../sim/engine/happening.ts';
 import type { Ledger } from './books.ts';
 import type { SegmentDisk } from './copies.ts';
@@ -60,7 +65,7 @@ export class LedgerUpdater {
       rememberTurn(this.#ledger, envelope.to, envelope.message.session);
   }
 
-  #onQuery(flight: Envelope<Query>): void {
+  #onQuery(flight: Envelope<QueryMessage>): void {
     const ledger = this.#ledger;
     if (ledger.replicaIn(flight.to)) ledger.sessions.onQuery(flight, ledger.acknowledged);
     remember(ledger, flight.to, flight.message);
@@ -97,8 +102,8 @@ export class LedgerUpdater {
   #changed(note: AuroraNote): void {
     const { changes, world } = this.#ledger;
     if (note.type === 'membership' || note.type === 'group-founded') {
-      const { repair } = controlIn(world).context;
-      changes.decided(membershipIn(repair, note.group), this.#ledger.durableIn(note.group));
+      const { repair } = getControlPlane(world).context;
+      changes.decided(currentMembership(repair, note.group), this.#ledger.durableIn(note.group));
     }
     if (note.type === 'membership-adopted') this.#adopted(note);
     else if (note.type === 'group-founded') {
@@ -174,7 +179,11 @@ export class LedgerUpdater {
   }
 
   /** Whatever a disk has finished for a segment that is up is held from then on. */
-  #persisted(id: SegmentId, { message }: Envelope<DiskDone>, notes: readonly AuroraNote[]): void {
+  #persisted(
+    id: SegmentId,
+    { message }: Envelope<DiskDoneMessage>,
+    notes: readonly AuroraNote[],
+  ): void {
     const { job } = message;
     const disk = this.#ledger.disk(id);
     // A write that waited for the disk while a newer epoch was promised is refused, and not there.
@@ -201,7 +210,7 @@ export class LedgerUpdater {
   }
 
   /** An attached replica begins at the writer's VDL, and may go on from there in the same event. */
-  #attached({ to, message }: Envelope<Attached>): void {
+  #attached({ to, message }: Envelope<ReplicaAttachResponse>): void {
     const progress = this.#ledger.replica(to);
     const { vdl, epoch } = message;
     progress.line = this.#ledger.lineFrom(epoch) ?? this.#ledger.line;
@@ -233,12 +242,12 @@ export class LedgerUpdater {
     const writer = this.#ledger.writerIn(to);
     const incarnation = this.#ledger.writing(to);
     if (writer === null || incarnation === undefined || !this.#ledger.isOpen(to)) return;
-    incarnation.pgmrpl = lowestReadPoint(writer);
+    incarnation.pgmrpl = minReadPoint(writer);
     const group = writer.groups.at(groupMoved(message));
     if (group !== undefined) incarnation.pgcl.set(group.id, group.points.pgcl);
   }
 
-  #onReply(flight: Envelope<Reply>): void {
+  #onReply(flight: Envelope<QueryReply>): void {
     const ledger = this.#ledger;
     const { from, message } = flight;
     ledger.sessions.onReply(flight);

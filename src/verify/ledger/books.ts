@@ -8,12 +8,12 @@ import type { TruncationRange } from '../../sim/aurora/volume/epochs.ts';
 import type { Membership } from '../../sim/aurora/volume/membership.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import {
-  isInstance,
-  partsOf,
-  RESTORED,
+  INITIAL_WRITER_ID,
+  isInstanceId,
+  parseSegmentId,
+  RESTORED_INSTANCE_ID,
   type SegmentId,
   SLOTS,
-  WRITER,
 } from '../../sim/aurora/volume/topology.ts';
 import type { Writer } from '../../sim/aurora/writer/writer.ts';
 import type { Lsn, SessionId, TxnId } from '../../sim/database/ids.ts';
@@ -96,10 +96,10 @@ export class Ledger {
     this.world = world;
     this.changes = new MembershipHistory(config.groups);
     this.cluster = cluster;
-    this.instances = new Set([WRITER, ...cluster.replicas]);
+    this.instances = new Set([INITIAL_WRITER_ID, ...cluster.replicas]);
     this.#first = new VolumeLine(cluster, 1, [firstLsn]);
     this.#lines = [this.#first];
-    this.#incarnations = [new Incarnation(WRITER, this.#first, firstLsn)];
+    this.#incarnations = [new Incarnation(INITIAL_WRITER_ID, this.#first, firstLsn)];
     this.reachedUs.set(firstLsn, 0);
     this.acknowledged = firstLsn;
     this.shown = firstLsn;
@@ -176,7 +176,7 @@ export class Ledger {
 
   /** The line that an instance reads: its own, or that of the writer it follows. */
   lineOf(instance: ActorId): VolumeLine {
-    if (instance === RESTORED) return this.line;
+    if (instance === RESTORED_INSTANCE_ID) return this.line;
     const writer = this.writerIn(instance);
     if (writer === null) return this.replica(instance).line;
     return this.lineFrom(writer.epoch) ?? this.line;
@@ -185,7 +185,7 @@ export class Ledger {
   disk(id: SegmentId): SegmentDisk {
     let disk = this.#disks.get(id);
     if (disk === undefined) {
-      const { group, member } = partsOf(id);
+      const { group, member } = parseSegmentId(id);
       // Members that are added later begin with nothing.
       const isFirst = SLOTS.some((slot) => slot === member);
       disk = new SegmentDisk(id, group, this.#first, isFirst);
@@ -253,7 +253,7 @@ export class Ledger {
 
   #lookUp(id: ActorId): Instance | null {
     if (!this.instances.has(id)) {
-      if (!isInstance(id) || !instanceIds(this.world).includes(id)) return null;
+      if (!isInstanceId(id) || !instanceIds(this.world).includes(id)) return null;
       // Started in the place of one that was lost.
       this.instances.add(id);
     }

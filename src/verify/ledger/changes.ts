@@ -1,7 +1,11 @@
-import { type Membership, placeOf, writeSet } from '../../sim/aurora/volume/membership.ts';
-import { satisfies } from '../../sim/aurora/volume/quorum.ts';
+import {
+  findSlotAssignment,
+  type Membership,
+  writeQuorumOf,
+} from '../../sim/aurora/volume/membership.ts';
+import { satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
-import { partsOf, type SegmentId, SLOTS } from '../../sim/aurora/volume/topology.ts';
+import { parseSegmentId, type SegmentId, SLOTS } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 
 /** What a new member has to hold, and whether a writer counts it already. */
@@ -54,15 +58,15 @@ export class MembershipHistory {
 
   /** Whether nobody can need a segment: a write quorum goes by members without it, or it never was one. */
   isDispensable(segment: SegmentId): boolean {
-    const { group, member } = partsOf(segment);
+    const { group, member } = parseSegmentId(segment);
     const decided = this.#decided.get(group) ?? [];
-    const last = decided.findLastIndex((each) => placeOf(each, segment) !== undefined);
+    const last = decided.findLastIndex((each) => findSlotAssignment(each, segment) !== undefined);
     const isFirst = SLOTS.some((slot) => slot === member);
     // A host that was asked to found a group and did not answer in time was never one of its members.
     if (last === -1 && (!isFirst || decided.length > 0 || group >= this.groups)) return true;
     return decided.slice(last + 1).some((membership) => {
       const has = (id: SegmentId): boolean => (this.#recorded.get(id) ?? 0) >= membership.epoch;
-      return satisfies(writeSet(membership), has);
+      return satisfiesQuorum(writeQuorumOf(membership), has);
     });
   }
 }

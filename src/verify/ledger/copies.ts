@@ -1,4 +1,8 @@
-import { type Epochs, FIRST_EPOCHS, type TruncationRange } from '../../sim/aurora/volume/epochs.ts';
+import {
+  type Epochs,
+  INITIAL_EPOCHS,
+  type TruncationRange,
+} from '../../sim/aurora/volume/epochs.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
@@ -21,7 +25,7 @@ export class SegmentDisk {
   #floorIndex: number;
   /** What it knows to be annulled, and the epochs it was seen with. */
   ranges: readonly TruncationRange[] = [];
-  epochs: Epochs = FIRST_EPOCHS;
+  epochs: Epochs = INITIAL_EPOCHS;
   /** The greatest PGMRPL it was seen with. */
   pgmrpl: Lsn;
   /** What it was complete to before its disk was emptied: words of then may still be on their way. */

@@ -1,4 +1,4 @@
-import type { Query, Reply } from '../../sim/aurora/messages/messages.ts';
+import type { QueryMessage, QueryReply } from '../../sim/aurora/messages/messages.ts';
 import type { Lsn, SessionId } from '../../sim/database/ids.ts';
 import type { ReadConsistency } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
@@ -8,7 +8,7 @@ import type { Envelope } from '../../sim/engine/happening.ts';
 interface Promised {
   level: ReadConsistency | '';
   /** What it asked last. */
-  query: Query;
+  query: QueryMessage;
   /** Its last commit through this replica. */
   own: Lsn;
   /** The last commit that anybody had been told of when it asked for its present read view. */
@@ -25,7 +25,7 @@ export class SessionConsistencyTracker {
     return session === null ? undefined : this.#promised.get(replica)?.get(session);
   }
 
-  onQuery({ to, message: query }: Envelope<Query>, acknowledged: Lsn): void {
+  onQuery({ to, message: query }: Envelope<QueryMessage>, acknowledged: Lsn): void {
     const { session, statement } = query;
     const tracked = this.at(to, session);
     if (tracked) {
@@ -37,7 +37,7 @@ export class SessionConsistencyTracker {
     }
   }
 
-  onReply({ from, message: { session, commit, result } }: Envelope<Reply>): void {
+  onReply({ from, message: { session, commit, result } }: Envelope<QueryReply>): void {
     const tracked = this.at(from, session);
     if (!tracked) return;
     const { statement } = tracked.query;

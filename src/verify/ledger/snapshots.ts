@@ -1,7 +1,7 @@
 import type { RestoredVolume } from '../../sim/aurora/backup/restored-volume.ts';
-import type { Query } from '../../sim/aurora/messages/messages.ts';
+import type { QueryMessage } from '../../sim/aurora/messages/messages.ts';
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
-import { RESTORED } from '../../sim/aurora/volume/topology.ts';
+import { RESTORED_INSTANCE_ID } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import { get } from '../../sim/database/sorted-map.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
@@ -11,7 +11,7 @@ import type { Ledger, OpenSelect } from './books.ts';
 export function remember(
   ledger: Ledger,
   to: ActorId,
-  { session, statement }: Pick<Query, 'session' | 'statement'>,
+  { session, statement }: Pick<QueryMessage, 'session' | 'statement'>,
 ): void {
   // What locks rows reads the newest versions, which no snapshot has.
   if (statement.kind !== 'select' || statement.lock) return;
@@ -44,7 +44,7 @@ export function rememberAdmitted(
 
 /** A restored volume shows one point for ever. */
 function ofRestored({ world }: Ledger, instance: string, id: SessionId): Snapshot | null {
-  if (instance !== RESTORED) return null;
+  if (instance !== RESTORED_INSTANCE_ID) return null;
   const volume = world.actor(instance)?.context as RestoredVolume | undefined;
   if (!volume?.mark) return null;
   const database = volume.sessions.find((each) => each.id === id)?.database;
@@ -66,6 +66,6 @@ function ofWriter(ledger: Ledger, instance: string, id: SessionId): Snapshot | n
 function ofReplica(ledger: Ledger, instance: string, id: SessionId): Snapshot | null {
   const replica = ledger.replicaIn(instance);
   const session = replica?.sessions.find((each) => each.id === id);
-  const own = replica?.forwarders.find((each) => each.id === id)?.open?.txn ?? null;
+  const own = replica?.forwardingSessions.find((each) => each.id === id)?.openTxn?.txn ?? null;
   return session ? { lsn: session.view, own, database: session.database } : null;
 }

@@ -1,12 +1,12 @@
 import type { EntityKind } from '../../app/store/app-store.ts';
 import {
-  at,
-  type Changes,
-  quiet,
+  actAt,
+  type ConfigOverrides,
+  idleConfig,
   TestCluster,
 } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView, GroupView, HostView, InstanceView } from '../../sim/aurora/view/view.ts';
 
 /** A thing in one of its states, and the run that brings it there. */
@@ -24,7 +24,7 @@ interface StatusSetup {
   readonly done: readonly Done[];
   /** The first moment after all was done at which this is true; by default that is at once. */
   readonly when?: (view: ClusterView) => boolean;
-  readonly changes?: Changes;
+  readonly changes?: ConfigOverrides;
 }
 
 const crash = (target: string): Act => ({ op: 'crash', target });
@@ -52,7 +52,7 @@ const segmentMatches =
     groups[0]?.segments.some((each) => each.slot === 'a' && is(each)) ?? false;
 
 /** Failures are noticed within half a second, and copies are small. */
-const SOON: Changes = {
+const SOON: ConfigOverrides = {
   detection: {
     on: true,
     heartbeatUs: 100_000,
@@ -239,12 +239,12 @@ const POLL_INTERVAL_MS = 0.5;
 
 function reached({ is, done, when = () => true, changes }: StatusSetup): ClusterView {
   const cluster = new TestCluster(
-    quiet(changes),
-    done.map(([ms, act]) => at(ms, act)),
+    idleConfig(changes),
+    done.map(([ms, act]) => actAt(ms, act)),
   );
   const fromMs = Math.max(5, ...done.map(([ms]) => ms));
   for (let ms = fromMs; ms < fromMs + 10_000; ms += POLL_INTERVAL_MS) {
-    const view = viewOf(cluster.to(ms).kernel);
+    const view = buildClusterView(cluster.runTo(ms).kernel);
     if (when(view)) return view;
   }
   throw new Error(`A run never comes to what is ${is}.`);

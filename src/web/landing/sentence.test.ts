@@ -7,7 +7,7 @@ import { openWorld } from '../../scenario/open.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
-import { viewOf } from '../../sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { Az } from '../../sim/aurora/volume/topology.ts';
 import { sentenceOf } from './sentence.ts';
 
@@ -56,7 +56,7 @@ function opened(acts: readonly Done[], rule: Rule = {}) {
       return answered;
     },
     says(): string {
-      const view = viewOf(world);
+      const view = buildClusterView(world);
       const [group] = view.groups;
       if (!group) throw new Error('there is no group');
       const quorumStatus = groupQuorumStatus(view, group, write);

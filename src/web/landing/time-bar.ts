@@ -1,6 +1,6 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { button, element, iconSvg, svg } from '../../graphics/host/dom.ts';
-import { clockText } from '../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import styles from './simple.module.css';
 import type { StepState } from './stepping/stepping.ts';
 
@@ -123,7 +123,7 @@ export class TimeBar {
   #showTime(playing: boolean): void {
     const length = lengthFor(this.#player.cachedRange().to);
     const count = this.#player.count();
-    const text = clockText(this.#player.shownUs());
+    const text = formatClockTime(this.#player.shownUs());
     const nowMs = performance.now();
     if (!playing || nowMs - this.#clockMs >= CLOCK_MS) {
       this.#clockMs = nowMs;

@@ -7,7 +7,7 @@ import { numberOf } from '../../lessons/chapters/chapter-number.ts';
 import { figuresOf } from '../../lessons/steps/figures.ts';
 import { printPlace } from '../../lessons/steps/place.ts';
 import type { Chapter, Prediction } from '../../lessons/steps/step.ts';
-import { clockText } from '../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../text/format.ts';
 import type { ThemeVariables } from './inks.ts';
 import { picturedView, pictureOf } from './picture.ts';
@@ -71,7 +71,7 @@ function figure(chapter: string, one: RecordedStep, { variables, shared }: Paint
   const { step, view } = one;
   const tab = picturedView(one);
   const { title = '', description = '' } = VIEWS.find(({ id }) => id === tab) ?? {};
-  const at = clockText(view.timeUs);
+  const at = formatClockTime(view.timeUs);
   const link = `<a href="${openAt(chapter, step.id)}" aria-label="Open this step: ${escaped(step.title)}">Open this step</a>`;
   return `<figure>
 <div class="picture" role="img" aria-label="${escaped(`${title} at ${at}, simulated. ${description} ${seenIn(view)}`)}">${pictureOf(one, variables, shared)}</div>

@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import '../../../scenario/load-all-modules.ts';
 import { decodeLink } from '../../../scenario/links/link.ts';
-import { MUTATIONS, type MutationName } from '../../../sim/aurora/settings/mutation-list.ts';
+import {
+  type MutationName,
+  PROTOCOL_MUTATIONS,
+} from '../../../sim/aurora/settings/mutation-list.ts';
 import { carryOutSchedule } from '../../../verify/fuzz/carry-out.ts';
 import { brokenSchedule, FIND_BROKEN, type Search } from './find-broken.ts';
 import { RULES_BY_HARM } from './harm.ts';
@@ -50,7 +53,7 @@ describe('a broken rule', () => {
     });
   });
 
-  it.each(MUTATIONS)('is to blame alone for what goes wrong: $id', ({ id }) => {
+  it.each(PROTOCOL_MUTATIONS)('is to blame alone for what goes wrong: $id', ({ id }) => {
     for (let seed = 1; seed <= 5; seed++) {
       const schedule = brokenSchedule(id, seed);
       const whole = { ...schedule, config: { ...schedule.config, mutations: [] }, excused: [] };
@@ -60,7 +63,7 @@ describe('a broken rule', () => {
 
   it('stands once in the list', () => {
     const listed = RULES_BY_HARM.flatMap(({ rules }) => rules.map(({ id }) => id));
-    expect(listed.toSorted()).toEqual(MUTATIONS.map(({ id }) => id).toSorted());
+    expect(listed.toSorted()).toEqual(PROTOCOL_MUTATIONS.map(({ id }) => id).toSorted());
   });
 });
 

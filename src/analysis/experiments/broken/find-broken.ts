@@ -2,7 +2,7 @@ import type { StallReport } from '../../../scenario/links/stall-link.ts';
 import {
   ENGINE_VERSION,
   type EngineVersion,
-  engineFor,
+  supportedEngineVersion,
 } from '../../../sim/aurora/settings/engine-version.ts';
 import type { MutationName } from '../../../sim/aurora/settings/mutations.ts';
 import { aimAt } from '../../../verify/fuzz/aims.ts';
@@ -56,7 +56,7 @@ export function brokenSchedule(
   // Earlier engines fail with every rule in place: those before 4 in storage, those before 7 in typed sessions.
   const oldest = USER_PROFILES.some(({ id }) => id === aim.faults) ? 7 : 4;
   return scheduleFor(
-    { ...aim, mutations: [rule], engine: engineFor(Math.max(oldest, engine)) },
+    { ...aim, mutations: [rule], engine: supportedEngineVersion(Math.max(oldest, engine)) },
     seed,
   );
 }

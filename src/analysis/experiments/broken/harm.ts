@@ -1,4 +1,7 @@
-import { MUTATIONS, type Mutation } from '../../../sim/aurora/settings/mutation-list.ts';
+import {
+  PROTOCOL_MUTATIONS,
+  type ProtocolMutation,
+} from '../../../sim/aurora/settings/mutation-list.ts';
 import { aimAt } from '../../../verify/fuzz/aims.ts';
 
 /** What comes of a broken invariant, by what a client has of it. */
@@ -57,10 +60,10 @@ export const harmOf = (invariant: string, title: string): string =>
 /** Every rule that can be broken, by what comes of that. */
 export const RULES_BY_HARM: readonly {
   readonly title: string;
-  readonly rules: readonly Mutation[];
+  readonly rules: readonly ProtocolMutation[];
 }[] = HARMS.map(({ title, descriptions }) => ({
   title,
-  rules: MUTATIONS.filter(({ id }) =>
+  rules: PROTOCOL_MUTATIONS.filter(({ id }) =>
     aimAt(id).shows.some((invariant) => invariant in descriptions),
   ),
 }));

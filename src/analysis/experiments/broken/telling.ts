@@ -1,13 +1,13 @@
 import { openWorld } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
-import { narrate } from '../../../sim/aurora/narration/narrate.ts';
+import { narrateEvent } from '../../../sim/aurora/narration/narrate.ts';
 import type { NarrationLine } from '../../../sim/aurora/narration/told.ts';
 import {
   type HostId,
   hostOfSegment,
+  INITIAL_WRITER_ID,
   type SegmentId,
-  WRITER,
 } from '../../../sim/aurora/volume/topology.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import { groupOf } from '../../../sim/database/pages/layout.ts';
@@ -41,13 +41,16 @@ export function narrateRun(run: Run, untilUs: Micros): NarratedRun {
   const world = openWorld(run);
   const beats: Beat[] = [];
   const events: Print[] = [];
-  const writers = [{ fromUs: 0, id: WRITER as ActorId }];
+  const writers = [{ fromUs: 0, id: INITIAL_WRITER_ID as ActorId }];
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) {
     const event = world.step();
     if (event === null) break;
     const { timeUs, n } = event;
     events.push({ atUs: timeUs, print: printOf(event) });
-    const sentences = narrate(event, { ...places, writer: writers.at(-1)?.id ?? WRITER });
+    const sentences = narrateEvent(event, {
+      ...places,
+      writer: writers.at(-1)?.id ?? INITIAL_WRITER_ID,
+    });
     const worthy = sentences.filter(({ beat, minor }) => beat !== null && !minor);
     beats.push(...worthy.map((each) => ({ ...each, at: { timeUs, n } })));
     const opened = openedBy(event);

@@ -1,10 +1,10 @@
-import { dual, type Quorum, satisfies } from '../../../sim/aurora/volume/quorum.ts';
+import { dualQuorum, type Quorum, satisfiesQuorum } from '../../../sim/aurora/volume/quorum.ts';
 import {
-  kindOf,
-  readOf,
+  modelReadQuorum,
+  modelWriteQuorum,
   type SegmentKind,
-  slotsOf,
-  writeOf,
+  segmentKindOf,
+  slotsOfModel,
 } from '../../../sim/aurora/volume/quorum-model.ts';
 import { AZS, azOfSlot, type Slot } from '../../../sim/aurora/volume/topology.ts';
 import type { RuleId } from '../rules/rule.ts';
@@ -43,16 +43,20 @@ export interface Group {
 const MYSQL: readonly Slot[] = ['a', 'b', 'c', 'd'];
 
 function quorumsOf(rule: RuleId) {
-  const slots = rule === 'mysql' ? MYSQL : slotsOf(rule);
+  const slots = rule === 'mysql' ? MYSQL : slotsOfModel(rule);
   const members = slots.map((slot, member) => ({
     member,
     slot,
-    kind: rule === 'mysql' ? ('full' as const) : kindOf(rule, slot),
+    kind: rule === 'mysql' ? ('full' as const) : segmentKindOf(rule, slot),
   }));
   if (rule !== 'mysql')
-    return { members, write: writeOf(rule, members), read: readOf(rule, members) };
+    return {
+      members,
+      write: modelWriteQuorum(rule, members),
+      read: modelReadQuorum(rule, members),
+    };
   const write: Quorum<number> = { k: MYSQL.length, of: MYSQL.map((_, member) => member) };
-  return { members, write, read: dual(write) };
+  return { members, write, read: dualQuorum(write) };
 }
 
 function build(rule: RuleId): Group {
@@ -63,7 +67,7 @@ function build(rule: RuleId): Group {
   const stops = (quorum: Quorum<number>): readonly boolean[] =>
     Array.from(
       { length: 1 << segments.length },
-      (_, unreachable) => !satisfies(quorum, (i) => !has(unreachable, i)),
+      (_, unreachable) => !satisfiesQuorum(quorum, (i) => !has(unreachable, i)),
     );
   const lost = { writes: stops(write), reads: stops(read), data: stops(read) };
   const within = Array.from({ length: 1 << zones }, (_, down) =>

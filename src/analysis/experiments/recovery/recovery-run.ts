@@ -4,7 +4,7 @@ import { openWorld } from '../../../scenario/open.ts';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
-import { WRITER } from '../../../sim/aurora/volume/topology.ts';
+import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import {
   DEFAULT_KEYS,
   DEFAULT_VOLUME,
@@ -13,8 +13,8 @@ import {
 } from '../../../sim/database/volume.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
-import { baselineModel } from '../../../sim/mysql/baseline.ts';
-import type { BaselineWorld } from '../../../sim/mysql/view.ts';
+import { createBaselineModel } from '../../../sim/mysql/baseline.ts';
+import type { BaselineKernel } from '../../../sim/mysql/view.ts';
 
 /** Transactions a second until the crash, each changing one row: few enough for both systems to keep up. */
 export const WRITES_PER_SECOND = 400;
@@ -85,8 +85,8 @@ function runOf(crash: Crash): Run {
     scenario: { ...scenario, config },
     seed,
     interventions: [
-      { at: { timeUs, n: 0 }, act: { op: 'crash', target: WRITER } },
-      { at: { timeUs: timeUs + DOWN_US, n: 0 }, act: { op: 'restore', target: WRITER } },
+      { at: { timeUs, n: 0 }, act: { op: 'crash', target: INITIAL_WRITER_ID } },
+      { at: { timeUs: timeUs + DOWN_US, n: 0 }, act: { op: 'restore', target: INITIAL_WRITER_ID } },
     ],
   };
 }
@@ -112,12 +112,12 @@ export function auroraRecovery(crash: Crash): Recovered {
 export function mysqlRecovery(crash: Crash): Recovered {
   const run = runOf(crash);
   const untilUs = crashUs(crash) + RECOVERY_TIMEOUT_US;
-  const model = baselineModel({
+  const model = createBaselineModel({
     ...baselineConfigOf(run.scenario.config),
-    logRecords: 100 * crash.transactions,
+    logCapacity: 100 * crash.transactions,
     flushEveryUs: untilUs,
   });
-  const world: BaselineWorld = new Kernel(model, run.seed, mirroredActs(run));
+  const world: BaselineKernel = new Kernel(model, run.seed, mirroredActs(run));
   for (let now = world.step(); now && now.timeUs < untilUs; now = world.step()) {
     const opened = now.notes.find((note) => note.type === 'recovered');
     if (opened) return { tookUs: opened.tookUs, records: opened.records, pages: opened.pages };

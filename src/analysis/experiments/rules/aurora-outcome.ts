@@ -1,7 +1,7 @@
 import { openWorld } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
-import { viewOf, type World } from '../../../sim/aurora/view/cluster-view.ts';
+import { buildClusterView, type World } from '../../../sim/aurora/view/cluster-view.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
@@ -118,7 +118,7 @@ class Clients {
   }
 
   lost(world: World): number {
-    const complete = viewOf(world).groups.map(({ segments }) =>
+    const complete = buildClusterView(world).groups.map(({ segments }) =>
       Math.max(...segments.map(({ scl }) => scl)),
     );
     const missing = this.#ackedLsns.filter((lsn) => {

@@ -1,6 +1,6 @@
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
-import { playsBy } from '../../../sim/aurora/settings/engine-version.ts';
+import { engineHasRule } from '../../../sim/aurora/settings/engine-version.ts';
 import { AZS, hostIds, zoneOfHost } from '../../../sim/aurora/volume/topology.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { SeededRng } from '../../../verify/fuzz/dice.ts';
@@ -19,7 +19,7 @@ export interface FailureRates {
 
 /** Links of older engines keep their answers. */
 export const hurriesRounds = ({ engine }: ClusterConfig): boolean =>
-  playsBy(engine, 'repair waits for no round');
+  engineHasRule(engine, 'repair waits for no round');
 
 /** Where failures come as often as here, they are noticed and repaired as quickly. */
 export const withFastRepair = (config: ClusterConfig): ClusterConfig => ({

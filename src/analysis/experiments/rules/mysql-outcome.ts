@@ -3,17 +3,23 @@ import { mirroredActs } from '../../../scenario/comparison/mirrored.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { baselineModel } from '../../../sim/mysql/baseline.ts';
+import { createBaselineModel } from '../../../sim/mysql/baseline.ts';
 import type { BaselineEvent } from '../../../sim/mysql/baseline-happening.ts';
-import { INSTANCES, MIRRORS, VOLUMES, ZONES, type Zone } from '../../../sim/mysql/places.ts';
-import type { Mysql } from '../../../sim/mysql/server/mysql.ts';
-import type { BaselineWorld } from '../../../sim/mysql/view.ts';
+import {
+  INSTANCE_IDS,
+  MIRROR_IDS,
+  VOLUME_IDS,
+  ZONES,
+  type Zone,
+} from '../../../sim/mysql/places.ts';
+import type { MysqlInstance } from '../../../sim/mysql/server/mysql.ts';
+import type { BaselineKernel } from '../../../sim/mysql/view.ts';
 import { type CommitWait, commitDeadlineUs, type RuleOutcome, Stopwatch } from './outcome.ts';
 
 /** The same run on MySQL and mirrored volumes. Nothing there is ever lost for good, so no write is. */
 export function mysqlOutcome(run: Run, untilUs: Micros): RuleOutcome {
-  const model = baselineModel(baselineConfigOf(run.scenario.config));
-  const world: BaselineWorld = new Kernel(model, run.seed, mirroredActs(run));
+  const model = createBaselineModel(baselineConfigOf(run.scenario.config));
+  const world: BaselineKernel = new Kernel(model, run.seed, mirroredActs(run));
   const commits: CommitWait[] = [];
   const writable = new Stopwatch(untilUs);
   const readable = new Stopwatch(untilUs);
@@ -35,7 +41,7 @@ export function mysqlOutcome(run: Run, untilUs: Micros): RuleOutcome {
   };
 }
 
-function goesOn(world: BaselineWorld, untilUs: Micros): boolean {
+function goesOn(world: BaselineKernel, untilUs: Micros): boolean {
   const nextUs = world.nextUs() ?? Number.POSITIVE_INFINITY;
   if (nextUs <= untilUs) return true;
   return nextUs <= commitDeadlineUs(untilUs) && waitingIn(world, untilUs).length > 0;
@@ -48,15 +54,15 @@ const returnedCommits = ({ timeUs, notes }: BaselineEvent): readonly CommitWait[
       : [],
   );
 
-const activeIn = (world: BaselineWorld): readonly (readonly [Zone, Mysql])[] =>
+const activeIn = (world: BaselineKernel): readonly (readonly [Zone, MysqlInstance])[] =>
   ZONES.flatMap((zone) => {
-    const actor = world.actor(INSTANCES[zone]);
-    const mysql = actor?.context as Mysql | undefined;
+    const actor = world.actor(INSTANCE_IDS[zone]);
+    const mysql = actor?.context as MysqlInstance | undefined;
     return actor?.snapshot.value === 'open' && mysql ? [[zone, mysql] as const] : [];
   });
 
 /** Since when those wait who asked within the stretch. */
-const waitingIn = (world: BaselineWorld, untilUs: Micros): readonly Micros[] =>
+const waitingIn = (world: BaselineKernel, untilUs: Micros): readonly Micros[] =>
   activeIn(world).flatMap(([, { commits, group }]) =>
     [...commits, ...(group?.commits ?? [])]
       .map(({ sinceUs }) => sinceUs)
@@ -64,17 +70,17 @@ const waitingIn = (world: BaselineWorld, untilUs: Micros): readonly Micros[] =>
   );
 
 /** A write needs both volumes of the active zone and, unless the standby was given up, all of the other one. */
-function possibleIn(world: BaselineWorld): { readonly writes: boolean; readonly reads: boolean } {
+function possibleIn(world: BaselineKernel): { readonly writes: boolean; readonly reads: boolean } {
   const isUp = (id: string): boolean => world.actor(id)?.snapshot.value !== 'down';
-  const hasBothVolumes = (zone: Zone): boolean => isUp(VOLUMES[zone]) && isUp(MIRRORS[zone]);
+  const hasBothVolumes = (zone: Zone): boolean => isUp(VOLUME_IDS[zone]) && isUp(MIRROR_IDS[zone]);
   const [active] = activeIn(world);
   // Before the first event nobody has been heard of, and all is well.
   if (active === undefined) {
-    const isNew = world.actor(INSTANCES.A) === undefined;
+    const isNew = world.actor(INSTANCE_IDS.A) === undefined;
     return { writes: isNew, reads: isNew };
   }
   const [zone, { standby }] = active;
   const other = zone === 'A' ? 'B' : 'A';
-  const isAlone = standby !== 'in sync' || (isUp(INSTANCES[other]) && hasBothVolumes(other));
-  return { writes: hasBothVolumes(zone) && isAlone, reads: isUp(VOLUMES[zone]) };
+  const isAlone = standby !== 'in sync' || (isUp(INSTANCE_IDS[other]) && hasBothVolumes(other));
+  return { writes: hasBothVolumes(zone) && isAlone, reads: isUp(VOLUME_IDS[zone]) };
 }

@@ -1,5 +1,5 @@
 import type { QuorumModelName } from '../../../sim/aurora/settings/config.ts';
-import { slotsOf } from '../../../sim/aurora/volume/quorum-model.ts';
+import { slotsOfModel } from '../../../sim/aurora/volume/quorum-model.ts';
 import type { Slot } from '../../../sim/aurora/volume/topology.ts';
 
 /** Which copies have to answer before a write counts; or another system altogether. */
@@ -44,7 +44,8 @@ export const COMPARED_RULES: readonly Rule[] = [
 ];
 
 /** The places of a group that have a copy under a rule; none where there are no groups. */
-export const slotsForRule = (id: RuleId): readonly Slot[] => (id === 'mysql' ? [] : slotsOf(id));
+export const slotsForRule = (id: RuleId): readonly Slot[] =>
+  id === 'mysql' ? [] : slotsOfModel(id);
 
 export const comparedRule = (id: string): Rule | undefined =>
   COMPARED_RULES.find((rule) => rule.id === id);

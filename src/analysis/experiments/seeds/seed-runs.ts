@@ -1,6 +1,6 @@
 import { withStallLink } from '../../../scenario/links/stall-link.ts';
 import type { Run } from '../../../scenario/run.ts';
-import { auroraModel } from '../../../sim/aurora/aurora.ts';
+import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
@@ -61,7 +61,7 @@ export const MANY_SEEDS: Experiment<SeedSetup, SeedBatch, SeedBatch> = {
 /** Carries a run out on the seeds from one to another, both included. */
 function runSeeds({ run, slices }: SeedSetup, from: number, to: number): SeedBatch {
   const { scenario, interventions } = run;
-  const model = auroraModel(scenario.config);
+  const model = createAuroraModel(scenario.config);
   const spread = emptySpread(slices);
   const refused = new Map<Micros, number>();
   const untilUs = playedUntilUs(slices);

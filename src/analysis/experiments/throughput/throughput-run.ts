@@ -1,9 +1,9 @@
 import { QUIET } from '../../../scenario/demonstrations/base-config.ts';
-import { auroraModel } from '../../../sim/aurora/aurora.ts';
-import type { Aurora } from '../../../sim/aurora/aurora-happening.ts';
+import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
+import type { AuroraSystem } from '../../../sim/aurora/aurora-happening.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
-import { WRITER } from '../../../sim/aurora/volume/topology.ts';
+import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { DEFAULT_KEYS } from '../../../sim/database/volume.ts';
@@ -60,7 +60,7 @@ function clientsOf({ connections, load }: ThroughputSetup): readonly Interventio
     act: {
       op: 'sql',
       session: FIRST_CONSOLE_SESSION + client,
-      endpoint: WRITER,
+      endpoint: INITIAL_WRITER_ID,
       statements: Array.from({ length }, (_, i) => statementOf(load, i * connections + client)),
       text: '',
     },
@@ -68,7 +68,7 @@ function clientsOf({ connections, load }: ThroughputSetup): readonly Interventio
 }
 
 /** Plays until so many more answers have left the instance, or a few more where they leave together. */
-function play(kernel: Kernel<Aurora>, minReplies: number): Throughput {
+function play(kernel: Kernel<AuroraSystem>, minReplies: number): Throughput {
   const fromUs = kernel.position.timeUs;
   let replies = 0;
   let ios = 0;
@@ -87,7 +87,7 @@ function play(kernel: Kernel<Aurora>, minReplies: number): Throughput {
 }
 
 export function measureThroughput(setup: ThroughputSetup): Throughput {
-  const model = auroraModel({ ...BENCHMARK, vcpus: setup.vcpus });
+  const model = createAuroraModel({ ...BENCHMARK, vcpus: setup.vcpus });
   const kernel = new Kernel(model, setup.seed, clientsOf(setup));
   play(kernel, WARM_UP);
   return play(kernel, COUNTED);

@@ -1,6 +1,10 @@
 import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
-import { type HostId, partsOf, type SegmentId } from '../../../sim/aurora/volume/topology.ts';
+import {
+  type HostId,
+  parseSegmentId,
+  type SegmentId,
+} from '../../../sim/aurora/volume/topology.ts';
 import type { Lsn, TxnId } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
@@ -134,7 +138,7 @@ export class Commits {
   }
 
   #acked({ segment, host, scl, members }: NoteOf<'acked'>, atUs: Micros): void {
-    const { group, member } = partsOf(segment);
+    const { group, member } = parseSegmentId(segment);
     const open = this.#open.get(group);
     if (!open || open.length === 0) return;
     for (const { lsn, acks } of open) {

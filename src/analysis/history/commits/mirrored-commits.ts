@@ -2,16 +2,16 @@ import type { SessionId, TxnId } from '../../../sim/database/ids.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { BaselineEvent } from '../../../sim/mysql/baseline-happening.ts';
 import type { BlockKind } from '../../../sim/mysql/blocks.ts';
-import type { BaselineNote, BaselineNoteOf, Hop } from '../../../sim/mysql/notes.ts';
+import type { BaselineNote, BaselineNoteOf, WriteHop } from '../../../sim/mysql/notes.ts';
 import type { Reopening } from './aurora-commits.ts';
 import { Submissions } from './submissions.ts';
 
-export type { Hop } from '../../../sim/mysql/notes.ts';
+export type { WriteHop } from '../../../sim/mysql/notes.ts';
 
 /** One write that a commit waits for, step by step: each begins where the one before ends. */
 export interface PathWrite {
   readonly block: BlockKind;
-  readonly hops: readonly Hop[];
+  readonly hops: readonly WriteHop[];
 }
 
 /** What was written so far, pages included. */

@@ -1,5 +1,5 @@
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
-import type { Query } from '../../../sim/aurora/messages/messages.ts';
+import type { QueryMessage } from '../../../sim/aurora/messages/messages.ts';
 import type { NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import type { SessionId } from '../../../sim/database/ids.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
@@ -13,7 +13,7 @@ interface Submission {
   readonly statements: readonly Statement[];
 }
 
-type SessionStatement = Pick<Query, 'session' | 'statement'>;
+type SessionStatement = Pick<QueryMessage, 'session' | 'statement'>;
 
 /** The statement a connection was sent last, by the place it has in all that its client was given. */
 interface InFlightStatement {

@@ -1,7 +1,12 @@
 import type { ClusterView, HostView } from '../../../sim/aurora/view/view.ts';
-import { grownPairs } from '../../../sim/aurora/volume/grown-pairs.ts';
-import { satisfies } from '../../../sim/aurora/volume/quorum.ts';
-import { kindOf, readOf, slotsOf, writeOf } from '../../../sim/aurora/volume/quorum-model.ts';
+import { assignHostPairs } from '../../../sim/aurora/volume/grown-pairs.ts';
+import { satisfiesQuorum } from '../../../sim/aurora/volume/quorum.ts';
+import {
+  modelReadQuorum,
+  modelWriteQuorum,
+  segmentKindOf,
+  slotsOfModel,
+} from '../../../sim/aurora/volume/quorum-model.ts';
 import { AZS, SLOTS, type Slot } from '../../../sim/aurora/volume/topology.ts';
 import {
   isNodeReachable,
@@ -33,9 +38,9 @@ export const hostsPerZoneAt = (groups: number, live: number): number =>
 
 /** Why the run's rules cannot be laid out; null when they can. */
 export const unscalable = ({ volume }: ClusterView): string | null =>
-  slotsOf(volume.model).length === PLACES
+  slotsOfModel(volume.model).length === PLACES
     ? null
-    : `This scenario has ${spellCount(slotsOf(volume.model).length, 'segment')} per protection group instead of six.`;
+    : `This scenario has ${spellCount(slotsOfModel(volume.model).length, 'segment')} per protection group instead of six.`;
 
 /** The hosts that each size is laid on, which hardly ever changes. */
 const layouts = new Map<string, Uint16Array>();
@@ -44,7 +49,7 @@ function pairsFor(groups: number, perZone: number): Uint16Array {
   const key = `${groups} ${perZone}`;
   const cached = layouts.get(key);
   if (cached !== undefined) return cached;
-  const fresh = grownPairs(groups, perZone);
+  const fresh = assignHostPairs(groups, perZone);
   layouts.set(key, fresh);
   return fresh;
 }
@@ -166,8 +171,11 @@ function quorumsOf(view: ClusterView) {
     .map(({ slot }) => slot);
   const model = away.length > 0 ? '3/4' : view.volume.model;
   const counts = (slot: Slot): boolean => !away.includes(slot);
-  const members = SLOTS.filter(counts).map((member) => ({ member, kind: kindOf(model, member) }));
-  const [write, read] = [writeOf(model, members), readOf(model, members)];
+  const members = SLOTS.filter(counts).map((member) => ({
+    member,
+    kind: segmentKindOf(model, member),
+  }));
+  const [write, read] = [modelWriteQuorum(model, members), modelReadQuorum(model, members)];
   const size = 1 << PLACES;
   const held = new Uint8Array(size);
   const writes = new Uint8Array(size);
@@ -175,8 +183,8 @@ function quorumsOf(view: ClusterView) {
   for (let mask = 0; mask < size; mask++) {
     const has = (slot: Slot): boolean => ((mask >> SLOTS.indexOf(slot)) & 1) === 1;
     held[mask] = members.filter(({ member }) => has(member)).length;
-    writes[mask] = satisfies(write, has) ? 1 : 0;
-    reads[mask] = satisfies(read, has) ? 1 : 0;
+    writes[mask] = satisfiesQuorum(write, has) ? 1 : 0;
+    reads[mask] = satisfiesQuorum(read, has) ? 1 : 0;
   }
   const counted = SLOTS.reduce((bits, slot, k) => bits | (counts(slot) ? 1 << k : 0), 0);
   return { held, writes, reads, counted };

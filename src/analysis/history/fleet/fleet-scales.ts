@@ -1,4 +1,4 @@
-import { VOLUME_LIMITS } from '../../../sim/aurora/settings/volume-limits.ts';
+import { VOLUME_SIZE_LIMITS } from '../../../sim/aurora/settings/volume-limits.ts';
 
 /** A size that the rules of the run can be laid out at. */
 export interface Scale {
@@ -9,7 +9,7 @@ export interface Scale {
 }
 
 const published = (size: string): readonly Scale[] =>
-  VOLUME_LIMITS.filter((limit) => limit.size === size);
+  VOLUME_SIZE_LIMITS.filter((limit) => limit.size === size);
 
 /** From a volume one can count to the limits that were published. */
 export const SCALES: readonly Scale[] = [

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { QUIET } from '../../../scenario/demonstrations/base-config.ts';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
-import { auroraModel } from '../../../sim/aurora/aurora.ts';
+import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
-import { viewOf } from '../../../sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import { AZS } from '../../../sim/aurora/volume/topology.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
@@ -17,9 +17,9 @@ function runWith(acts: readonly Act[] = [], untilUs: number = millis(50)) {
   const interventions = acts.map(
     (act, i): Intervention => ({ at: { timeUs: millis(5 + i), n: 0 }, act }),
   );
-  const world = new Kernel(auroraModel(QUIET), 1, interventions);
+  const world = new Kernel(createAuroraModel(QUIET), 1, interventions);
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) if (!world.step()) break;
-  return viewOf(world);
+  return buildClusterView(world);
 }
 
 /** The same count made the slow way, by asking every place of every group. */
@@ -143,10 +143,10 @@ describe('healing at scale', () => {
   function* fleetsOf(acts: readonly (readonly [ms: number, Act])[], untilMs: number) {
     const done = acts.map(([ms, act]): Intervention => ({ at: { timeUs: millis(ms), n: 0 }, act }));
     const config = { ...DEFAULT_RUN.scenario.config, segmentBytes: 1e8 };
-    const world = new Kernel(auroraModel(config), 1, done);
+    const world = new Kernel(createAuroraModel(config), 1, done);
     for (let ms = acts.at(-1)![0] + 1; ms <= untilMs; ms += Math.ceil(ms / 50)) {
       while (world.nextUs()! <= millis(ms)) world.step();
-      const view = viewOf(world);
+      const view = buildClusterView(world);
       yield { live: liveFleet(view), large: fleetAtScale(view, 1_024, recoveriesIn(view, done)) };
     }
   }

@@ -1,7 +1,7 @@
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import type { Az, HostId, Slot } from '../../../sim/aurora/volume/topology.ts';
 import { SLOTS } from '../../../sim/aurora/volume/topology.ts';
-import type { PlaceView } from '../../../sim/aurora/volume/view-change.ts';
+import type { QuorumSlotView } from '../../../sim/aurora/volume/view-change.ts';
 import { defineStatusTable } from '../../../status/components/condition.ts';
 import { isAway, SEGMENT_STATUSES, segmentStatus } from '../../../status/components/copies.ts';
 import { isNodeReachable, isStarting, nodeStatus } from '../../../status/components/machines.ts';
@@ -174,7 +174,7 @@ export function liveFleet(
 function slotHostAndStatus(
   view: ClusterView,
   group: GroupView,
-  { segment, struck, replacement }: PlaceView,
+  { segment, struck, replacement }: QuorumSlotView,
 ) {
   const member = group.segments.find(({ id }) => id === segment);
   const host = member?.host ?? '';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { QUIET } from '../../../scenario/demonstrations/base-config.ts';
-import { auroraModel } from '../../../sim/aurora/aurora.ts';
+import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
-import { viewOf } from '../../../sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import { applyDelta } from '../../../sim/database/pages/delta.ts';
 import {
@@ -52,14 +52,14 @@ const secondDatabase = (): Promise<readonly Intervention[]> =>
   ]);
 
 function played(untilMs: number, interventions: readonly Intervention[]) {
-  const world = new Kernel(auroraModel(QUIET), 1, interventions);
+  const world = new Kernel(createAuroraModel(QUIET), 1, interventions);
   const events: AuroraEvent[] = [];
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(untilMs)) {
     const event = world.step();
     if (event === null) break;
     events.push(event);
   }
-  return { events, view: viewOf(world) };
+  return { events, view: buildClusterView(world) };
 }
 
 const notesOf = (events: readonly AuroraEvent[]): readonly AuroraNote[] =>
@@ -154,7 +154,7 @@ describe('whose pages are', () => {
   it('agrees long after the accounts of most events are gone', async () => {
     const acts = await secondDatabase();
     const memory = { spacing: 384, denseWindow: 1_000, density: 8, pageSize: 64, pages: 2 };
-    const model = auroraModel(QUIET);
+    const model = createAuroraModel(QUIET);
     const line = new Timeline(model, 1, acts, undefined, memory, placesPages);
     line.seek({ timeUs: millis(2_000), n: 0 });
     expect(line.oldestCachedCount).toBeGreaterThan(1_000);

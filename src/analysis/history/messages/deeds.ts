@@ -1,7 +1,7 @@
-import { SEGMENT_STATES } from '../../../sim/aurora/narration/storage.ts';
-import { lsnRange, span } from '../../../sim/aurora/narration/words.ts';
+import { SEGMENT_STATE_LABELS } from '../../../sim/aurora/narration/storage.ts';
+import { formatDuration, formatLsnRange } from '../../../sim/aurora/narration/words.ts';
 import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
-import { partsOf } from '../../../sim/aurora/volume/topology.ts';
+import { parseSegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import { isUp } from '../../../status/components/machines.ts';
 import { formatCount } from '../../../text/format.ts';
@@ -56,7 +56,7 @@ function ofStorage(note: AuroraNote): LocalEventDescription | null {
         action: 'persist',
         actor: segment,
         lsn: last,
-        text: `persists ${lsnRange(first, last)}`,
+        text: `persists ${formatLsnRange(first, last)}`,
       };
     }
     case 'gap-found': {
@@ -66,8 +66,8 @@ function ofStorage(note: AuroraNote): LocalEventDescription | null {
     }
     case 'gossip-filled': {
       const { segment, peer, first, last, byBlocks } = note;
-      const what = byBlocks ? `pages as of LSN ${last}` : lsnRange(first, last);
-      const text = `receives ${what} from segment ${partsOf(peer).member.toUpperCase()} by gossip`;
+      const what = byBlocks ? `pages as of LSN ${last}` : formatLsnRange(first, last);
+      const text = `receives ${what} from segment ${parseSegmentId(peer).member.toUpperCase()} by gossip`;
       return { action: 'fill', actor: segment, lsn: last, text };
     }
     case 'coalesced': {
@@ -111,7 +111,11 @@ function ofWriting(note: AuroraNote): LocalEventDescription | null {
     case 'mtr-closed': {
       const first = note.records[0]?.lsn ?? 0;
       const lsn = note.records.at(-1)?.lsn ?? 0;
-      return { action: 'close', lsn, text: `logs a mini-transaction, ${lsnRange(first, lsn)}` };
+      return {
+        action: 'close',
+        lsn,
+        text: `logs a mini-transaction, ${formatLsnRange(first, lsn)}`,
+      };
     }
     case 'commit-queued':
       return { action: 'queue', lsn: note.lsn, text: `queues the commit at LSN ${note.lsn}` };
@@ -170,7 +174,7 @@ function ofReading(note: AuroraNote): LocalEventDescription | null {
       };
     case 'read-admitted': {
       const { waitedUs, vdl: lsn } = note;
-      const text = `delayed a read by ${span(waitedUs)}`;
+      const text = `delayed a read by ${formatDuration(waitedUs)}`;
       return waitedUs > 0 ? { action: 'read held', lsn, waitedUs, text } : null;
     }
     case 'page-admitted': {
@@ -246,7 +250,7 @@ function ofFault(note: AuroraNote, at: ActorId): LocalEventDescription | null {
       };
     case 'segment-state':
       return note.state === 'hydrating' || note.state === 'retired'
-        ? { action: 'member', actor: note.segment, text: `is ${SEGMENT_STATES[note.state]}` }
+        ? { action: 'member', actor: note.segment, text: `is ${SEGMENT_STATE_LABELS[note.state]}` }
         : null;
     case 'hydrated':
       return {

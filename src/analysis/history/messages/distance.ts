@@ -1,8 +1,8 @@
 import {
   type Az,
   azOfSlot,
-  isInstance,
-  partsOf,
+  isInstanceId,
+  parseSegmentId,
   type SegmentId,
   SLOTS,
   zoneOfHost,
@@ -15,9 +15,9 @@ const CLIENT = /^(?:app|you)\d/;
 
 /** The zone that an actor's name tells; null for services and clients. */
 function zoneOf(id: ActorId): Az | null {
-  if (isInstance(id)) return zoneOfInstance(id);
+  if (isInstanceId(id)) return zoneOfInstance(id);
   if (!/^\d+\//.test(id)) return null;
-  const { member, host } = partsOf(id as SegmentId);
+  const { member, host } = parseSegmentId(id as SegmentId);
   if (host !== null) return zoneOfHost(host);
   const slot = SLOTS.find((each) => each === member);
   return slot === undefined ? null : azOfSlot(slot);

@@ -1,7 +1,7 @@
 import type { AuroraEnvelope, AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
-import { LOST_REACH_PERMILLE } from '../../../sim/aurora/cluster/network.ts';
+import { LOST_MESSAGE_TRAVEL_PERMILLE } from '../../../sim/aurora/cluster/network.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
-import { contentOf, flightKind } from '../../../sim/aurora/view/flight-content.ts';
+import { flightKindOf, messageContent } from '../../../sim/aurora/view/flight-content.ts';
 import type { TxnId } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
@@ -108,11 +108,11 @@ export class MessageHistory {
   }
 
   #sent(envelope: AuroraEnvelope, n: number): void {
-    const kind = flightKind(envelope.type);
+    const kind = flightKindOf(envelope.type);
     // What takes no time stays within a host.
     if (kind === undefined || envelope.atUs === envelope.sentUs) return;
     const { order, from, to, sentUs, atUs, lost } = envelope;
-    const content = contentOf(envelope.message, from);
+    const content = messageContent(envelope.message, from);
     const message: Message = {
       ...content,
       order,
@@ -124,7 +124,7 @@ export class MessageHistory {
       dueUs: atUs,
       lost,
       txns: this.#txnsOf(envelope) ?? content.txns,
-      reach: lost === null ? 1 : LOST_REACH_PERMILLE / 1_000,
+      reach: lost === null ? 1 : LOST_MESSAGE_TRAVEL_PERMILLE / 1_000,
       arrivedN: null,
       unheard: false,
       distance: distanceOf(from, to),

@@ -1,15 +1,15 @@
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
-import { auroraModel } from '../../../sim/aurora/aurora.ts';
+import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
-import { viewOf } from '../../../sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { MessageHistory } from './message-history.ts';
 
 /** A run up to a moment, with its events and what was said in it. */
 export function played(untilMs: number, interventions: readonly Intervention[] = [], seed = 1) {
-  const world = new Kernel(auroraModel(DEFAULT_RUN.scenario.config), seed, interventions);
+  const world = new Kernel(createAuroraModel(DEFAULT_RUN.scenario.config), seed, interventions);
   const history = new MessageHistory();
   const simEvents: AuroraEvent[] = [];
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(untilMs)) {
@@ -22,7 +22,7 @@ export function played(untilMs: number, interventions: readonly Intervention[] =
     cachedRange: () => ({ from: 1, to: simEvents.length }),
     eventAt: (count: number) => simEvents[count - 1] ?? null,
   };
-  return { history, happenings: simEvents, events, view: viewOf(world) };
+  return { history, happenings: simEvents, events, view: buildClusterView(world) };
 }
 
 export const act = (timeMs: number, what: Intervention['act']): Intervention => ({

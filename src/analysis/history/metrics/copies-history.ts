@@ -1,7 +1,7 @@
 import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
-import { firstMembership } from '../../../sim/aurora/volume/membership.ts';
+import { initialMembership } from '../../../sim/aurora/volume/membership.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import {
   type Az,
@@ -76,7 +76,7 @@ export class SegmentHealthHistory {
   }
 
   #found(group: GroupId): void {
-    const { places } = firstMembership(this.#shape, group);
+    const { places } = initialMembership(this.#shape, group);
     const held = places.map(({ slot, member }) => ({ slot, member, replacement: null }));
     this.#groups.set(
       group,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
-import { auroraModel } from '../../../sim/aurora/aurora.ts';
+import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
-import { viewOf } from '../../../sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { MetricsHistory } from './metrics-history.ts';
@@ -13,9 +13,9 @@ const { config } = DEFAULT_RUN.scenario;
 function played(
   untilMs: number,
   interventions: readonly Intervention[] = [],
-  look?: (history: MetricsHistory, world: Parameters<typeof viewOf>[0]) => void,
+  look?: (history: MetricsHistory, world: Parameters<typeof buildClusterView>[0]) => void,
 ) {
-  const world = new Kernel(auroraModel(config), 1, interventions);
+  const world = new Kernel(createAuroraModel(config), 1, interventions);
   const history = new MetricsHistory(config);
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(untilMs)) {
     const event = world.step();
@@ -23,7 +23,7 @@ function played(
     history.read(event);
     if (world.nextUs() !== event.timeUs) look?.(history, world);
   }
-  return { history, view: viewOf(world) };
+  return { history, view: buildClusterView(world) };
 }
 
 const act = (timeMs: number, what: Intervention['act']): Intervention => ({
@@ -115,20 +115,22 @@ describe('healthy copies of the worst group', () => {
     let looked = 0;
     played(600, interventions, (history, world) => {
       if (looked++ % 20 > 0 || history.segmentHealth.length === 0) return;
-      const worst = Math.min(...viewOf(world).groups.map(({ healthy }) => healthy));
+      const worst = Math.min(...buildClusterView(world).groups.map(({ healthy }) => healthy));
       expect(history.segmentHealth.at(-1)?.healthy).toBe(worst);
     });
   });
 
   it('are told from what the cluster shows where accounts begin late', () => {
-    const world = new Kernel(auroraModel(config), 1, [act(20, { op: 'crash', target: 'B2' })]);
+    const world = new Kernel(createAuroraModel(config), 1, [
+      act(20, { op: 'crash', target: 'B2' }),
+    ]);
     const history = new MetricsHistory(config);
     while ((world.nextUs() ?? 0) <= millis(100)) {
       const event = world.step()!;
       if (event.timeUs > millis(50)) history.read(event);
     }
     expect(history.fromUs).toBeGreaterThan(millis(50));
-    history.agree(viewOf(world), world.position);
+    history.agree(buildClusterView(world), world.position);
     expect(history.segmentHealth.map(({ healthy }) => healthy)).toEqual([5]);
     expect(history.segmentHealth[0]!.at).toEqual(world.position);
   });

@@ -3,34 +3,34 @@ import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import {
-  firstMembership,
-  isFull,
+  findSlotAssignment,
+  initialMembership,
+  isFullSegment,
   type Membership,
   membersOf,
-  placeOf,
-  readSet,
-  writeSet,
+  readQuorumOf,
+  writeQuorumOf,
 } from '../../../sim/aurora/volume/membership.ts';
 import {
-  added,
-  backwards,
-  filled,
-  forwards,
-  reformed,
-  reforming,
-  unreformed,
+  beginQuorumChange,
+  beginReplacement,
+  cancelQuorumChange,
+  cancelReplacement,
+  completeQuorumChange,
+  completeReplacement,
+  setHydrationProgress,
 } from '../../../sim/aurora/volume/membership-steps.ts';
-import { satisfies } from '../../../sim/aurora/volume/quorum.ts';
-import { kindOf, modelFor } from '../../../sim/aurora/volume/quorum-model.ts';
+import { satisfiesQuorum } from '../../../sim/aurora/volume/quorum.ts';
+import { effectiveQuorumModel, segmentKindOf } from '../../../sim/aurora/volume/quorum-model.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import {
   type Az,
   azOfSlot,
   type HostId,
   hostOfSegment,
+  INITIAL_WRITER_ID,
   replicaId,
   type SegmentId,
-  WRITER,
 } from '../../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import { isUp } from '../../../status/components/machines.ts';
@@ -64,14 +64,14 @@ export function initialVolumeStatus(shape: Shape): VolumeStatus {
   const groups = Array.from({ length: shape.groups }, (_, group) => group);
   const replicas = Array.from({ length: shape.replicas }, (_, index) => replicaId(index));
   return {
-    memberships: new Map(groups.map((group) => [group, firstMembership(shape, group)])),
+    memberships: new Map(groups.map((group) => [group, initialMembership(shape, group)])),
     gone: new Set(),
     isolated: new Set(),
     failing: new Set(),
     stuck: new Set(),
     awayZone: null,
-    writer: WRITER,
-    serving: new Set([WRITER, ...replicas]),
+    writer: INITIAL_WRITER_ID,
+    serving: new Set([INITIAL_WRITER_ID, ...replicas]),
   };
 }
 
@@ -96,15 +96,15 @@ export function volumeStatusFromView(view: ClusterView, shape: Shape): VolumeSta
 
 function membershipIn({ id, membershipEpoch, places }: GroupView, shape: Shape): Membership {
   const away = places.flatMap(({ slot, struck }) => (struck ? [slot] : []));
-  const model = away.length > 0 ? '3/4' : modelFor(shape.quorumModel, shape.mutations);
+  const model = away.length > 0 ? '3/4' : effectiveQuorumModel(shape.quorumModel, shape.mutations);
   return {
-    ...firstMembership(shape, id),
+    ...initialMembership(shape, id),
     epoch: membershipEpoch,
     model,
     away,
     places: places.map(({ slot, segment, replacement }) => ({
       slot,
-      kind: kindOf(model, slot),
+      kind: segmentKindOf(model, slot),
       member: segment,
       replacement: replacement && {
         segment: replacement.segment,
@@ -141,7 +141,7 @@ function afterNote(before: VolumeStatus, note: AuroraNote, shape: Shape): Volume
     case 'hydrated':
       return withMembership(before, note.group, (now) => hydrated(now, note));
     case 'group-founded':
-      return withMembership(before, note.group, () => firstMembership(shape, note.group));
+      return withMembership(before, note.group, () => initialMembership(shape, note.group));
     case 'write-quorum-lost':
       return withSet(before, 'stuck', note.group, true);
     case 'write-quorum-regained':
@@ -215,8 +215,8 @@ function withMembership(
 }
 
 function hydrated(now: Membership | undefined, { segment, joinedAt }: NoteOf<'hydrated'>) {
-  const place = now && placeOf(now, segment);
-  return now && place && filled(now, place.slot, { joinedAt, hydrated: true });
+  const place = now && findSlotAssignment(now, segment);
+  return now && place && setHydrationProgress(now, place.slot, { joinedAt, hydrated: true });
 }
 
 /** The next membership, by the same steps that the control plane takes. */
@@ -229,14 +229,14 @@ function stepped(
   const away = now.places.flatMap(({ slot }) => (azOfSlot(slot) === awayZone ? [slot] : []));
   switch (step) {
     case 'leaving the zone':
-      return reforming(now, { model: '3/4', away });
+      return beginQuorumChange(now, { model: '3/4', away });
     case 'returning to the zone':
-      return reforming(now, { model: '4/6', away: [] });
+      return beginQuorumChange(now, { model: '4/6', away: [] });
     case 'without the zone':
     case 'with the zone':
-      return reformed(now);
+      return completeQuorumChange(now);
     case 'keeping the zone':
-      return unreformed(now);
+      return cancelQuorumChange(now);
     default:
       return replaced(now, step, subject, instead);
   }
@@ -248,10 +248,13 @@ function replaced(
   subject: SegmentId | null,
   instead: SegmentId | null,
 ): Membership | undefined {
-  const place = (subject && placeOf(now, subject)) ?? (instead && placeOf(now, instead));
+  const place =
+    (subject && findSlotAssignment(now, subject)) ?? (instead && findSlotAssignment(now, instead));
   if (!place || subject === null) return undefined;
-  if (step === 'added') return added(now, place.slot, subject, 'suspected');
-  return step === 'forward' ? forwards(now, place.slot) : backwards(now, place.slot);
+  if (step === 'added') return beginReplacement(now, place.slot, subject, 'suspected');
+  return step === 'forward'
+    ? completeReplacement(now, place.slot)
+    : cancelReplacement(now, place.slot);
 }
 
 /**
@@ -308,9 +311,11 @@ function groupLevels(membership: Membership, isReachable: (id: SegmentId) => boo
     ({ member, replacement }) =>
       isReachable(member) || (replacement?.hydrated === true && isReachable(replacement.segment)),
   ).length;
-  const readable = membersOf(membership).some((id) => isFull(membership, id) && isReachable(id));
-  const quorum = satisfies(writeSet(membership), isReachable);
-  const hasReadQuorum = satisfies(readSet(membership), isReachable);
+  const readable = membersOf(membership).some(
+    (id) => isFullSegment(membership, id) && isReachable(id),
+  );
+  const quorum = satisfiesQuorum(writeQuorumOf(membership), isReachable);
+  const hasReadQuorum = satisfiesQuorum(readQuorumOf(membership), isReachable);
   const writes: Ability = quorum ? 'yes' : hasReadQuorum ? 'waits' : 'lost';
   return {
     healthy,

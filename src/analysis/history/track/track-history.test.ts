@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { QUIET } from '../../../scenario/demonstrations/base-config.ts';
 import { TENFOLD } from '../../../scenario/demonstrations/demonstration.ts';
-import { auroraModel } from '../../../sim/aurora/aurora.ts';
+import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
-import { viewOf } from '../../../sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../../sim/engine/time.ts';
@@ -27,11 +27,11 @@ function* run(
   interventions: readonly Intervention[],
   untilMs: number,
 ): Generator<[AuroraEvent, () => ClusterView]> {
-  const world = new Kernel(auroraModel(CONFIG), 1, interventions);
+  const world = new Kernel(createAuroraModel(CONFIG), 1, interventions);
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(untilMs)) {
     const event = world.step();
     if (event === null) return;
-    yield [event, () => viewOf(world)];
+    yield [event, () => buildClusterView(world)];
   }
 }
 

@@ -1,5 +1,5 @@
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
-import { beatOf } from '../../../sim/aurora/narration/beats.ts';
+import { keyEventKindOf } from '../../../sim/aurora/narration/beats.ts';
 import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
@@ -92,7 +92,7 @@ export class TrackHistory implements Track {
 
   read(event: AuroraEvent): void {
     const { timeUs, notes } = event;
-    if (beatOf(event) !== null) this.beats.add(timeUs);
+    if (keyEventKindOf(event) !== null) this.beats.add(timeUs);
     for (const note of notes) this.#note(note, timeUs);
     this.#stand(event);
   }

@@ -3,7 +3,10 @@ import { objectStoreMachine } from '../../../sim/aurora/backup/object-store-char
 import { restoredVolumeMachine } from '../../../sim/aurora/backup/restored-chart.ts';
 import { clientMachine } from '../../../sim/aurora/client/client.ts';
 import { controlMachine } from '../../../sim/aurora/control/control.ts';
-import { absentMachine, writerMachine } from '../../../sim/aurora/instance/instance-chart.ts';
+import {
+  unlaunchedInstanceMachine,
+  writerMachine,
+} from '../../../sim/aurora/instance/instance-chart.ts';
 import { segmentMachine } from '../../../sim/aurora/storage/segment-chart.ts';
 import { storageNodeMachine } from '../../../sim/aurora/storage/storage-node-chart.ts';
 import {
@@ -22,7 +25,7 @@ import {
 
 const MACHINES = [
   writerMachine,
-  absentMachine,
+  unlaunchedInstanceMachine,
   storageNodeMachine,
   segmentMachine,
   clientMachine,

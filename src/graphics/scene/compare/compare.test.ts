@@ -6,12 +6,12 @@ import { openTimeline } from '../../../scenario/open.ts';
 import { presetOf } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
-import { viewOf } from '../../../sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import type { SimEvent } from '../../../sim/engine/happening.ts';
 import type { SystemTypes } from '../../../sim/engine/model.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
-import { baselineViewOf } from '../../../sim/mysql/view.ts';
+import { buildBaselineView } from '../../../sim/mysql/view.ts';
 import type { PictureSize } from '../drawing/picture.ts';
 import { illegibleIn, itemsIn, SIZES, sceneTexts, testViewport } from '../texts.testkit.ts';
 import { written } from '../written.testkit.ts';
@@ -53,11 +53,11 @@ function computed(ms: number, acts: readonly (readonly [ms: number, act: Act])[]
   readTo(cluster, ms, aurora);
   readTo(pair, ms, mysql);
   const both = { aurora, mysql };
-  const view = viewOf(cluster.kernel);
+  const view = buildClusterView(cluster.kernel);
   const nowUs = millis(ms);
   const found = pairAt(both, nowUs, null);
   const moment: ComparedMoment = {
-    stopped: stoppedIn(view, baselineViewOf(pair.kernel)),
+    stopped: stoppedIn(view, buildBaselineView(pair.kernel)),
     isBehind: false,
     nothing: 'None yet.',
     shown: found?.mysql

@@ -1,8 +1,8 @@
 import type { CommitMetric } from '../../../analysis/history/commits/answered-commits.ts';
 import type {
-  Hop,
   MirroredCommit,
   PathWrite,
+  WriteHop,
 } from '../../../analysis/history/commits/mirrored-commits.ts';
 import type { LogEntry } from '../../../analysis/history/log-history.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
@@ -143,7 +143,7 @@ const waitOf = (lane: number, fromUs: Micros, toUs: Micros): readonly Bar[] =>
         },
       ];
 
-const STEPS: readonly Hop['step'][] = [
+const STEPS: readonly WriteHop['step'][] = [
   'volume',
   'mirror',
   'to standby',
@@ -151,7 +151,7 @@ const STEPS: readonly Hop['step'][] = [
   'standby mirror',
   'ack',
 ];
-const STEP_DESCRIPTIONS: Readonly<Record<Hop['step'], string>> = {
+const STEP_DESCRIPTIONS: Readonly<Record<WriteHop['step'], string>> = {
   volume: 'sent to the EBS volume',
   mirror: 'copied to the EBS mirror',
   'to standby': 'sent to the standby in the other AZ',
@@ -182,7 +182,7 @@ export function mirroredWaterfall(commit: MirroredCommit): Waterfall {
   return { counted: [], bars: [...wait, ...bars], waitedUs, hops: bars.length, quorum: null };
 }
 
-function barOf({ block }: PathWrite, { step, fromUs, toUs }: Hop, queuedUs: Micros): Bar {
+function barOf({ block }: PathWrite, { step, fromUs, toUs }: WriteHop, queuedUs: Micros): Bar {
   const [from, to] = [fromUs - queuedUs, toUs - queuedUs];
   return {
     id: `${block} ${step}`,

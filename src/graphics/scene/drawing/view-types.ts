@@ -1,7 +1,7 @@
 import type {
   ClusterView,
   GroupView,
-  RebuildView,
+  PageRebuildView,
   TransactionView,
 } from '../../../sim/aurora/view/view.ts';
 
@@ -9,4 +9,4 @@ import type {
 export type Lsn = GroupView['pgcl'];
 export type TxnId = TransactionView['txn'];
 export type Micros = ClusterView['timeUs'];
-export type RebuildRow = RebuildView['rows'][number];
+export type RebuildRow = PageRebuildView['rows'][number];

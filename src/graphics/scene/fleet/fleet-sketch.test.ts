@@ -9,9 +9,9 @@ import { fleetAtScale } from '../../../analysis/history/fleet/fleet-at-scale.ts'
 import { SCALES } from '../../../analysis/history/fleet/fleet-scales.ts';
 import { PageOwners } from '../../../analysis/history/fleet/page-owners.ts';
 import { QUIET } from '../../../scenario/demonstrations/base-config.ts';
-import { auroraModel } from '../../../sim/aurora/aurora.ts';
+import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
-import { viewOf } from '../../../sim/aurora/view/cluster-view.ts';
+import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import { bootstrapVolume } from '../../../sim/database/volume.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
@@ -31,12 +31,12 @@ function seenAfter(acts: readonly Act[] = [], untilUs: number = millis(50), grou
     (act, i): Intervention => ({ at: { timeUs: millis(5 + i), n: 0 }, act }),
   );
   const world = new Kernel(
-    auroraModel({ ...QUIET, groups, pagesPerGroup: groups < 3 ? 31 : 16 }),
+    createAuroraModel({ ...QUIET, groups, pagesPerGroup: groups < 3 ? 31 : 16 }),
     1,
     interventions,
   );
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) if (!world.step()) break;
-  return viewOf(world);
+  return buildClusterView(world);
 }
 
 const room = { widthPx: 700, heightPx: 420 };

@@ -1,4 +1,4 @@
-import type { MeterView } from '../../../sim/aurora/view/view.ts';
+import type { QuorumMeterView } from '../../../sim/aurora/view/view.ts';
 import { plural } from '../../../text/format.ts';
 import type { PaintStyle } from '../drawing/display.ts';
 import { clamp } from '../drawing/geometry.ts';
@@ -10,7 +10,7 @@ import type { Shades } from '../theme/shades.ts';
 import type { LandingLayout } from './layout.ts';
 import type { Tally } from './tally.ts';
 
-type SlotState = MeterView['slots'][number]['state'] | 'read';
+type SlotState = QuorumMeterView['slots'][number]['state'] | 'read';
 
 /** One place in the quorum. */
 export interface Seat {

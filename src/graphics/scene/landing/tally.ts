@@ -1,15 +1,15 @@
-import type { MeterView } from '../../../sim/aurora/view/view.ts';
+import type { QuorumMeterView } from '../../../sim/aurora/view/view.ts';
 import { hostIn, isNodeReachable } from '../../../status/components/machines.ts';
 import type { LandingMoment } from './simple-moment.ts';
 
 /** The acks that the hexagon shows. Captions and the screen-reader description use the same count. */
-export type Tally = Omit<MeterView, 'lsn'> & {
+export type Tally = Omit<QuorumMeterView, 'lsn'> & {
   /** The last write is durable, but no new one can be: `acked` is the number of nodes that are up. */
   readonly countsNodes?: true;
 };
 
 /** The meter follows the last record sent, so it still shows the previous write until a new one leaves the writer. */
-const isStale = ({ lsn, durable }: MeterView, { write, stepping }: LandingMoment): boolean =>
+const isStale = ({ lsn, durable }: QuorumMeterView, { write, stepping }: LandingMoment): boolean =>
   write?.passed.length === 1 &&
   lsn < (write.records[0] ?? Infinity) &&
   (durable || stepping === true);

@@ -1,10 +1,11 @@
-import type { RangeView } from '../../../sim/aurora/volume/view-change.ts';
+import type { TruncationRangeView } from '../../../sim/aurora/volume/view-change.ts';
 import type { Rect } from '../drawing/display.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Lsn } from '../drawing/view-types.ts';
 
 /** Whether a record was cancelled by a recovery. */
-export const annuls = ({ above, upTo }: RangeView, lsn: Lsn): boolean => above < lsn && lsn <= upTo;
+export const annuls = ({ above, upTo }: TruncationRangeView, lsn: Lsn): boolean =>
+  above < lsn && lsn <= upTo;
 
 /**
  * Numbers that never come back: a hatched block between two posts. One who has not heard of it yet has

@@ -1,12 +1,12 @@
-import type { ClusterView, GroupView, MeterView } from '../../../sim/aurora/view/view.ts';
+import type { ClusterView, GroupView, QuorumMeterView } from '../../../sim/aurora/view/view.ts';
 import type { RecoveryView } from '../../../sim/aurora/volume/view-change.ts';
 import { isOff } from '../../../status/components/machines.ts';
 
-type MeterState = MeterView['slots'][number]['state'];
+type MeterState = QuorumMeterView['slots'][number]['state'];
 
 /** One member's sector: what it has of the record, and whether its place changes hands. */
 export interface MemberSector {
-  readonly slot: MeterView['slots'][number]['slot'];
+  readonly slot: QuorumMeterView['slots'][number]['slot'];
   readonly member: string;
   /** Struck: its zone was given up, and its place counts no more. */
   readonly state: MeterState | 'struck';
@@ -55,7 +55,7 @@ function partOf({ places }: GroupView, member: string): MemberSector['part'] {
   return place?.replacement ? 'old' : 'settled';
 }
 
-type MemberAckState = Omit<MeterView['slots'][number], 'host'>;
+type MemberAckState = Omit<QuorumMeterView['slots'][number], 'host'>;
 
 function readings(group: GroupView, quorum: Expression, all: readonly MemberAckState[]) {
   const has = new Set(all.filter(({ state }) => state === 'acked').map(({ member }) => member));
@@ -99,7 +99,7 @@ export function meteredGroup(view: ClusterView, focus: number | 'all'): GroupVie
 }
 
 /** The newest record's write quorum, part by part. */
-export const readingsOf = (group: GroupView, meter: MeterView): readonly QuorumReading[] =>
+export const readingsOf = (group: GroupView, meter: QuorumMeterView): readonly QuorumReading[] =>
   readings(group, group.write, meter.slots);
 
 /** Who has answered the present question of a recovery, against the quorum that it needs. */

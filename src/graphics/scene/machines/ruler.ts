@@ -1,5 +1,5 @@
 import type { ClusterView, GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
-import type { RangeView } from '../../../sim/aurora/volume/view-change.ts';
+import type { TruncationRangeView } from '../../../sim/aurora/volume/view-change.ts';
 import { hostIn, isNodeReachable } from '../../../status/components/machines.ts';
 import type { Rect } from '../drawing/display.ts';
 import { bottom, clamp, rect } from '../drawing/geometry.ts';
@@ -80,21 +80,21 @@ function drawGap(pen: Pen, x: number, base: number, h: number): void {
   });
 }
 
-const knows = ({ ranges }: SegmentView, { epoch }: RangeView): boolean =>
+const knows = ({ ranges }: SegmentView, { epoch }: TruncationRangeView): boolean =>
   ranges.some((range) => range.epoch === epoch);
 
 /** A cancelled record is a tick only where it still lies: at a segment that has not heard of it. */
 const isAnnulled = (
   { lsn, held }: Tick,
   segment: SegmentView,
-  ranges: readonly RangeView[],
+  ranges: readonly TruncationRangeView[],
 ): boolean =>
   ranges.some((range) => annuls(range, lsn) && (held === 'missing' || knows(segment, range)));
 
 /** The cancelled numbers, between the last record kept and the first one issued after them. */
 function drawRange(
   pen: Pen,
-  range: RangeView,
+  range: TruncationRangeView,
   ticks: readonly Tick[],
   segment: SegmentView,
   box: Rect,
@@ -113,7 +113,7 @@ function drawRange(
 }
 
 interface TrackState {
-  readonly ranges: readonly RangeView[];
+  readonly ranges: readonly TruncationRangeView[];
   /** What lies above it stands out. */
   readonly settled: Lsn;
   /** Its machine has no power: what is drawn lies on the disk. */

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { MetricsHistory } from '../../../analysis/history/metrics/metrics-history.ts';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
-import { auroraModel } from '../../../sim/aurora/aurora.ts';
+import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import type { Scene } from '../drawing/display.ts';
@@ -33,7 +33,7 @@ describe('the charts as a display list', () => {
   let draw: (widthPx: number, heightPx: number) => Scene;
   beforeAll(() => {
     const { config } = DEFAULT_RUN.scenario;
-    const world = new Kernel(auroraModel(config), 1, []);
+    const world = new Kernel(createAuroraModel(config), 1, []);
     const history = new MetricsHistory(config);
     while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= UNTIL_US) {
       const event = world.step();

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { MetricsHistory } from '../../../analysis/history/metrics/metrics-history.ts';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
-import { auroraModel } from '../../../sim/aurora/aurora.ts';
+import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../../sim/engine/time.ts';
@@ -14,7 +14,7 @@ const { config } = DEFAULT_RUN.scenario;
 const UNTIL_US = millis(400);
 
 function measured(interventions: readonly Intervention[] = []): MetricsHistory {
-  const world = new Kernel(auroraModel(config), 1, interventions);
+  const world = new Kernel(createAuroraModel(config), 1, interventions);
   const history = new MetricsHistory(config);
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= UNTIL_US) {
     const event = world.step();

@@ -2,7 +2,7 @@
  * The cluster as a picture: a pure function of a view, a time and a way of looking. Ground and actors
  * follow the view; only the front follows the time between two events.
  */
-import type { ClusterView, RebuildView } from '../../../sim/aurora/view/view.ts';
+import type { ClusterView, PageRebuildView } from '../../../sim/aurora/view/view.ts';
 import { dimmed, litOwners } from '../drawing/attention.ts';
 import type {
   DisplayItem,
@@ -65,7 +65,7 @@ function actorParcels(
 const itemsOf = (parcels: readonly Parcel[]): Items => parcels.flatMap(({ items }) => items);
 
 /** The rebuild to show: the followed one, else the one that began last. One at a time. */
-export function featured(view: ClusterView, options: DisplayOptions): RebuildView | null {
+export function featured(view: ClusterView, options: DisplayOptions): PageRebuildView | null {
   const { followedRead } = options;
   const followed = view.rebuilds.find(
     ({ instance, page }) => instance === followedRead?.instance && page === followedRead.page,

@@ -1,4 +1,4 @@
-import type { RebuildView } from '../../../sim/aurora/view/view.ts';
+import type { PageRebuildView } from '../../../sim/aurora/view/view.ts';
 import type { Micros } from '../drawing/view-types.ts';
 
 /** Where a rebuild stands at a moment, as shares of its two motions. */
@@ -17,7 +17,7 @@ const share = (from: Micros, to: Micros, at: Micros): number =>
  * A step's length is taken as the least it can have been: the time since the start, shared by the
  * steps so far and the reading of the base. A record may rest before it moves, but it never jumps.
  */
-export function rebuildMoment(rebuild: RebuildView, shownUs: Micros): RebuildMoment {
+export function rebuildMoment(rebuild: PageRebuildView, shownUs: Micros): RebuildMoment {
   const { phase, startedUs, nextUs, left, done, hit } = rebuild;
   if (phase === 'reading base') {
     return { out: hit ? 1 : share(startedUs, nextUs, shownUs), settling: 0, solid: hit };

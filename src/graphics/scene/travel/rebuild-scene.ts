@@ -1,5 +1,5 @@
 import { interpolateNumber } from 'd3-interpolate';
-import type { RebuildView } from '../../../sim/aurora/view/view.ts';
+import type { PageRebuildView } from '../../../sim/aurora/view/view.ts';
 import type { Point, Rect } from '../drawing/display.ts';
 import { bottom, center, inset, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -11,7 +11,7 @@ import { type Staging, stageRebuild } from './rebuild-staging.ts';
 
 const FOLD = 13;
 
-type Waiting = RebuildView['left'][number];
+type Waiting = PageRebuildView['left'][number];
 
 /** A sheet with its corner folded. */
 function drawPageOutline(pen: Pen, { x, y, w, h }: Rect, moment: RebuildMoment): void {
@@ -44,7 +44,7 @@ const touches = (record: Waiting | undefined, { key }: RebuildRow): boolean =>
 
 /** As many rows as fit, the one touched last among them. */
 function rowsIn(
-  rebuild: RebuildView,
+  rebuild: PageRebuildView,
   fits: number,
   applied: Waiting | undefined,
 ): readonly RebuildRow[] {
@@ -54,7 +54,7 @@ function rowsIn(
   return rows.slice(start, start + fits);
 }
 
-function drawRows(pen: Pen, rebuild: RebuildView, box: Rect, pitch: number): void {
+function drawRows(pen: Pen, rebuild: PageRebuildView, box: Rect, pitch: number): void {
   const { colors } = pen;
   const applied = rebuild.done.at(-1);
   const rows = rowsIn(rebuild, Math.max(0, Math.floor(box.h / pitch)), applied);
@@ -79,7 +79,7 @@ function drawRows(pen: Pen, rebuild: RebuildView, box: Rect, pitch: number): voi
 }
 
 /** The page's number of records so far, as a ruler along its foot. */
-function drawProgress(pen: Pen, rebuild: RebuildView, x: number, y: number, w: number): void {
+function drawProgress(pen: Pen, rebuild: PageRebuildView, x: number, y: number, w: number): void {
   const { colors } = pen;
   const total = rebuild.done.length + rebuild.left.length;
   if (total === 0) return;
@@ -100,7 +100,7 @@ const PITCHES = [
   { from: 84, pitch: 14 },
 ] as const;
 
-function drawPage(pen: Pen, rebuild: RebuildView, box: Rect, moment: RebuildMoment): void {
+function drawPage(pen: Pen, rebuild: PageRebuildView, box: Rect, moment: RebuildMoment): void {
   const { colors } = pen;
   drawPageOutline(pen, box, moment);
   const inner = inset(box, 10, 0);
@@ -154,7 +154,7 @@ function drawRecord(
 }
 
 /** The end: what the page is now, and for whom. */
-function drawOutcome(pen: Pen, rebuild: RebuildView, box: Rect): void {
+function drawOutcome(pen: Pen, rebuild: PageRebuildView, box: Rect): void {
   const { colors } = pen;
   const status = pen.wording(
     rebuild.hit ? ['already current', 'current'] : ['reconstructed', 'ready'],
@@ -171,7 +171,12 @@ function drawOutcome(pen: Pen, rebuild: RebuildView, box: Rect): void {
   pen.text('at', view, box.x, y + 18, { face: 'figure', fill: colors.muted, maxWidth: box.w });
 }
 
-function drawStack(pen: Pen, rebuild: RebuildView, stage: Staging, moment: RebuildMoment): void {
+function drawStack(
+  pen: Pen,
+  rebuild: PageRebuildView,
+  stage: Staging,
+  moment: RebuildMoment,
+): void {
   const { colors } = pen;
   const { stack: box, edge } = stage;
   const pitch = box.h < 84 ? 16 : 20;
@@ -208,7 +213,7 @@ function drawStack(pen: Pen, rebuild: RebuildView, stage: Staging, moment: Rebui
  */
 export function drawRebuild(
   pen: Pen,
-  rebuild: RebuildView,
+  rebuild: PageRebuildView,
   layout: ClusterLayout,
   shownUs: Micros,
   followed: boolean,

@@ -1,4 +1,4 @@
-import type { RebuildView } from '../../../sim/aurora/view/view.ts';
+import type { PageRebuildView } from '../../../sim/aurora/view/view.ts';
 import type { Rect } from '../drawing/display.ts';
 import { bottom, clamp, inset, rect, right } from '../drawing/geometry.ts';
 import type { ClusterLayout } from '../layout/layout-types.ts';
@@ -65,7 +65,7 @@ function inTheOpen(zoneArea: Rect, inlet: number, stage: Rect): Boxes {
 /** The page stands over the place where its host takes messages, between the reader and its rack. */
 export function stageRebuild(
   layout: ClusterLayout,
-  rebuild: RebuildView,
+  rebuild: PageRebuildView,
   followed: boolean,
 ): Staging | null {
   const host = layout.hosts.get(rebuild.host);

@@ -71,7 +71,7 @@ function drawActors(pen: Pen, layout: SegmentPictureLayout, moment: Moment): voi
   const isFinished = focus.page !== null && shown[0]?.is === 'made' && layout.rebuild === null;
   const placed = changes.map(({ lsn, isApplied }) => ({
     lsn,
-    at: contents.placeOf(lsn),
+    at: contents.indexOfLsn(lsn),
     isUnused: isFinished && !isApplied,
   }));
   drawRecords(

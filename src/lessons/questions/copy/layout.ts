@@ -16,7 +16,7 @@ import type { QuestionViewport } from '../../../graphics/scene/world/question-ro
 import type {
   GroupView,
   InstanceView,
-  RebuildView,
+  PageRebuildView,
   SegmentView,
 } from '../../../sim/aurora/view/view.ts';
 import {
@@ -49,7 +49,7 @@ export interface SegmentPictureLayout extends StorageNodeLayout {
   readonly ruler: LogRuler;
   /** The page that is looked at, or all. */
   readonly shown: readonly PageDescription[];
-  readonly rebuild: RebuildView | null;
+  readonly rebuild: PageRebuildView | null;
   readonly requesterView: InstanceView | null;
 }
 
@@ -84,10 +84,10 @@ export function layoutOf(
       left: place.frame.x,
       right: right(place.frame),
       records: contents.records,
-      ahead: contents.ahead,
+      ahead: contents.recordsAboveGap,
       k: viewport.narrow ? viewport.k * 0.62 : viewport.k,
       fits: viewport.narrow ? 14 : 22,
-      since: first ? contents.placeOf(first.lsn) : contents.records,
+      since: first ? contents.indexOfLsn(first.lsn) : contents.records,
     }),
     shown,
     rebuild,
@@ -107,7 +107,7 @@ export function drawRedoConnectors(
   const { w, h } = barOf(ruler);
   const seen = page.changes.flatMap((change) => {
     const row = places[change.line ?? -1];
-    const from = { x: recordX(ruler, contents.placeOf(change.lsn)), y: ruler.y - h };
+    const from = { x: recordX(ruler, contents.indexOfLsn(change.lsn)), y: ruler.y - h };
     return row ? [{ change, from, rowY: center(row).y }] : [];
   });
   const size = { halfFrom: w / 2, halfRow: places[0] ? halfOf(places[0]) : 0 };

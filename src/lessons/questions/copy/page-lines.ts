@@ -1,5 +1,5 @@
 import type { PageDisplay, PageLine } from '../../../graphics/scene/world/page-rows.ts';
-import type { CopiedPage } from '../../../sim/aurora/view/view-copy.ts';
+import type { SegmentPageView } from '../../../sim/aurora/view/view-copy.ts';
 import type { Lsn, PageNo, Row } from '../../../sim/database/ids.ts';
 import { applyDelta } from '../../../sim/database/pages/delta.ts';
 import { pageIndexesInBitmap } from '../../../sim/database/pages/layout.ts';
@@ -87,9 +87,9 @@ const isSame = (a: Line | undefined, b: Line): boolean =>
   a !== undefined && a.text === b.text && a.isDeleted === b.isDeleted;
 
 /** The line that each record wrote, in order; of several, the first. */
-function writtenBy({ stored, later }: CopiedPage): readonly (string | null)[] {
+function writtenBy({ stored, laterRecords }: SegmentPageView): readonly (string | null)[] {
   let page = stored;
-  return later.map(({ lsn, delta }) => {
+  return laterRecords.map(({ lsn, delta }) => {
     const before = new Map(linesOf(page).map((line) => [line.id, line]));
     page = applyDelta(page, page.no, lsn, delta);
     if (delta.kind === 'put-row') return String(delta.row.key);
@@ -112,22 +112,22 @@ function selectVisibleEntries(
 
 /** A page as it is to be read, with `maxLines` lines. */
 export function describePageContents(
-  page: CopiedPage,
+  page: SegmentPageView,
   isRequested: boolean,
   maxLines: number,
 ): PageDescription {
-  const { no, stored, later, made } = page;
+  const { no, stored, laterRecords, materialized } = page;
   const before = new Map(linesOf(stored).map((line) => [line.id, line]));
   const written = writtenBy(page);
-  const lines = selectVisibleEntries(linesOf(made), written, maxLines);
-  const changes = later.map(({ lsn }, i): Change => {
+  const lines = selectVisibleEntries(linesOf(materialized), written, maxLines);
+  const changes = laterRecords.map(({ lsn }, i): Change => {
     const line = lines.findIndex(({ id }) => id === written[i]);
-    return { lsn, line: line < 0 ? null : line, isApplied: lsn <= made.lsn };
+    return { lsn, line: line < 0 ? null : line, isApplied: lsn <= materialized.lsn };
   });
   return {
     no,
-    hasRows: made.body.kind === 'leaf',
-    title: `page ${no}${TITLES[made.body.kind]}`,
+    hasRows: materialized.body.kind === 'leaf',
+    title: `page ${no}${TITLES[materialized.body.kind]}`,
     lines: lines.map((line, i): PageLine => {
       const old = before.get(line.id);
       return {
@@ -136,7 +136,7 @@ export function describePageContents(
         was: old && old.text !== line.text ? old.text : null,
       };
     }),
-    is: made.lsn > stored.lsn ? 'made' : isRequested ? 'asked' : 'stored',
+    is: materialized.lsn > stored.lsn ? 'made' : isRequested ? 'asked' : 'stored',
     changes,
   };
 }

@@ -1,7 +1,7 @@
 import '../../../scenario/load-all-modules.ts';
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
-import { playsBy } from '../../../sim/aurora/settings/engine-version.ts';
+import { engineHasRule } from '../../../sim/aurora/settings/engine-version.ts';
 import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
 import { millis, START_POSITION, seconds } from '../../../sim/engine/time.ts';
 import { isNodeReachable, isOff, writerOf } from '../../../status/components/machines.ts';
@@ -69,7 +69,7 @@ const isFounded = ({ notes }: AuroraEvent): boolean =>
 /** Rows are being written. */
 function growingCaption({ view, run }: Moment): QuestionCaption {
   const dead = view.hosts.find(isOff);
-  const growsOnQuorum = playsBy(run.scenario.config.engine, 'a write quorum founds a group');
+  const growsOnQuorum = engineHasRule(run.scenario.config.engine, 'a write quorum founds a group');
   if (view.control.growing && dead && growsOnQuorum) {
     return {
       headline: `The new protection group waits for ${dead.id}.`,

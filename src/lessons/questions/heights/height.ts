@@ -48,7 +48,7 @@ export function heightOf(name: StopName, moment: Moment): Height {
 const liveliestPage = (moment: Moment, segment: SegmentId): PageNo | null =>
   moment.see((world) => {
     const contents = segmentContentsView(world, segment);
-    const changes = (no: PageNo): number => contents.page(no).later.length;
+    const changes = (no: PageNo): number => contents.page(no).laterRecords.length;
     const [first = null, ...others] = contents.pages;
     return others.reduce(
       (busiest, no) => (busiest !== null && changes(no) > changes(busiest) ? no : busiest),

@@ -1,5 +1,8 @@
 import { AckedCommitHistory } from '../../../analysis/history/commits/answered-commits.ts';
-import { type Hop, MirroredCommits } from '../../../analysis/history/commits/mirrored-commits.ts';
+import {
+  MirroredCommits,
+  type WriteHop,
+} from '../../../analysis/history/commits/mirrored-commits.ts';
 import { openMirrored } from '../../../scenario/comparison/mirrored.ts';
 import { openTimeline } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
@@ -22,7 +25,7 @@ interface Trip {
 }
 
 /** One step of the chain: the next begins when it ends. */
-export interface Step extends Hop {
+export interface Step extends WriteHop {
   /** Which of its logs it belongs to. */
   readonly block: BlockKind;
 }

@@ -4,7 +4,7 @@ import type { Run } from '../../../scenario/run.ts';
 import { SIX_COPIES } from '../../../scenario/six-copies.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
-import type { CopiedPage } from '../../../sim/aurora/view/view-copy.ts';
+import type { SegmentPageView } from '../../../sim/aurora/view/view-copy.ts';
 import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
 import {
   hostIn,
@@ -102,7 +102,7 @@ function aboutReader(reader: InstanceView): QuestionCaption | null {
 const othersIn = ({ view, group }: Moment, { focus, page }: Seen): number =>
   group.segments.filter(({ id, host, kind, scl }) => {
     const node = hostIn(view, host);
-    const isUpToDate = kind === 'full' && scl >= (page?.later.at(-1)?.lsn ?? 0);
+    const isUpToDate = kind === 'full' && scl >= (page?.laterRecords.at(-1)?.lsn ?? 0);
     return id !== focus.segment && isUpToDate && node !== undefined && isNodeReachable(node);
   }).length;
 
@@ -138,7 +138,7 @@ function aboutDead({ id, state }: HostView, others: number, isRequested: boolean
 
 /** Nobody has read anything yet. */
 function before({ page, focus }: Seen, host: string): QuestionCaption {
-  const count = page?.later.length ?? 0;
+  const count = page?.laterRecords.length ?? 0;
   const cacheMissText = `Read replica ${focus.reader} has not cached this page, so it must ask a storage node.`;
   return count === 0
     ? { headline: `${host} has the latest version of this page.`, why: cacheMissText }
@@ -152,7 +152,7 @@ function before({ page, focus }: Seen, host: string): QuestionCaption {
  * Counts only what the picture shows. Several records may change one row, and the node may have folded some of them
  * into its stored page since the read.
  */
-function appliedText(records: number, page: CopiedPage | null): string {
+function appliedText(records: number, page: SegmentPageView | null): string {
   const { lines = [], changes = [] } = page ? describePageContents(page, false, ROWS) : {};
   if (changes.filter(({ isApplied }) => isApplied).length !== records)
     return 'It applied the newer redo records to the old page, in LSN order.';

@@ -2,8 +2,8 @@ import { type PageReadLifecycle, pageAfterEvent } from '../../../analysis/histor
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import {
-  type CopiedPage,
   nearestSegment,
+  type SegmentPageView,
   segmentContentsView,
 } from '../../../sim/aurora/view/view-copy.ts';
 import { openReplicas } from '../../../status/components/machines.ts';
@@ -25,7 +25,7 @@ export interface Seen {
   readonly next: Next | null;
   readonly focus: SegmentFocus;
   /** The page that is shown; null where all are. */
-  readonly page: CopiedPage | null;
+  readonly page: SegmentPageView | null;
 }
 
 const seen = new WeakMap<Moment, Seen>();
@@ -44,7 +44,7 @@ function computeState(moment: Moment): Seen {
   return { read, next, focus, page: pageOf(moment, focus) };
 }
 
-const pageOf = ({ see }: Moment, { segment, page }: SegmentFocus): CopiedPage | null =>
+const pageOf = ({ see }: Moment, { segment, page }: SegmentFocus): SegmentPageView | null =>
   page === null ? null : see((world) => segmentContentsView(world, segment).page(page));
 
 /** What came of the reader's own last read: the writer fetches pages, too. */
@@ -66,10 +66,10 @@ function readIn({ run, view, back }: Moment): PageReadLifecycle | null {
 }
 
 /** So many rows are older on the page than in the log. */
-const rowsToCome = ({ later, made }: CopiedPage): number =>
+const rowsToCome = ({ laterRecords, materialized }: SegmentPageView): number =>
   new Set(
-    later.flatMap(({ lsn, delta }) =>
-      lsn > made.lsn && delta.kind === 'put-row' ? [delta.row.key] : [],
+    laterRecords.flatMap(({ lsn, delta }) =>
+      lsn > materialized.lsn && delta.kind === 'put-row' ? [delta.row.key] : [],
     ),
   ).size;
 
@@ -90,7 +90,8 @@ function nextIn(moment: Moment): Next | null {
     if (row.page < group.firstPage || row.page > group.lastPage) continue;
     const page = see((world) => segmentContentsView(world, segment).page(row.page));
     const count = rowsToCome(page);
-    if (count > maxPending) [best, maxPending] = [{ row, changes: page.later.length }, count];
+    if (count > maxPending)
+      [best, maxPending] = [{ row, changes: page.laterRecords.length }, count];
   }
   return best;
 }

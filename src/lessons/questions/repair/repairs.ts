@@ -1,10 +1,10 @@
 import type { ClusterView, GroupView, HostView } from '../../../sim/aurora/view/view.ts';
-import type { PlaceView, ReplacementView } from '../../../sim/aurora/volume/view-change.ts';
+import type { QuorumSlotView, ReplacementView } from '../../../sim/aurora/volume/view-change.ts';
 import { hostIn, isOff } from '../../../status/components/machines.ts';
 
 /** A copy that is made on another machine, and the one that it is to stand in for. */
 export interface Repair {
-  readonly slot: PlaceView['slot'];
+  readonly slot: QuorumSlotView['slot'];
   /** The machine that was not heard of. */
   readonly old: string;
   readonly next: ReplacementView;

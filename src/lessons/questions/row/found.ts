@@ -1,5 +1,5 @@
 import type { GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
-import { writerIn } from '../../../sim/aurora/view/view-actors.ts';
+import { getCurrentWriter } from '../../../sim/aurora/view/view-actors.ts';
 import { CATALOG_PAGE } from '../../../sim/database/pages/layout.ts';
 import { catalogBodyOf, type Page } from '../../../sim/database/pages/page.ts';
 import { peekPage } from '../../../sim/database/pages/page-cache.ts';
@@ -33,7 +33,7 @@ export function foundRow(moment: Moment): FoundRow | null {
   const key = newestKey(moment);
   if (key === null) return null;
   return moment.see((world) => {
-    const { cache } = writerIn(world).context.db;
+    const { cache } = getCurrentWriter(world).context.db;
     const getPage = (no: number): Page | undefined =>
       peekPage(cache, no) ?? newestPage(moment, world, no);
     const catalog = getPage(CATALOG_PAGE);

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import {
   ENGINE_VERSION,
   type EngineVersion,
-  engineFor,
+  supportedEngineVersion,
 } from '../../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import { formatNumber } from '../../../text/format.ts';
@@ -53,7 +53,7 @@ export async function joinCommand(
   const gathered = await gather(paths);
   if (!gathered.ok) return gathered;
   const { first, lines } = gathered.value;
-  const engine = engineFor(first.header.engine);
+  const engine = supportedEngineVersion(first.header.engine);
   const question = createJob(first.header.asked, engine);
   const now = question.ok && headerOf(question.value.argv, SINGLE_SHARD);
   if (!question.ok || !now || !isSame({ ...now, engine }, first.header))

@@ -2,7 +2,7 @@ import type { SessionId } from '../../database/ids.ts';
 import type { Micros } from '../../engine/time.ts';
 
 /** A query of `replica_host_status` that waits for other instances to answer a probe. */
-export interface StatusQuery {
+export interface ReplicaStatusQuery {
   readonly session: SessionId;
   readonly probedAtUs: Micros;
   /** The first part of the stream after the query arrived. A replica that has it is in contact with the writer. */
@@ -10,4 +10,4 @@ export interface StatusQuery {
 }
 
 /** The timer that runs the query again. */
-export const statusTimer = (session: SessionId): string => `status ${session}`;
+export const statusQueryTimerName = (session: SessionId): string => `status ${session}`;

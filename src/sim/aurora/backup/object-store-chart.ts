@@ -2,24 +2,27 @@ import { setup } from 'xstate';
 import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
 import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import { Lazy } from '../../engine/lazy.ts';
-import type { RestoreVolume } from '../messages/messages.ts';
-import type { Stage, Staged } from '../messages/messages-upkeep.ts';
+import type { RestoreVolumeRequest } from '../messages/messages.ts';
+import type { BackupUploadAck, BackupUploadRequest } from '../messages/messages-upkeep.ts';
 import { note } from '../notes/note.ts';
 import {
+  backedUpLsn,
+  ingestBackup,
   newObjectStore,
   type ObjectStore,
   type ObjectStoreInput,
-  taken,
-  upToOf,
 } from './object-store.ts';
 
 /** Log arrives from a segment: it is stored, and all members learn how far the group's log reaches. */
-function stage(store: ObjectStore, { message }: Delivery<Stage>): RuleResult<ObjectStore> {
+function onStage(
+  store: ObjectStore,
+  { message }: Delivery<BackupUploadRequest>,
+): RuleResult<ObjectStore> {
   const { group, members } = message;
-  const from = upToOf(store, group);
-  const next = taken(store, message);
-  const upTo = upToOf(next, group);
-  const staged: Staged = { type: 'STAGED', group, upTo };
+  const from = backedUpLsn(store, group);
+  const next = ingestBackup(store, message);
+  const upTo = backedUpLsn(next, group);
+  const staged: BackupUploadAck = { type: 'STAGED', group, upTo };
   const effects: Effect[] = members.map((member) => send(member, staged));
   if (upTo > from) effects.push(note({ type: 'backed-up', group, from, to: upTo }));
   return [next, effects];
@@ -28,7 +31,7 @@ function stage(store: ObjectStore, { message }: Delivery<Stage>): RuleResult<Obj
 /** Nothing is restored in the first picture, so these rules load later. */
 export const lazyRestore = new Lazy<typeof import('./object-store-restore.ts')>();
 
-export type ObjectStoreEvent = Delivery<Stage> | Delivery<RestoreVolume>;
+export type ObjectStoreEvent = Delivery<BackupUploadRequest> | Delivery<RestoreVolumeRequest>;
 
 /** The object store: it takes what segments stage, and gives what a restore needs. */
 export const objectStoreMachine = setup({
@@ -41,7 +44,7 @@ export const objectStoreMachine = setup({
   states: {
     available: {
       on: {
-        STAGE: { actions: ruleAction(stage) },
+        STAGE: { actions: ruleAction(onStage) },
         RESTORE_VOLUME: { actions: ruleAction(lazyRestore.forward('restore')) },
       },
     },

@@ -6,7 +6,7 @@ import { AppendLog } from '../../engine/containers/append-log.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Micros, seconds } from '../../engine/time.ts';
-import type { Mark, Stage } from '../messages/messages-upkeep.ts';
+import type { BackupUploadRequest, VdlTimestamp } from '../messages/messages-upkeep.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 
 /** One group's log in the object store, above the snapshot. */
@@ -19,7 +19,7 @@ interface StoredLog {
 
 /** All pages that were ever written, as of one point. */
 interface Snapshot {
-  readonly mark: Mark;
+  readonly mark: VdlTimestamp;
   readonly pages: SortedMap<PageNo, Page>;
 }
 
@@ -33,18 +33,18 @@ export interface ObjectStore {
   readonly groups: SortedMap<GroupId, StoredLog>;
   readonly snapshot: Snapshot;
   /** Points before the snapshot that can still be restored, the oldest first. */
-  readonly older: readonly Snapshot[];
+  readonly olderSnapshots: readonly Snapshot[];
   /** How many records lie above the snapshot. */
   readonly records: number;
   /** When the VDL got where, above the snapshot. */
-  readonly marks: AppendLog<Mark>;
+  readonly marks: AppendLog<VdlTimestamp>;
   /** The volume's log is in the store up to here without a gap. */
-  readonly complete: Lsn;
+  readonly completeLsn: Lsn;
   /** Records whose predecessor in the volume is not in the store yet: their LSNs by the predecessor's. */
-  readonly links: SortedMap<Lsn, Lsn>;
+  readonly nextLsnByPrev: SortedMap<Lsn, Lsn>;
   /** Newest page version staged, to begin the next snapshot from. */
   readonly blocks: SortedMap<PageNo, Page>;
-  readonly firstPages: ReadonlyMap<PageNo, Page>;
+  readonly initialPages: ReadonlyMap<PageNo, Page>;
   readonly pagesPerGroup: number;
 }
 
@@ -52,26 +52,26 @@ export interface ObjectStoreInput {
   readonly id: ActorId;
   readonly pagesPerGroup: number;
   readonly lsn: Lsn;
-  readonly firstPages: ReadonlyMap<PageNo, Page>;
+  readonly initialPages: ReadonlyMap<PageNo, Page>;
 }
 
 /** A store that holds the volume's first content: what it begins with is a backup already. */
 export const newObjectStore = ({
   id,
   lsn,
-  firstPages,
+  initialPages,
   pagesPerGroup,
 }: ObjectStoreInput): ObjectStore => ({
   id,
   groups: null,
   snapshot: { mark: { vdl: lsn, atUs: 0 }, pages: null },
-  older: [],
+  olderSnapshots: [],
   records: 0,
   marks: AppendLog.empty(),
-  complete: lsn,
-  links: null,
+  completeLsn: lsn,
+  nextLsnByPrev: null,
   blocks: null,
-  firstPages,
+  initialPages,
   pagesPerGroup,
 });
 
@@ -79,13 +79,13 @@ const cloneStore = (store: ObjectStore): Mutable<ObjectStore> => ({
   id: store.id,
   groups: store.groups,
   snapshot: store.snapshot,
-  older: store.older,
+  olderSnapshots: store.olderSnapshots,
   records: store.records,
   marks: store.marks,
-  complete: store.complete,
-  links: store.links,
+  completeLsn: store.completeLsn,
+  nextLsnByPrev: store.nextLsnByPrev,
   blocks: store.blocks,
-  firstPages: store.firstPages,
+  initialPages: store.initialPages,
   pagesPerGroup: store.pagesPerGroup,
 });
 
@@ -93,20 +93,20 @@ const cloneStore = (store: ObjectStore): Mutable<ObjectStore> => ({
  * Log that is kept above the snapshot, in records: within it every moment can be restored. Before that,
  * snapshots, the further apart the older they are (protocol choice: the real service keeps both for days).
  */
-const KEEP_RECORDS = 512;
-const FOLD_RECORDS = 256;
-const SNAPSHOT_APART_US = seconds(1);
+const RETAINED_RECORDS = 512;
+const COMPACTION_BATCH_RECORDS = 256;
+const MIN_SNAPSHOT_INTERVAL_US = seconds(1);
 const SNAPSHOT_DENSITY = 3;
 
 /** How far the store has a group's log. */
-export const upToOf = (store: ObjectStore, group: GroupId): Lsn =>
+export const backedUpLsn = (store: ObjectStore, group: GroupId): Lsn =>
   get(store.groups, group)?.upTo ?? store.snapshot.mark.vdl;
 
 /**
  * Takes in what a segment staged. Segments of a group hold the same records, so what another has staged
  * before is not stored twice; a record whose predecessor in the group is missing is not taken.
  */
-export function taken(store: ObjectStore, stage: Stage): Mutable<ObjectStore> {
+export function ingestBackup(store: ObjectStore, stage: BackupUploadRequest): Mutable<ObjectStore> {
   const next = cloneStore(store);
   const stored = get(store.groups, stage.group);
   let upTo = stored?.upTo ?? 0;
@@ -116,41 +116,41 @@ export function taken(store: ObjectStore, stage: Stage): Mutable<ObjectStore> {
     upTo = record.lsn;
     log = log.push(record);
     next.records++;
-    next.links = put(next.links, record.prevVolumeLsn, record.lsn);
+    next.nextLsnByPrev = put(next.nextLsnByPrev, record.prevVolumeLsn, record.lsn);
   }
   next.groups = put(store.groups, stage.group, { group: stage.group, upTo, log });
   for (const block of stage.blocks)
     if ((get(next.blocks, block.no)?.lsn ?? 0) < block.lsn)
       next.blocks = put(next.blocks, block.no, block);
-  follow(next);
-  for (const mark of stage.marks) withMark(next, mark);
-  foldIfLong(next);
+  advanceCompleteLsn(next);
+  for (const mark of stage.marks) appendMark(next, mark);
+  compactLogIfLong(next);
   return next;
 }
 
 /** Follows the volume chain as far as the store has it: only that far is every group backed up. */
-function follow(store: Mutable<ObjectStore>): void {
+function advanceCompleteLsn(store: Mutable<ObjectStore>): void {
   for (;;) {
-    const lsn = get(store.links, store.complete);
+    const lsn = get(store.nextLsnByPrev, store.completeLsn);
     if (lsn === undefined) return;
-    store.links = remove(store.links, store.complete);
-    store.complete = lsn;
+    store.nextLsnByPrev = remove(store.nextLsnByPrev, store.completeLsn);
+    store.completeLsn = lsn;
   }
 }
 
-function withMark(store: Mutable<ObjectStore>, mark: Mark): void {
+function appendMark(store: Mutable<ObjectStore>, mark: VdlTimestamp): void {
   const last = store.marks.last ?? store.snapshot.mark;
   if (mark.atUs > last.atUs && mark.vdl > last.vdl) store.marks = store.marks.push(mark);
 }
 
 /** Old log is folded into a new snapshot, so that the store stays as large as it is. */
-function foldIfLong(store: Mutable<ObjectStore>): void {
+function compactLogIfLong(store: Mutable<ObjectStore>): void {
   const { marks, snapshot, records } = store;
-  if (records < KEEP_RECORDS + FOLD_RECORDS) return;
-  const at = marks.firstIndex(({ vdl }) => recordsAbove(store, vdl) <= KEEP_RECORDS);
+  if (records < RETAINED_RECORDS + COMPACTION_BATCH_RECORDS) return;
+  const at = marks.firstIndex(({ vdl }) => recordsAbove(store, vdl) <= RETAINED_RECORDS);
   const mark = marks.at(at);
-  if (mark === undefined || mark.vdl > store.complete) return;
-  store.older = thinned([...store.older, snapshot], mark.atUs);
+  if (mark === undefined || mark.vdl > store.completeLsn) return;
+  store.olderSnapshots = thinSnapshots([...store.olderSnapshots, snapshot], mark.atUs);
   store.snapshot = { mark, pages: pagesAt(store, mark.vdl) };
   store.marks = marks.drop(at + 1);
   store.records = recordsAbove(store, mark.vdl);
@@ -158,8 +158,8 @@ function foldIfLong(store: Mutable<ObjectStore>): void {
     if (lsn <= mark.vdl) store.blocks = remove(store.blocks, no);
   });
   forEachEntry(store.groups, (id, { group, upTo, log }) => {
-    const left = log.drop(log.firstIndex(({ lsn }) => lsn > mark.vdl));
-    if (left !== log) store.groups = put(store.groups, id, { group, upTo, log: left });
+    const remaining = log.drop(log.firstIndex(({ lsn }) => lsn > mark.vdl));
+    if (remaining !== log) store.groups = put(store.groups, id, { group, upTo, log: remaining });
   });
 }
 
@@ -172,13 +172,13 @@ function recordsAbove({ groups }: ObjectStore, above: Lsn): number {
 }
 
 /** Snapshots lie a second apart, or a third of their age where that is more; the first one stays. */
-function thinned(older: readonly Snapshot[], nowUs: Micros): readonly Snapshot[] {
+function thinSnapshots(older: readonly Snapshot[], nowUs: Micros): readonly Snapshot[] {
   const retained: Snapshot[] = [];
   let lastUs = Number.NEGATIVE_INFINITY;
   for (const snapshot of older) {
     const { atUs } = snapshot.mark;
-    const apartUs = Math.max(SNAPSHOT_APART_US, (nowUs - atUs) / SNAPSHOT_DENSITY);
-    if (atUs - lastUs < apartUs && snapshot !== older[older.length - 1]) continue;
+    const intervalUs = Math.max(MIN_SNAPSHOT_INTERVAL_US, (nowUs - atUs) / SNAPSHOT_DENSITY);
+    if (atUs - lastUs < intervalUs && snapshot !== older[older.length - 1]) continue;
     retained.push(snapshot);
     lastUs = atUs;
   }
@@ -192,8 +192,8 @@ function pagesAt(store: ObjectStore, vdl: Lsn): Snapshot['pages'] {
     for (const record of log) {
       if (record.lsn > vdl) break;
       const before =
-        get(pages, record.page) ?? store.firstPages.get(record.page) ?? emptyPage(record.page);
-      const after = forward(before, get(store.blocks, record.page), record, vdl);
+        get(pages, record.page) ?? store.initialPages.get(record.page) ?? emptyPage(record.page);
+      const after = rollPageForward(before, get(store.blocks, record.page), record, vdl);
       if (after !== before) pages = put(pages, record.page, after);
     }
   });
@@ -201,13 +201,13 @@ function pagesAt(store: ObjectStore, vdl: Lsn): Snapshot['pages'] {
 }
 
 /** A page with one more record; a staged version that has it, and nothing above `vdl`, saves the work. */
-function forward(page: Page, block: Page | undefined, record: LogRecord, vdl: Lsn): Page {
+function rollPageForward(page: Page, block: Page | undefined, record: LogRecord, vdl: Lsn): Page {
   if (page.lsn >= record.lsn) return page;
   if (block !== undefined && block.lsn >= record.lsn && block.lsn <= vdl) return block;
   return applyDelta(page, record.page, record.lsn, record.delta);
 }
 
 /** The latest point that every group's backup reaches: what can be restored now. */
-export function latest({ marks, complete, snapshot }: ObjectStore): Mark {
-  return marks.at(marks.firstIndex(({ vdl }) => vdl > complete) - 1) ?? snapshot.mark;
+export function latestRestorePoint({ marks, completeLsn, snapshot }: ObjectStore): VdlTimestamp {
+  return marks.at(marks.firstIndex(({ vdl }) => vdl > completeLsn) - 1) ?? snapshot.mark;
 }

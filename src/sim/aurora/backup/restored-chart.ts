@@ -10,38 +10,38 @@ import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
 import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type SignalDelivery, signal } from '../../engine/signal.ts';
-import type { Query } from '../messages/messages.ts';
-import type { Restore, RestoredGroup } from '../messages/messages-upkeep.ts';
-import { replyWithResult, unanswered } from '../messages/reply.ts';
+import type { QueryMessage } from '../messages/messages.ts';
+import type { RestoreDataMessage, RestoredGroup } from '../messages/messages-upkeep.ts';
+import { replyWithError, replyWithResult } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import {
   cloneRestoredVolume,
+  getRestoredPage,
   newRestoredVolume,
-  pageIn,
-  pointOf,
   type RestoredVolume,
   type RestoredVolumeInput,
-  withPages,
+  restorePointLsn,
+  upsertPages,
 } from './restored-volume.ts';
 
 /** One group's pages after another, so that it can be watched. */
-const BUILD_US = 1_000;
-const READ_ONLY = 'The restored volume is read-only: send writes to the writer endpoint.';
-const NOT_YET = 'Cannot connect: no volume has been restored yet.';
-const NOT_READY = 'The volume is still being restored. Try again later.';
+const GROUP_BUILD_US = 1_000;
+const READ_ONLY_MESSAGE = 'The restored volume is read-only: send writes to the writer endpoint.';
+const NO_VOLUME_MESSAGE = 'Cannot connect: no volume has been restored yet.';
+const NOT_READY_MESSAGE = 'The volume is still being restored. Try again later.';
 
 /** Parts arrive: every group is copied from the object store at the speed of the network (§7.2). */
-function assemble(
+function startRestore(
   volume: RestoredVolume,
-  { message }: Delivery<Restore>,
+  { message }: Delivery<RestoreDataMessage>,
 ): RuleResult<RestoredVolume> {
   const { mark, wantedUs, isLatest, groups } = message;
   const next = cloneRestoredVolume(volume);
   next.mark = mark;
   next.targetUs = wantedUs;
   next.isLatest = isLatest;
-  next.left = groups;
-  next.total = groups.length;
+  next.pendingGroups = groups;
+  next.groupCount = groups.length;
   next.records = 0;
   next.pages = null;
   next.history = EMPTY_COMMIT_HISTORY;
@@ -56,13 +56,13 @@ function assemble(
 }
 
 /** One group's pages are built from snapshot and log; with the last of them the volume is ready. */
-function build(volume: RestoredVolume): RuleResult<RestoredVolume> {
-  const [group, ...left] = volume.left;
+function buildNextGroup(volume: RestoredVolume): RuleResult<RestoredVolume> {
+  const [group, ...remaining] = volume.pendingGroups;
   const next = cloneRestoredVolume(volume);
   const effects: Effect[] = [];
   if (group !== undefined) {
-    next.left = left;
-    next.pages = withPages(volume.pages, built(volume, group));
+    next.pendingGroups = remaining;
+    next.pages = upsertPages(volume.pages, reconstructPages(volume, group));
     next.records += group.records.length;
     effects.push(
       note({
@@ -74,25 +74,27 @@ function build(volume: RestoredVolume): RuleResult<RestoredVolume> {
       }),
     );
   }
-  if (left.length > 0) effects.push(arm('build', BUILD_US, signal('BUILD')));
-  else opened(next, effects);
+  if (remaining.length > 0) effects.push(arm('build', GROUP_BUILD_US, signal('BUILD')));
+  else openVolume(next, effects);
   return [next, effects];
 }
 
 /** Every page of a group: its snapshot and the records above it, oldest first. */
-function built({ firstPages }: RestoredVolume, group: RestoredGroup): readonly Page[] {
+function reconstructPages({ initialPages }: RestoredVolume, group: RestoredGroup): readonly Page[] {
   const pages = new Map(group.pages.map((page) => [page.no, page]));
   for (const { page: no, lsn, delta } of group.records) {
-    const page = pages.get(no) ?? firstPages.get(no) ?? emptyPage(no);
+    const page = pages.get(no) ?? initialPages.get(no) ?? emptyPage(no);
     if (page.lsn < lsn) pages.set(no, applyDelta(page, no, lsn, delta));
   }
   return [...pages.values()];
 }
 
 /** Transactions that had not ended at the point are found in the undo pages, and hidden (§5.8). */
-function opened(volume: Mutable<RestoredVolume>, effects: Effect[]): void {
+function openVolume(volume: Mutable<RestoredVolume>, effects: Effect[]): void {
   const layout = { groups: 0, pagesPerGroup: volume.pagesPerGroup };
-  const undo = listUndoPages(layout, pageIn(volume, CATALOG_PAGE)).map((no) => pageIn(volume, no));
+  const undo = listUndoPages(layout, getRestoredPage(volume, CATALOG_PAGE)).map((no) =>
+    getRestoredPage(volume, no),
+  );
   volume.history = commitHistoryFromUndo(undo);
   const { id, records, mark, targetUs } = volume;
   const atUs = mark?.atUs ?? 0;
@@ -100,7 +102,7 @@ function opened(volume: Mutable<RestoredVolume>, effects: Effect[]): void {
     note({
       type: 'volume-restored',
       volume: id,
-      lsn: pointOf(volume),
+      lsn: restorePointLsn(volume),
       atUs,
       wantedUs: targetUs,
       records,
@@ -111,9 +113,9 @@ function opened(volume: Mutable<RestoredVolume>, effects: Effect[]): void {
 }
 
 /** A read, as of the restored point; nothing can be changed here. */
-function query(
+function onQuery(
   volume: RestoredVolume,
-  { message, atUs }: Delivery<Query>,
+  { message, atUs }: Delivery<QueryMessage>,
 ): RuleResult<RestoredVolume> {
   const { session, statement, text } = message;
   const existing = volume.sessions.find(({ id }) => id === session);
@@ -121,37 +123,37 @@ function query(
   const statementNote = note({ type: 'statement', instance: volume.id, session, text });
   const started = startReplicaRead(statement, database, { atUs, lastId: 0 });
   if (!started.ok)
-    return failed(
+    return failStatement(
       volume,
       session,
-      statement.kind === 'system' ? started.problem : READ_ONLY,
+      statement.kind === 'system' ? started.problem : READ_ONLY_MESSAGE,
       statementNote,
     );
-  const view = { lsn: pointOf(volume), ownTxn: null, history: volume.history };
-  const read = advanceRead(started.value, (no) => pageIn(volume, no), view);
+  const view = { lsn: restorePointLsn(volume), ownTxn: null, history: volume.history };
+  const read = advanceRead(started.value, (no) => getRestoredPage(volume, no), view);
   if (read.kind !== 'done') {
     const problem =
       read.kind === 'failed'
         ? read.problem
         : 'A page is missing from the restored volume. Restore it again.';
-    return failed(volume, session, problem, statementNote);
+    return failStatement(volume, session, problem, statementNote);
   }
   const next = cloneRestoredVolume(volume);
-  const now = statement.kind === 'use' ? statement.database : database;
+  const nextDatabase = statement.kind === 'use' ? statement.database : database;
   next.sessions = [
     ...volume.sessions.filter(({ id }) => id !== session),
-    { id: session, database: now },
+    { id: session, database: nextDatabase },
   ];
-  const replied = { instance: volume.id, session, rows: rowsIn(read.result) };
+  const replied = { instance: volume.id, session, rows: rowCount(read.result) };
   return [
     next,
     [statementNote, note({ type: 'replied', ...replied }), replyWithResult(session, read.result)],
   ];
 }
 
-const rowsIn = (result: QueryResult): number => (result.kind === 'rows' ? result.rows.length : 0);
+const rowCount = (result: QueryResult): number => (result.kind === 'rows' ? result.rows.length : 0);
 
-const failed = (
+const failStatement = (
   volume: RestoredVolume,
   session: number,
   problem: string,
@@ -161,22 +163,22 @@ const failed = (
   [
     statementNote,
     note({ type: 'statement-failed', instance: volume.id, session, problem }),
-    unanswered(session, problem),
+    replyWithError(session, problem),
   ],
 ];
 
-const refuse =
+const rejectQuery =
   (problem: string) =>
-  (volume: RestoredVolume, { message }: Delivery<Query>): RuleResult<RestoredVolume> => [
+  (volume: RestoredVolume, { message }: Delivery<QueryMessage>): RuleResult<RestoredVolume> => [
     volume,
-    [unanswered(message.session, problem)],
+    [replyWithError(message.session, problem)],
   ];
 
-const nothing = (volume: RestoredVolume): RuleResult<RestoredVolume> => [volume, []];
+const noop = (volume: RestoredVolume): RuleResult<RestoredVolume> => [volume, []];
 
 export type RestoredVolumeEvent =
-  | Delivery<Restore>
-  | Delivery<Query>
+  | Delivery<RestoreDataMessage>
+  | Delivery<QueryMessage>
   | SignalDelivery<'BUILD' | 'READY'>;
 
 /** A volume made from the backup: not there, being put together, ready for reads. */
@@ -194,22 +196,22 @@ export const restoredVolumeMachine = setup({
   states: {
     absent: {
       on: {
-        RESTORE: { target: 'assembling', actions: ruleAction(assemble) },
-        QUERY: { actions: ruleAction(refuse(NOT_YET)) },
+        RESTORE: { target: 'assembling', actions: ruleAction(startRestore) },
+        QUERY: { actions: ruleAction(rejectQuery(NO_VOLUME_MESSAGE)) },
       },
     },
     assembling: {
       on: {
-        RESTORE: { actions: ruleAction(assemble) },
-        BUILD: { actions: ruleAction(build) },
-        READY: { target: 'ready', actions: ruleAction(nothing) },
-        QUERY: { actions: ruleAction(refuse(NOT_READY)) },
+        RESTORE: { actions: ruleAction(startRestore) },
+        BUILD: { actions: ruleAction(buildNextGroup) },
+        READY: { target: 'ready', actions: ruleAction(noop) },
+        QUERY: { actions: ruleAction(rejectQuery(NOT_READY_MESSAGE)) },
       },
     },
     ready: {
       on: {
-        RESTORE: { target: 'assembling', actions: ruleAction(assemble) },
-        QUERY: { actions: ruleAction(query) },
+        RESTORE: { target: 'assembling', actions: ruleAction(startRestore) },
+        QUERY: { actions: ruleAction(onQuery) },
       },
     },
   },

@@ -5,7 +5,7 @@ import { get, put, type SortedMap } from '../../database/sorted-map.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { Mark, RestoredGroup } from '../messages/messages-upkeep.ts';
+import type { RestoredGroup, VdlTimestamp } from '../messages/messages-upkeep.ts';
 
 /** A connection to the restored volume, and the database it is in. */
 interface RestoredSession {
@@ -20,13 +20,13 @@ interface RestoredSession {
 export interface RestoredVolume {
   readonly id: ActorId;
   /** The consistency point it shows: every record at or below, none above. Null before the first restore. */
-  readonly mark: Mark | null;
+  readonly mark: VdlTimestamp | null;
   readonly targetUs: Micros;
   /** Later than asked for was not in the backup: this is the latest there is. */
   readonly isLatest: boolean;
   /** Groups whose pages are not built yet. */
-  readonly left: readonly RestoredGroup[];
-  readonly total: number;
+  readonly pendingGroups: readonly RestoredGroup[];
+  readonly groupCount: number;
   readonly records: number;
   readonly pages: SortedMap<PageNo, Page>;
   /** Transactions that had not ended at the point: undo hides them. */
@@ -36,7 +36,7 @@ export interface RestoredVolume {
   readonly copyUs: Micros;
   readonly firstDatabase: string | null;
   readonly pagesPerGroup: number;
-  readonly firstPages: ReadonlyMap<PageNo, Page>;
+  readonly initialPages: ReadonlyMap<PageNo, Page>;
 }
 
 export interface RestoredVolumeInput {
@@ -44,7 +44,7 @@ export interface RestoredVolumeInput {
   readonly copyUs: Micros;
   readonly firstDatabase: string | null;
   readonly pagesPerGroup: number;
-  readonly firstPages: ReadonlyMap<PageNo, Page>;
+  readonly initialPages: ReadonlyMap<PageNo, Page>;
 }
 
 /** A volume that nobody has asked to be restored yet. */
@@ -53,8 +53,8 @@ export const newRestoredVolume = (input: RestoredVolumeInput): RestoredVolume =>
   mark: null,
   targetUs: 0,
   isLatest: false,
-  left: [],
-  total: 0,
+  pendingGroups: [],
+  groupCount: 0,
   records: 0,
   pages: null,
   history: EMPTY_COMMIT_HISTORY,
@@ -62,7 +62,7 @@ export const newRestoredVolume = (input: RestoredVolumeInput): RestoredVolume =>
   copyUs: input.copyUs,
   firstDatabase: input.firstDatabase,
   pagesPerGroup: input.pagesPerGroup,
-  firstPages: input.firstPages,
+  initialPages: input.initialPages,
 });
 
 /** Written out: a spread costs V8 twenty times as much. */
@@ -71,8 +71,8 @@ export const cloneRestoredVolume = (volume: RestoredVolume): Mutable<RestoredVol
   mark: volume.mark,
   targetUs: volume.targetUs,
   isLatest: volume.isLatest,
-  left: volume.left,
-  total: volume.total,
+  pendingGroups: volume.pendingGroups,
+  groupCount: volume.groupCount,
   records: volume.records,
   pages: volume.pages,
   history: volume.history,
@@ -80,18 +80,18 @@ export const cloneRestoredVolume = (volume: RestoredVolume): Mutable<RestoredVol
   copyUs: volume.copyUs,
   firstDatabase: volume.firstDatabase,
   pagesPerGroup: volume.pagesPerGroup,
-  firstPages: volume.firstPages,
+  initialPages: volume.initialPages,
 });
 
 /** A page as the restored volume has it: those never written are as they were at the start. */
-export const pageIn = ({ pages, firstPages }: RestoredVolume, no: PageNo): Page =>
-  get(pages, no) ?? firstPages.get(no) ?? emptyPage(no);
+export const getRestoredPage = ({ pages, initialPages }: RestoredVolume, no: PageNo): Page =>
+  get(pages, no) ?? initialPages.get(no) ?? emptyPage(no);
 
 /** The pages with these in the place of their older versions. */
-export const withPages = (
+export const upsertPages = (
   pages: RestoredVolume['pages'],
-  more: readonly Page[],
-): RestoredVolume['pages'] => more.reduce((all, page) => put(all, page.no, page), pages);
+  newPages: readonly Page[],
+): RestoredVolume['pages'] => newPages.reduce((all, page) => put(all, page.no, page), pages);
 
 /** The point it shows; 0 before there is one. */
-export const pointOf = ({ mark }: RestoredVolume): Lsn => mark?.vdl ?? 0;
+export const restorePointLsn = ({ mark }: RestoredVolume): Lsn => mark?.vdl ?? 0;

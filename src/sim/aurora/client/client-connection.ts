@@ -3,12 +3,12 @@ import type { QueuedStatement } from '../../database/statements/connections.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { Reply } from '../messages/messages.ts';
+import type { QueryReply } from '../messages/messages.ts';
 import type { EngineVersion } from '../settings/engine-version.ts';
-import { WRITER } from '../volume/topology.ts';
+import { INITIAL_WRITER_ID } from '../volume/topology.ts';
 
 /** One statement to send, and to whom. */
-export interface Waiting extends QueuedStatement {
+export interface PendingStatement extends QueuedStatement {
   /** An instance, or the cluster's endpoint. */
   readonly endpoint: ActorId;
 }
@@ -17,34 +17,34 @@ export interface Waiting extends QueuedStatement {
 export interface Client {
   readonly id: ActorId;
   readonly session: SessionId;
-  readonly application: boolean;
+  readonly isApplication: boolean;
   readonly engine: EngineVersion;
   /** The instance that the present or the last statement went to. */
   readonly endpoint: ActorId;
   /** Where the cluster endpoint led when it was last looked up. */
   readonly writer: ActorId;
   /** The instance that the connection is open to, as far as the client knows. */
-  readonly connected: ActorId | null;
+  readonly connectedTo: ActorId | null;
   /** Whether a transaction is open, as far as the client knows. */
   readonly inTransaction: boolean;
   /** Instances that still owe the reply to a statement that the client gave up. */
   readonly unresponsive: readonly ActorId[];
   readonly hasReadTimer: boolean;
-  readonly queue: readonly Waiting[];
-  readonly current: Waiting | null;
+  readonly queue: readonly PendingStatement[];
+  readonly current: PendingStatement | null;
   readonly sinceUs: Micros | null;
-  readonly batches: number;
+  readonly batchCount: number;
   /** How often the present statement was refused. */
-  readonly tries: number;
+  readonly retries: number;
   /** Whether a look at a missing answer is due, and after how long. */
-  readonly patient: boolean;
+  readonly hasReplyTimer: boolean;
   readonly replyTimeoutUs: Micros;
 }
 
 export interface ClientInput {
   readonly id: ActorId;
   readonly session: SessionId;
-  readonly application: boolean;
+  readonly isApplication: boolean;
   readonly engine: EngineVersion;
   readonly replyTimeoutUs: Micros;
 }
@@ -53,26 +53,26 @@ export interface ClientInput {
 export const newClient = ({
   id,
   session,
-  application,
+  isApplication,
   engine,
   replyTimeoutUs,
 }: ClientInput): Client => ({
   id,
   session,
-  application,
+  isApplication,
   engine,
-  endpoint: WRITER,
-  writer: WRITER,
-  connected: null,
+  endpoint: INITIAL_WRITER_ID,
+  writer: INITIAL_WRITER_ID,
+  connectedTo: null,
   inTransaction: false,
   unresponsive: [],
   hasReadTimer: false,
   queue: [],
   current: null,
   sinceUs: null,
-  batches: 0,
-  tries: 0,
-  patient: false,
+  batchCount: 0,
+  retries: 0,
+  hasReplyTimer: false,
   replyTimeoutUs,
 });
 
@@ -80,32 +80,33 @@ export const newClient = ({
 export const cloneClient = (client: Client): Mutable<Client> => ({
   id: client.id,
   session: client.session,
-  application: client.application,
+  isApplication: client.isApplication,
   engine: client.engine,
   endpoint: client.endpoint,
   writer: client.writer,
-  connected: client.connected,
+  connectedTo: client.connectedTo,
   inTransaction: client.inTransaction,
   unresponsive: client.unresponsive,
   hasReadTimer: client.hasReadTimer,
   queue: client.queue,
   current: client.current,
   sinceUs: client.sinceUs,
-  batches: client.batches,
-  tries: client.tries,
-  patient: client.patient,
+  batchCount: client.batchCount,
+  retries: client.retries,
+  hasReplyTimer: client.hasReplyTimer,
   replyTimeoutUs: client.replyTimeoutUs,
 });
 
 /** As much of a client as tells what an answer means to it. */
-export interface Conversation<Part extends keyof Waiting> extends Pick<Client, 'inTransaction'> {
-  readonly current: Pick<Waiting, Part> | null;
+export interface ClientStatementState<Part extends keyof PendingStatement>
+  extends Pick<Client, 'inTransaction'> {
+  readonly current: Pick<PendingStatement, Part> | null;
 }
 
 /** Whether a transaction is open after an answer: a lost connection takes it with it. */
-export function transactionAfter(
-  { current, inTransaction }: Conversation<'statement'>,
-  reply: Reply,
+export function isInTransactionAfter(
+  { current, inTransaction }: ClientStatementState<'statement'>,
+  reply: QueryReply,
 ): boolean {
   if (reply.lost || reply.endsTransaction) return false;
   if (current === null || reply.problem !== null) return inTransaction;

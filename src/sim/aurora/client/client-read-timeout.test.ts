@@ -1,21 +1,27 @@
 import { describe, expect, it } from 'vitest';
 import { select } from '../../database/world.testkit.ts';
 import { millis } from '../../engine/time.ts';
-import { at, config, quiet, sql, TestCluster } from '../integration/trial.testkit.ts';
+import {
+  actAt,
+  idleConfig,
+  sqlAct,
+  TestCluster,
+  testConfig,
+} from '../integration/trial.testkit.ts';
 
 /** Hardly any page is cached, so reads at an isolated replica soon need storage. */
 const COLD = { replicas: 1, cachePages: 16 } as const;
 
-const isolate = (ms: number, on: boolean) => at(ms, { op: 'isolate', target: 'R1', on });
+const isolate = (ms: number, on: boolean) => actAt(ms, { op: 'isolate', target: 'R1', on });
 
 describe('a read at a replica that cannot reach storage', () => {
   it('times out for the workload, which reads at the writer until the replica is back', () => {
     const workload = { readPermille: 700, skewPermille: 0 };
-    const trial = new TestCluster(config({ ...COLD, workload }), [
+    const trial = new TestCluster(testConfig({ ...COLD, workload }), [
       isolate(10, true),
       isolate(400, false),
     ]);
-    trial.to(2_500);
+    trial.runTo(2_500);
     const reads = (instance: string, fromMs: number, toMs: number): number =>
       trial
         .notesOf('statement')
@@ -28,9 +34,12 @@ describe('a read at a replica that cannot reach storage', () => {
   });
 
   it('keeps a console session waiting, with its statements for the writer', () => {
-    const acts = [isolate(10, true), at(20, sql(101, [select()], 'R1'))];
-    const trial = new TestCluster(quiet(COLD), [...acts, at(30, sql(101, [select()], 'cluster'))]);
-    expect(trial.to(500).notesOf('statement')).toMatchObject([{ instance: 'R1' }]);
+    const acts = [isolate(10, true), actAt(20, sqlAct(101, [select()], 'R1'))];
+    const trial = new TestCluster(idleConfig(COLD), [
+      ...acts,
+      actAt(30, sqlAct(101, [select()], 'cluster')),
+    ]);
+    expect(trial.runTo(500).notesOf('statement')).toMatchObject([{ instance: 'R1' }]);
     expect(trial.notesOf('replied')).toEqual([]);
   });
 });

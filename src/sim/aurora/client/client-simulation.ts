@@ -6,18 +6,23 @@ import {
   type RuleResult,
 } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { SimulatedFault, Simulation } from '../messages/messages-faults.ts';
+import type { FaultSimulationMessage, SimulatedFault } from '../messages/messages-faults.ts';
 import type { Client } from './client-connection.ts';
 
 /** An instance has agreed to a fault: it holds from here on, before the next statement leaves. */
-export function beginSimulation(fault: SimulatedFault, atUs: Micros): readonly Effect[] {
-  const begun: Simulation = { type: 'SIMULATION', fault, untilUs: atUs + fault.forUs, on: true };
-  const over: Simulation = { ...begun, on: false };
-  return [affectNetwork(begun), arm(`simulation ${atUs}`, fault.forUs, over)];
+export function startInjectedFault(fault: SimulatedFault, atUs: Micros): readonly Effect[] {
+  const start: FaultSimulationMessage = {
+    type: 'SIMULATION',
+    fault,
+    untilUs: atUs + fault.forUs,
+    on: true,
+  };
+  const end: FaultSimulationMessage = { ...start, on: false };
+  return [affectNetwork(start), arm(`simulation ${atUs}`, fault.forUs, end)];
 }
 
 /** Its time is over. */
-export const endSimulation = (
+export const endInjectedFault = (
   client: Client,
-  { message }: Delivery<Simulation>,
+  { message }: Delivery<FaultSimulationMessage>,
 ): RuleResult<Client> => [client, [affectNetwork(message)]];

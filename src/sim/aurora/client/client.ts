@@ -17,43 +17,51 @@ import {
 import type { Mutable } from '../../engine/mutable.ts';
 import { type SignalDelivery, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { Query, Reply, Submit } from '../messages/messages.ts';
-import type { Simulation } from '../messages/messages-faults.ts';
-import type { Endpoint } from '../messages/recovery-messages.ts';
-import { unanswered } from '../messages/reply.ts';
-import { playsBy } from '../settings/engine-version.ts';
-import { CLUSTER } from '../volume/topology.ts';
+import type { QueryMessage, QueryReply, SubmitStatementsMessage } from '../messages/messages.ts';
+import type { FaultSimulationMessage } from '../messages/messages-faults.ts';
+import type { EndpointMessage } from '../messages/recovery-messages.ts';
+import { replyWithError } from '../messages/reply.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
+import { CLUSTER_ENDPOINT } from '../volume/topology.ts';
 import {
   type Client,
   type ClientInput,
   cloneClient,
+  isInTransactionAfter,
   newClient,
-  transactionAfter,
-  type Waiting,
+  type PendingStatement,
 } from './client-connection.ts';
-import { dropLateReply, routed, timeOutRead, withReadTimer } from './client-read-timeout.ts';
 import {
-  found,
+  dropLateReply,
+  rerouteIfUnresponsive,
+  timeOutRead,
+  withReadTimer,
+} from './client-read-timeout.ts';
+import {
+  failWithConnectTimeout,
+  hasConnectTimedOut,
   isStaleConnection,
-  isToRetry,
-  isWithoutHope,
-  learnWriter,
-  loseHope,
+  onEndpointResolved,
   onReplyTimeout,
-  retryElsewhere,
   retryEndpointLookup,
+  shouldRetryOnNewWriter,
+  startReconnect,
+  updateWriterAddress,
 } from './client-reconnect.ts';
-import { beginSimulation, endSimulation } from './client-simulation.ts';
+import { endInjectedFault, startInjectedFault } from './client-simulation.ts';
 
 /** Takes statements in; the first goes out at once when the connection is idle. */
-function submit(client: Client, { message, atUs }: Delivery<Submit>): RuleResult<Client> {
+function submit(
+  client: Client,
+  { message, atUs }: Delivery<SubmitStatementsMessage>,
+): RuleResult<Client> {
   const queued = enqueue(client, message);
-  return withReadTimer(client.current === null ? next(queued, atUs) : [queued, []]);
+  return withReadTimer(client.current === null ? sendNextStatement(queued, atUs) : [queued, []]);
 }
 
-function enqueue(client: Client, message: Submit): Client {
-  if (client.application && client.queue.length >= MAX_QUEUED_STATEMENTS) return client;
-  const batch = client.batches + 1;
+function enqueue(client: Client, message: SubmitStatementsMessage): Client {
+  if (client.isApplication && client.queue.length >= MAX_QUEUED_STATEMENTS) return client;
+  const batch = client.batchCount + 1;
   const { endpoint, statements, text } = message;
   const added = toStatementBatch(statements, text, batch).map((queued) => ({
     endpoint,
@@ -61,17 +69,17 @@ function enqueue(client: Client, message: Submit): Client {
   }));
   const next = cloneClient(client);
   next.queue = [...client.queue, ...added];
-  next.batches = batch;
+  next.batchCount = batch;
   return next;
 }
 
-function next(client: Client, atUs: Micros): RuleResult<Client> {
+function sendNextStatement(client: Client, atUs: Micros): RuleResult<Client> {
   const first = client.queue[0];
-  const current = first === undefined ? null : routed(client, first);
+  const current = first === undefined ? null : rerouteIfUnresponsive(client, first);
   const next = cloneClient(client);
   next.current = current;
   next.sinceUs = null;
-  next.tries = 0;
+  next.retries = 0;
   if (current === null) return [next, NO_EFFECTS];
   next.queue = client.queue.slice(1);
   next.sinceUs = atUs;
@@ -81,61 +89,72 @@ function next(client: Client, atUs: Micros): RuleResult<Client> {
 /** The present statement, to whoever its endpoint names; the first one there opens a connection. */
 function sendStatement(
   client: Mutable<Client>,
-  { endpoint, statement, text }: Waiting,
+  { endpoint, statement, text }: PendingStatement,
 ): RuleResult<Client> {
-  const address = endpoint === CLUSTER ? client.writer : endpoint;
-  const { session, connected, inTransaction } = client;
-  const isStrict = playsBy(client.engine, 'transactions belong to connections');
-  if (isStrict && inTransaction && connected !== address) return [client, [openElsewhere(client)]];
-  if (client.unresponsive.includes(address)) return [client, [stillOwed(client, address)]];
-  const begins = connected !== address && !inTransaction;
-  const query: Query = isStrict
-    ? { type: 'QUERY', session, begins, needsWriter: endpoint === CLUSTER, statement, text }
+  const address = endpoint === CLUSTER_ENDPOINT ? client.writer : endpoint;
+  const { session, connectedTo, inTransaction } = client;
+  const isStrict = engineHasRule(client.engine, 'transactions belong to connections');
+  if (isStrict && inTransaction && connectedTo !== address)
+    return [client, [transactionElsewhereError(client)]];
+  if (client.unresponsive.includes(address)) return [client, [replyPendingError(client, address)]];
+  const begins = connectedTo !== address && !inTransaction;
+  const query: QueryMessage = isStrict
+    ? {
+        type: 'QUERY',
+        session,
+        begins,
+        needsWriter: endpoint === CLUSTER_ENDPOINT,
+        statement,
+        text,
+      }
     : { type: 'QUERY', session, begins, statement, text };
   const effects: Effect[] = [send(address, query)];
-  if (endpoint === CLUSTER && !client.patient) {
+  if (endpoint === CLUSTER_ENDPOINT && !client.hasReplyTimer) {
     effects.push(arm('patience', client.replyTimeoutUs, signal('PATIENCE_OVER')));
-    client.patient = true;
+    client.hasReplyTimer = true;
   }
   client.endpoint = address;
-  client.connected = address;
+  client.connectedTo = address;
   return [client, effects];
 }
 
 /** Another instance knows nothing of the open transaction, and would report its COMMIT as a success. */
-const openElsewhere = ({ session, connected }: Client): Effect =>
-  unanswered(
+const transactionElsewhereError = ({ session, connectedTo }: Client): Effect =>
+  replyWithError(
     session,
-    `This session has an open transaction on ${connected}. End it there with COMMIT or ROLLBACK, or use another session.`,
+    `This session has an open transaction on ${connectedTo}. End it there with COMMIT or ROLLBACK, or use another session.`,
   );
 
 /** Replies do not name their statement, so the client could not tell the late one from the new one. */
-const stillOwed = ({ session }: Client, instance: ActorId): Effect =>
-  unanswered(
+const replyPendingError = ({ session }: Client, instance: ActorId): Effect =>
+  replyWithError(
     session,
     `${instance} has not answered this session’s previous statement yet. Try again later, or use another session.`,
   );
 
 /** The answer is here: the next statement goes out, if there is one. */
-function onReply(client: Client, delivery: Delivery<Reply>): RuleResult<Client> {
+function onReply(client: Client, delivery: Delivery<QueryReply>): RuleResult<Client> {
   const { message, atUs } = delivery;
   const updated = cloneClient(client);
-  updated.queue = queueAfter(client, message);
-  updated.inTransaction = transactionAfter(client, message);
-  if (message.lost) updated.connected = null;
-  if (message.fault === undefined) return withReadTimer(next(updated, atUs));
-  const [asking, sendEffects] = next(updated, atUs);
-  return [asking, [...beginSimulation(message.fault, atUs), ...sendEffects]];
+  updated.queue = queueAfterReply(client, message);
+  updated.inTransaction = isInTransactionAfter(client, message);
+  if (message.lost) updated.connectedTo = null;
+  if (message.fault === undefined) return withReadTimer(sendNextStatement(updated, atUs));
+  const [next, sendEffects] = sendNextStatement(updated, atUs);
+  return [next, [...startInjectedFault(message.fault, atUs), ...sendEffects]];
 }
 
 /**
  * What is left to send after an answer. A failure takes the rest of what was submitted with the
  * statement; an application that was inside a transaction rolls it back, if its connection still stands.
  */
-function queueAfter({ queue, current, application }: Client, reply: Reply): readonly Waiting[] {
+function queueAfterReply(
+  { queue, current, isApplication }: Client,
+  reply: QueryReply,
+): readonly PendingStatement[] {
   if (reply.problem === null || current === null) return queue;
   const rest = queue.filter(({ batch }) => batch !== current.batch);
-  const rollsBack = application && !reply.lost && rest.length < queue.length;
+  const rollsBack = isApplication && !reply.lost && rest.length < queue.length;
   const { endpoint, batch } = current;
   return rollsBack ? [{ endpoint, ...queuedRollback(batch) }, ...rest] : rest;
 }
@@ -143,46 +162,50 @@ function queueAfter({ queue, current, application }: Client, reply: Reply): read
 /** The connection was gone before the statement came: a new one is opened for it. */
 function resendOnNewConnection(client: Client): RuleResult<Client> {
   if (client.current === null) return [client, NO_EFFECTS];
-  const again = cloneClient(client);
-  again.connected = null;
-  return sendStatement(again, client.current);
+  const next = cloneClient(client);
+  next.connectedTo = null;
+  return sendStatement(next, client.current);
 }
 
 /** The writer was looked up: the statement goes there. */
-function resendToResolvedWriter(client: Client, delivery: Delivery<Endpoint>): RuleResult<Client> {
-  const [updated, lookupEffects] = learnWriter(client, delivery);
+function resendToResolvedWriter(
+  client: Client,
+  delivery: Delivery<EndpointMessage>,
+): RuleResult<Client> {
+  const [updated, lookupEffects] = updateWriterAddress(client, delivery);
   const [next, sendEffects] = resendOnNewConnection(updated);
   return [next, [...lookupEffects, ...sendEffects]];
 }
 
 export type ClientEvent =
-  | Delivery<Submit>
-  | Delivery<Reply>
-  | Delivery<Endpoint>
-  | Delivery<Simulation>
+  | Delivery<SubmitStatementsMessage>
+  | Delivery<QueryReply>
+  | Delivery<EndpointMessage>
+  | Delivery<FaultSimulationMessage>
   | SignalDelivery<'PATIENCE_OVER' | 'LOOK_UP' | 'READ_TIMEOUT'>;
 
-const isLate = ({ unresponsive }: Client, { from }: ClientEvent): boolean =>
+const isLateReply = ({ unresponsive }: Client, { from }: ClientEvent): boolean =>
   unresponsive.includes(from);
 
-const isReply = (client: Client, event: ClientEvent): event is Delivery<Reply> =>
+const isExpectedReply = (client: Client, event: ClientEvent): event is Delivery<QueryReply> =>
   event.type === 'REPLY' &&
-  (event.from === client.id || (event.from === client.endpoint && !isLate(client, event)));
+  (event.from === client.id || (event.from === client.endpoint && !isLateReply(client, event)));
 
 /** A connection: idle, waiting for the answer to its statement, or looking for the writer. */
 export const clientMachine = setup({
   types: {} as { context: Client; events: ClientEvent; input: ClientInput },
   actions: protocolActions,
   guards: {
-    isLate: ({ context, event }) => isLate(context, event),
-    isForeign: ({ context, event }) => !isReply(context, event),
+    isLate: ({ context, event }) => isLateReply(context, event),
+    isForeign: ({ context, event }) => !isExpectedReply(context, event),
     isConnectionGone: ({ context, event }) =>
-      isReply(context, event) && isStaleConnection(context, event.message),
-    isToRetry: ({ context, event }) => isReply(context, event) && isToRetry(context, event.message),
+      isExpectedReply(context, event) && isStaleConnection(context, event.message),
+    isToRetry: ({ context, event }) =>
+      isExpectedReply(context, event) && shouldRetryOnNewWriter(context, event.message),
     hasMore: ({ context, event }) =>
-      event.type === 'REPLY' && queueAfter(context, event.message).length > 0,
+      event.type === 'REPLY' && queueAfterReply(context, event.message).length > 0,
     isHopeless: ({ context, event }) =>
-      event.type === 'LOOK_UP' && isWithoutHope(context, event.atUs),
+      event.type === 'LOOK_UP' && hasConnectTimedOut(context, event.atUs),
   },
 }).createMachine({
   id: 'client',
@@ -194,7 +217,7 @@ export const clientMachine = setup({
         SUBMIT: { target: 'waiting', actions: ruleAction(submit) },
         REPLY: { guard: 'isLate', actions: ruleAction(dropLateReply) },
         PATIENCE_OVER: { actions: ruleAction(onReplyTimeout) },
-        SIMULATION: { actions: ruleAction(endSimulation) },
+        SIMULATION: { actions: ruleAction(endInjectedFault) },
       },
     },
     waiting: {
@@ -203,13 +226,13 @@ export const clientMachine = setup({
         REPLY: [
           { guard: 'isForeign', actions: ruleAction(dropLateReply) },
           { guard: 'isConnectionGone', actions: ruleAction(resendOnNewConnection) },
-          { guard: 'isToRetry', target: 'reconnecting', actions: ruleAction(retryElsewhere) },
+          { guard: 'isToRetry', target: 'reconnecting', actions: ruleAction(startReconnect) },
           { guard: 'hasMore', actions: ruleAction(onReply) },
           { target: 'idle', actions: ruleAction(onReply) },
         ],
         PATIENCE_OVER: { actions: ruleAction(onReplyTimeout) },
-        SIMULATION: { actions: ruleAction(endSimulation) },
-        ENDPOINT: { actions: ruleAction(found) },
+        SIMULATION: { actions: ruleAction(endInjectedFault) },
+        ENDPOINT: { actions: ruleAction(onEndpointResolved) },
         READ_TIMEOUT: { actions: ruleAction(timeOutRead) },
       },
     },
@@ -218,12 +241,12 @@ export const clientMachine = setup({
         SUBMIT: { actions: ruleAction(submit) },
         REPLY: { guard: 'isLate', actions: ruleAction(dropLateReply) },
         LOOK_UP: [
-          { guard: 'isHopeless', target: 'waiting', actions: ruleAction(loseHope) },
+          { guard: 'isHopeless', target: 'waiting', actions: ruleAction(failWithConnectTimeout) },
           { actions: ruleAction(retryEndpointLookup) },
         ],
         ENDPOINT: { target: 'waiting', actions: ruleAction(resendToResolvedWriter) },
         PATIENCE_OVER: { actions: ruleAction(onReplyTimeout) },
-        SIMULATION: { actions: ruleAction(endSimulation) },
+        SIMULATION: { actions: ruleAction(endInjectedFault) },
       },
     },
   },

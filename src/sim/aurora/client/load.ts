@@ -21,18 +21,25 @@ import {
 } from '../../engine/effect.ts';
 import { deriveRandom, randomIntBelow } from '../../engine/random/chance.ts';
 import { type SignalDelivery, signal } from '../../engine/signal.ts';
-import type { Burst, Raw, ReadOnce, Reply, SetWorkload, Submit } from '../messages/messages.ts';
-import type { Endpoint } from '../messages/recovery-messages.ts';
+import type {
+  QueryReply,
+  RawWriteMessage,
+  ReadOnceMessage,
+  SetWorkloadMessage,
+  SubmitStatementsMessage,
+  WriteBurstMessage,
+} from '../messages/messages.ts';
+import type { EndpointMessage } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
 import type { ClusterConfig } from '../settings/config.ts';
-import { CLUSTER } from '../volume/topology.ts';
+import { CLUSTER_ENDPOINT } from '../volume/topology.ts';
 
 /** The application: a steady source of transactions over a pool of connections. */
-export interface Load {
+export interface LoadGenerator {
   readonly workload: WorkloadConfig;
   readonly source: ClusterConfig['source'];
   readonly connections: number;
-  readonly readers: readonly ActorId[];
+  readonly replicas: readonly ActorId[];
   /** Where the cluster endpoint leads, for records that are written without a connection. */
   readonly writer: ActorId;
   /** Transactions handed out so far: connections take turns. */
@@ -40,10 +47,13 @@ export interface Load {
 }
 
 /** The draw from a transaction's luck that decides which reader it goes to. */
-const WHICH_READER = 11;
+const REPLICA_CHOICE_DRAW = 11;
 
 /** Starts, stops or changes the load. */
-function setWorkload(load: Load, { message }: Delivery<SetWorkload>): RuleResult<Load> {
+function setWorkload(
+  load: LoadGenerator,
+  { message }: Delivery<SetWorkloadMessage>,
+): RuleResult<LoadGenerator> {
   const { workload } = message;
   const { on, perSecond } = workload;
   const effects: Effect[] = [disarm('tick')];
@@ -53,89 +63,104 @@ function setWorkload(load: Load, { message }: Delivery<SetWorkload>): RuleResult
 }
 
 /** One transaction starts, and the next is due after a time around the mean. */
-function tick(load: Load, { random }: SignalDelivery<'TICK'>): RuleResult<Load> {
-  const due = arm('tick', nextTransactionDelay(load.workload), signal('TICK'));
-  return [counted(load, 1), [due, transaction(load, random)]];
+function tick(load: LoadGenerator, { random }: SignalDelivery<'TICK'>): RuleResult<LoadGenerator> {
+  const nextTick = arm('tick', nextTransactionDelay(load.workload), signal('TICK'));
+  return [addToCount(load, 1), [nextTick, startTransaction(load, random)]];
 }
 
 /** Written out: a spread costs V8 twenty times as much. */
-const counted = (
-  { workload, source, connections, readers, writer, count }: Load,
-  more: number,
-): Load => ({
+const addToCount = (
+  { workload, source, connections, replicas, writer, count }: LoadGenerator,
+  added: number,
+): LoadGenerator => ({
   workload,
   source,
   connections,
-  readers,
+  replicas,
   writer,
-  count: count + more,
+  count: count + added,
 });
 
-function transaction(load: Load, random: number): Effect {
+function startTransaction(load: LoadGenerator, random: number): Effect {
   if (load.source === 'records') {
-    const raw: Raw = { type: 'RAW', pages: [RAW_RECORDS_PAGE] };
+    const raw: RawWriteMessage = { type: 'RAW', pages: [RAW_RECORDS_PAGE] };
     return send(load.writer, raw);
   }
   const statements = generateTransaction(load.workload, random);
-  const reads = statements.every(({ kind }) => kind === 'select');
-  return submitTo(load, load.count, reads ? readerFor(load, random) : CLUSTER, statements);
+  const isReadOnly = statements.every(({ kind }) => kind === 'select');
+  return submitTo(
+    load,
+    load.count,
+    isReadOnly ? pickReplica(load, random) : CLUSTER_ENDPOINT,
+    statements,
+  );
 }
 
 function submitTo(
-  load: Load,
+  load: LoadGenerator,
   turn: number,
   endpoint: ActorId,
   statements: readonly Statement[],
 ): Effect {
-  const submit: Submit = { type: 'SUBMIT', endpoint, statements, text: '' };
+  const submit: SubmitStatementsMessage = { type: 'SUBMIT', endpoint, statements, text: '' };
   return send(clientOfSession((turn % load.connections) + 1), submit);
 }
 
-const readerFor = (load: Load, random: number): ActorId =>
-  load.readers[randomIntBelow(deriveRandom(random, WHICH_READER), load.readers.length)] ?? CLUSTER;
+const pickReplica = (load: LoadGenerator, random: number): ActorId =>
+  load.replicas[randomIntBelow(deriveRandom(random, REPLICA_CHOICE_DRAW), load.replicas.length)] ??
+  CLUSTER_ENDPOINT;
 
 /** So many write transactions at once, over all connections. */
-function burst(load: Load, { message, random }: Delivery<Burst>): RuleResult<Load> {
+function burst(
+  load: LoadGenerator,
+  { message, random }: Delivery<WriteBurstMessage>,
+): RuleResult<LoadGenerator> {
   const effects = generateWriteBurst(load.workload, message.count, random).map((statements, i) =>
-    submitTo(load, load.count + i, CLUSTER, statements),
+    submitTo(load, load.count + i, CLUSTER_ENDPOINT, statements),
   );
-  return [counted(load, message.count), effects];
+  return [addToCount(load, message.count), effects];
 }
 
 /** One read of a row, at the instance asked for. */
-function readOnce(load: Load, { message, random }: Delivery<ReadOnce>): RuleResult<Load> {
+function readOnce(
+  load: LoadGenerator,
+  { message, random }: Delivery<ReadOnceMessage>,
+): RuleResult<LoadGenerator> {
   const options = { ...load.workload, readPermille: 1000 };
   const statements = generateTransaction(options, random);
-  return [counted(load, 1), [submitTo(load, load.count, message.endpoint, statements)]];
+  return [addToCount(load, 1), [submitTo(load, load.count, message.endpoint, statements)]];
 }
 
 /** The cluster endpoint leads elsewhere now. */
-const endpoint = (load: Load, { message }: Delivery<Endpoint>): RuleResult<Load> => [
-  { ...load, writer: message.writer },
+const onEndpointChanged = (
+  load: LoadGenerator,
+  { message }: Delivery<EndpointMessage>,
+): RuleResult<LoadGenerator> => [{ ...load, writer: message.writer }, []];
+
+/** Bare records, written by hand: to whoever is the writer. */
+const forwardRawRecords = (
+  load: LoadGenerator,
+  { message }: Delivery<RawWriteMessage>,
+): RuleResult<LoadGenerator> => [load, [send(load.writer, message)]];
+
+/** Bare records are durable: nobody waits for that. */
+const ignoreReply = (load: LoadGenerator, _: Delivery<QueryReply>): RuleResult<LoadGenerator> => [
+  load,
   [],
 ];
 
-/** Bare records, written by hand: to whoever is the writer. */
-const forward = (load: Load, { message }: Delivery<Raw>): RuleResult<Load> => [
-  load,
-  [send(load.writer, message)],
-];
-
-/** Bare records are durable: nobody waits for that. */
-const ignoreReply = (load: Load, _: Delivery<Reply>): RuleResult<Load> => [load, []];
-
-export type LoadEvent =
-  | Delivery<Endpoint>
-  | Delivery<Raw>
-  | Delivery<Reply>
-  | Delivery<SetWorkload>
-  | Delivery<Burst>
-  | Delivery<ReadOnce>
+export type LoadGeneratorEvent =
+  | Delivery<EndpointMessage>
+  | Delivery<RawWriteMessage>
+  | Delivery<QueryReply>
+  | Delivery<SetWorkloadMessage>
+  | Delivery<WriteBurstMessage>
+  | Delivery<ReadOnceMessage>
   | SignalDelivery<'TICK'>;
 
 /** The application's load: one state, because a tick that is not armed never comes. */
-export const loadMachine = setup({
-  types: {} as { context: Load; events: LoadEvent; input: Load },
+export const loadGeneratorMachine = setup({
+  types: {} as { context: LoadGenerator; events: LoadGeneratorEvent; input: LoadGenerator },
   actions: protocolActions,
 }).createMachine({
   id: 'application',
@@ -148,8 +173,8 @@ export const loadMachine = setup({
         TICK: { actions: ruleAction(tick) },
         BURST: { actions: ruleAction(burst) },
         READ_ONCE: { actions: ruleAction(readOnce) },
-        ENDPOINT: { actions: ruleAction(endpoint) },
-        RAW: { actions: ruleAction(forward) },
+        ENDPOINT: { actions: ruleAction(onEndpointChanged) },
+        RAW: { actions: ruleAction(forwardRawRecords) },
         REPLY: { actions: ruleAction(ignoreReply) },
       },
     },

@@ -2,36 +2,47 @@ import { describe, expect, it } from 'vitest';
 import { checked } from '../../../verify/checked.testkit.ts';
 import { sessionOf } from '../../database/database.ts';
 import type { Statement } from '../../database/statements/statement.ts';
-import { begin, commit, insert, rollback, select, update } from '../integration/faults.testkit.ts';
-import { at, quiet, sql, TestCluster } from '../integration/trial.testkit.ts';
+import {
+  begin,
+  commit,
+  insert,
+  rollback,
+  selectOrders,
+  update,
+} from '../integration/faults.testkit.ts';
+import { actAt, idleConfig, sqlAct, TestCluster } from '../integration/trial.testkit.ts';
 import type { Act, Intervention } from '../intervention.ts';
-import type { Reply } from '../messages/messages.ts';
-import { HARDINESS } from '../settings/config.ts';
+import type { QueryReply } from '../messages/messages.ts';
+import { DEFAULT_CLUSTER_TUNING } from '../settings/config.ts';
 import { clientIn } from '../view/view-actors.ts';
-import { CLUSTER } from '../volume/topology.ts';
-import { startHere } from '../writer/writer-sessions.ts';
+import { CLUSTER_ENDPOINT } from '../volume/topology.ts';
+import { startLocalStatement } from '../writer/writer-sessions.ts';
 
 const FAST_DETECTION = {
-  ...HARDINESS.detection,
+  ...DEFAULT_CLUSTER_TUNING.detection,
   heartbeatUs: 10_000,
   instanceUs: 50_000,
   endpointUs: 50_000,
 };
 
-const typed = (ms: number, statements: readonly Statement[], endpoint = CLUSTER, session = 101) =>
-  at(ms, sql(session, statements, endpoint));
+const typed = (
+  ms: number,
+  statements: readonly Statement[],
+  endpoint = CLUSTER_ENDPOINT,
+  session = 101,
+) => actAt(ms, sqlAct(session, statements, endpoint));
 
 /** Plays the interventions and returns the last reply that session 101 received before each of the given times. */
 function repliesAt(times: readonly number[], interventions: readonly Intervention[]) {
-  const trial = new TestCluster(quiet({ detection: FAST_DETECTION }), interventions);
+  const trial = new TestCluster(idleConfig({ detection: FAST_DETECTION }), interventions);
   checked(trial);
-  let last: (Reply & { from: string }) | undefined;
+  let last: (QueryReply & { from: string }) | undefined;
   trial.watch(({ envelope }) => {
     if (envelope.type === 'REPLY' && envelope.to === 'you1')
       last = { ...envelope.message, from: envelope.from };
   });
   return times.map((ms) => {
-    trial.to(ms);
+    trial.runTo(ms);
     expect(clientIn(trial.kernel, 'you1').context.current).toBeNull();
     return last;
   });
@@ -44,28 +55,31 @@ const NO_ROWS = { result: { kind: 'rows', rows: [] } };
 const LOST = { result: null, lost: true };
 
 const WRITER_REPLACEMENTS: readonly (readonly [string, readonly Intervention[]])[] = [
-  ['a manual failover', [at(50, promote('R1'))]],
-  ['a failover and back', [at(50, promote('R1')), at(500, promote('W'))]],
-  ['a crash', [at(50, crash('W'))]],
-  ['a crash, with the old writer back as a replica', [at(50, crash('W')), at(400, restore('W'))]],
-  ['a restart in place', [at(50, crash('W')), at(51, restore('W'))]],
+  ['a manual failover', [actAt(50, promote('R1'))]],
+  ['a failover and back', [actAt(50, promote('R1')), actAt(500, promote('W'))]],
+  ['a crash', [actAt(50, crash('W'))]],
+  [
+    'a crash, with the old writer back as a replica',
+    [actAt(50, crash('W')), actAt(400, restore('W'))],
+  ],
+  ['a restart in place', [actAt(50, crash('W')), actAt(51, restore('W'))]],
   [
     'an AZ outage that has ended',
-    [at(50, { op: 'crash-zone', az: 'A' }), at(400, { op: 'restore-zone', az: 'A' })],
+    [actAt(50, { op: 'crash-zone', az: 'A' }), actAt(400, { op: 'restore-zone', az: 'A' })],
   ],
-  ['a partition', [at(50, { op: 'isolate', target: 'W', on: true })]],
+  ['a partition', [actAt(50, { op: 'isolate', target: 'W', on: true })]],
   [
     'a partition that has healed',
     [
-      at(50, { op: 'isolate', target: 'W', on: true }),
-      at(400, { op: 'isolate', target: 'W', on: false }),
+      actAt(50, { op: 'isolate', target: 'W', on: true }),
+      actAt(400, { op: 'isolate', target: 'W', on: false }),
     ],
   ],
 ];
 
 describe.each(WRITER_REPLACEMENTS)('after %s', (name, faults) => {
   // A client that names a partitioned instance has no timeout, so it waits until the partition heals.
-  const endpoints = name === 'a partition' ? [CLUSTER] : [CLUSTER, 'W'];
+  const endpoints = name === 'a partition' ? [CLUSTER_ENDPOINT] : [CLUSTER_ENDPOINT, 'W'];
 
   it.each(endpoints)('COMMIT at %s loses the connection and the row', (endpoint) => {
     const replies = repliesAt(
@@ -74,7 +88,7 @@ describe.each(WRITER_REPLACEMENTS)('after %s', (name, faults) => {
         typed(1, [begin, insert([7, 'tea'])], endpoint),
         ...faults,
         typed(1_000, [commit], endpoint),
-        typed(2_000, [select(7)]),
+        typed(2_000, [selectOrders(7)]),
       ],
     );
     expect(replies).toMatchObject([LOST, NO_ROWS]);
@@ -88,7 +102,7 @@ describe.each(WRITER_REPLACEMENTS)('after %s', (name, faults) => {
         typed(1, [forward, begin, insert([7, 'tea'])], 'R1'),
         ...faults,
         typed(1_000, [commit], 'R1'),
-        typed(2_000, [select(7)], 'R2'),
+        typed(2_000, [selectOrders(7)], 'R2'),
       ],
     );
     expect(replies).toMatchObject([LOST, NO_ROWS]);
@@ -97,12 +111,12 @@ describe.each(WRITER_REPLACEMENTS)('after %s', (name, faults) => {
 
 describe('the cluster endpoint', () => {
   it.each([
-    ['an idle connection', [typed(1, [select(7)])]],
+    ['an idle connection', [typed(1, [selectOrders(7)])]],
     ['a new connection', []],
   ])('leads %s to the new writer, not to the demoted one', (_, before) => {
     const [reply] = repliesAt(
       [2_000],
-      [...before, at(50, promote('R1')), typed(1_000, [begin, insert([7, 'tea']), commit])],
+      [...before, actAt(50, promote('R1')), typed(1_000, [begin, insert([7, 'tea']), commit])],
     );
     expect(reply).toMatchObject({ from: 'R1', problem: null, commit: expect.any(Object) });
   });
@@ -112,10 +126,10 @@ it('a retried statement does not wait forever at a writer that was partitioned a
   const [reply] = repliesAt(
     [3_000],
     [
-      at(1, promote('R1')),
+      actAt(1, promote('R1')),
       typed(400, [begin, update(1_000, 'a')], 'R1', 102),
       typed(500, [update(1_000, 'b')]),
-      at(1_000, { op: 'isolate', target: 'R1', on: true }),
+      actAt(1_000, { op: 'isolate', target: 'R1', on: true }),
     ],
   );
   expect(reply).toMatchObject({ ...LOST, problem: expect.stringContaining('outcome is unknown') });
@@ -126,10 +140,10 @@ describe('a transaction stays on the instance where it began', () => {
     const replies = repliesAt(
       [90, 190],
       [
-        typed(1, [select(7)], 'R1'),
+        typed(1, [selectOrders(7)], 'R1'),
         typed(20, [begin, insert([7, 'tea'])]),
         typed(50, [commit], 'R1'),
-        typed(100, [commit, select(7)]),
+        typed(100, [commit, selectOrders(7)]),
       ],
     );
     expect(replies).toMatchObject([
@@ -147,7 +161,7 @@ describe('a transaction stays on the instance where it began', () => {
   ])('until %s ends it', (_, ending) => {
     const [reply] = repliesAt(
       [200],
-      [typed(1, [begin, insert([7, 'tea']), ending]), typed(100, [select(8)], 'R1')],
+      [typed(1, [begin, insert([7, 'tea']), ending]), typed(100, [selectOrders(8)], 'R1')],
     );
     expect(reply).toMatchObject({ from: 'R1', ...NO_ROWS });
   });
@@ -156,11 +170,11 @@ describe('a transaction stays on the instance where it began', () => {
     const replies = repliesAt(
       [90, 200],
       [
-        typed(1, [begin, update(1_000, 'a')], CLUSTER, 102),
+        typed(1, [begin, update(1_000, 'a')], CLUSTER_ENDPOINT, 102),
         typed(20, [begin, update(1_010, 'b')]),
-        typed(40, [update(1_010, 'a')], CLUSTER, 102),
+        typed(40, [update(1_010, 'a')], CLUSTER_ENDPOINT, 102),
         typed(60, [update(1_000, 'b')]),
-        typed(100, [select(8)], 'R1'),
+        typed(100, [selectOrders(8)], 'R1'),
       ],
     );
     expect(replies).toMatchObject([
@@ -173,11 +187,11 @@ describe('a transaction stays on the instance where it began', () => {
     const replies = repliesAt(
       [900, 1_100],
       [
-        typed(1, [begin, select(7)], 'R1'),
-        at(50, crash('R1')),
-        at(60, restore('R1')),
+        typed(1, [begin, selectOrders(7)], 'R1'),
+        actAt(50, crash('R1')),
+        actAt(60, restore('R1')),
         typed(800, [commit], 'R1'),
-        typed(1_000, [select(7)]),
+        typed(1_000, [selectOrders(7)]),
       ],
     );
     expect(replies).toMatchObject([LOST, NO_ROWS]);
@@ -185,9 +199,9 @@ describe('a transaction stays on the instance where it began', () => {
 });
 
 it('a new connection does not inherit the transaction of one that the client abandoned', () => {
-  const trial = new TestCluster(quiet({ detection: FAST_DETECTION }), [
+  const trial = new TestCluster(idleConfig({ detection: FAST_DETECTION }), [
     typed(1, [begin, insert([7, 'tea'])]),
-  ]).to(50);
+  ]).runTo(50);
   const query = { type: 'QUERY', session: 101, begins: true, statement: commit, text: '' } as const;
   const delivery = {
     type: 'QUERY',
@@ -197,6 +211,6 @@ it('a new connection does not inherit the transaction of one that the client aba
     sentUs: 0,
     random: 0,
   } as const;
-  const [writer] = startHere(trial.writer, delivery);
+  const [writer] = startLocalStatement(trial.writer, delivery);
   expect(sessionOf(writer.db, 101).work?.phase).toMatchObject({ kind: 'undo', whole: true });
 });

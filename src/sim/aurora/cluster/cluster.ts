@@ -3,26 +3,26 @@ import { CATALOG_PAGE, undoPageOf } from '../../database/pages/layout.ts';
 import { emptyPage, type Page } from '../../database/pages/page.ts';
 import { bootstrapVolume, type InitialVolume } from '../../database/volume.ts';
 import type { ActorId } from '../../engine/effect.ts';
-import { type Seats, seatsOf } from '../access/seats.ts';
+import { createGroupRouting, type GroupRouting } from '../access/seats.ts';
 import type { ClusterConfig } from '../settings/config.ts';
-import { comparingIn } from '../settings/instance-settings.ts';
-import type { Upkeep } from '../storage/segment.ts';
-import { firstMembership } from '../volume/membership.ts';
-import { modelFor, slotsOf } from '../volume/quorum-model.ts';
+import { comparisonOptionsFor } from '../settings/instance-settings.ts';
+import type { MaintenanceSettings } from '../storage/segment.ts';
+import { initialMembership } from '../volume/membership.ts';
+import { effectiveQuorumModel, slotsOfModel } from '../volume/quorum-model.ts';
 import type { GroupId } from '../volume/record.ts';
 import {
+  type ActorLocation,
   azOfSlot,
-  CONTROL,
+  CONTROL_PLANE_ID,
   type HostId,
   hostIds,
-  hostOf,
   hostOfSegment,
-  isInstance,
-  type Place,
-  RESTORED,
+  initialHostOf,
+  isInstanceId,
+  OBJECT_STORE_ID,
+  RESTORED_INSTANCE_ID,
   replicaId,
   type SegmentId,
-  STORE,
   segmentId,
   zoneOfHost,
   zoneOfInstance,
@@ -39,14 +39,14 @@ export interface Cluster {
   /** Pages that have content at the start. */
   readonly pages: ReadonlyMap<PageNo, Page>;
   /** A page as it is at the start: the same image for all who ask. */
-  readonly pageAtStart: (no: PageNo) => Page;
+  readonly initialPage: (no: PageNo) => Page;
   /** What caches hold at the start, the most useful pages first. */
-  readonly warm: readonly Page[];
+  readonly warmPages: readonly Page[];
   /** How often segments do what can wait: one value for all. */
-  readonly upkeep: Upkeep;
+  readonly maintenance: MaintenanceSettings;
   /** The database that new connections start in. */
-  readonly firstDatabase: string | null;
-  readonly placeOf: (id: ActorId) => Place;
+  readonly defaultDatabase: string | null;
+  readonly placeOf: (id: ActorId) => ActorLocation;
 }
 
 /** Builds the volume and the map of a cluster. Throws when the volume's statements are refused. */
@@ -55,10 +55,10 @@ export function buildCluster(config: ClusterConfig): Cluster {
   const boot: InitialVolume = bootstrapVolume(
     volume,
     { groups, pagesPerGroup },
-    comparingIn(config.engine),
+    comparisonOptionsFor(config.engine),
   );
   const pages = new Map(boot.pages.map((page) => [page.no, page]));
-  const pageAtStart = startingFrom(pages);
+  const initialPage = createInitialPageLookup(pages);
   return {
     config,
     hosts: hostIds(config.hostsPerZone),
@@ -66,24 +66,24 @@ export function buildCluster(config: ClusterConfig): Cluster {
     firstLsn: boot.nextLsn - 1,
     nextTxn: boot.nextTxn,
     pages,
-    pageAtStart,
-    warm: warmPages(config, boot.pages, pageAtStart),
-    upkeep: {
+    initialPage,
+    warmPages: selectWarmPages(config, boot.pages, initialPage),
+    maintenance: {
       engine: config.engine,
       backupEveryUs: config.backupEveryUs,
       scrubEveryUs: config.scrubEveryUs,
       repairRoundUs: config.repairRoundUs,
     },
-    firstDatabase: volume.databases[0]?.name ?? null,
-    placeOf: memoised(config),
+    defaultDatabase: volume.databases[0]?.name ?? null,
+    placeOf: createPlaceLookup(config),
   };
 }
 
 /** The catalogue, inner pages of trees and the undo pages in use; then leaves. */
-function warmPages(
+function selectWarmPages(
   config: ClusterConfig,
   pages: readonly Page[],
-  pageAtStart: Cluster['pageAtStart'],
+  pageAtStart: Cluster['initialPage'],
 ): readonly Page[] {
   const inner = pages.filter(({ body }) => body.kind === 'branch');
   const leaves = pages.filter(({ body }) => body.kind === 'leaf');
@@ -94,7 +94,7 @@ function warmPages(
 }
 
 /** Pages that were never written are made when first asked for: a volume may have very many. */
-function startingFrom(written: ReadonlyMap<PageNo, Page>): (no: PageNo) => Page {
+function createInitialPageLookup(written: ReadonlyMap<PageNo, Page>): (no: PageNo) => Page {
   const pages = new Map(written);
   return (no) => {
     let page = pages.get(no);
@@ -106,56 +106,61 @@ function startingFrom(written: ReadonlyMap<PageNo, Page>): (no: PageNo) => Page 
   };
 }
 
-function memoised(config: ClusterConfig): (id: ActorId) => Place {
-  const cache = new Map<ActorId, Place>();
+function createPlaceLookup(config: ClusterConfig): (id: ActorId) => ActorLocation {
+  const cache = new Map<ActorId, ActorLocation>();
   return (id) => {
     let place = cache.get(id);
     if (place === undefined) {
-      place = placeFor(config, id);
+      place = computePlace(config, id);
       cache.set(id, place);
     }
     return place;
   };
 }
 
-function placeFor({ hostsPerZone }: ClusterConfig, id: ActorId): Place {
+function computePlace({ hostsPerZone }: ClusterConfig, id: ActorId): ActorLocation {
   if (isSegment(id)) {
     const host = hostOfSegment(hostsPerZone, id);
     return { host, zone: zoneOfHost(host), role: 'segment' };
   }
-  if (isInstance(id)) return { host: id, zone: zoneOfInstance(id), role: 'instance' };
+  if (isInstanceId(id)) return { host: id, zone: zoneOfInstance(id), role: 'instance' };
   if (isService(id)) return { host: id, zone: '', role: 'service' };
   if (/^[ABC]\d/.test(id)) return { host: id, zone: id.charAt(0), role: 'storage node' };
   return { host: id, zone: '', role: 'client' };
 }
 
 /** Services of the region, in no zone in particular: the control plane, the object store, a restored volume. */
-const isService = (id: ActorId): boolean => id === CONTROL || id === STORE || id === RESTORED;
+const isService = (id: ActorId): boolean =>
+  id === CONTROL_PLANE_ID || id === OBJECT_STORE_ID || id === RESTORED_INSTANCE_ID;
 
 /** Whether an actor is a segment, by its name alone. */
 export const isSegment = (id: ActorId): id is SegmentId => id.includes('/');
 
 /** Who keeps a group at the start, as an instance sees them. */
-export const firstSeats = (
+export const initialGroupRouting = (
   { config }: Pick<Cluster, 'config'>,
   group: GroupId,
   instance: ActorId,
-): Seats => seatsOf(firstMembership(config, group), instance, config.hostsPerZone);
+): GroupRouting =>
+  createGroupRouting(initialMembership(config, group), instance, config.hostsPerZone);
 
 /** Every page of a group as it is at the start, free ones included. */
-export function pagesOfGroup({ config, pageAtStart }: Cluster, group: GroupId): readonly Page[] {
+export function initialPagesOfGroup(
+  { config, initialPage }: Cluster,
+  group: GroupId,
+): readonly Page[] {
   const first = group * config.pagesPerGroup;
-  return Array.from({ length: config.pagesPerGroup }, (_, i) => pageAtStart(first + i));
+  return Array.from({ length: config.pagesPerGroup }, (_, i) => initialPage(first + i));
 }
 
 /** Segments that a host carries at the start. */
-export function segmentsOn({ config }: Cluster, host: HostId): readonly SegmentId[] {
-  const out: SegmentId[] = [];
+export function initialSegmentsOnHost({ config }: Cluster, host: HostId): readonly SegmentId[] {
+  const segments: SegmentId[] = [];
   const zone = zoneOfHost(host);
-  const slots = slotsOf(modelFor(config.quorumModel, config.mutations));
+  const slots = slotsOfModel(effectiveQuorumModel(config.quorumModel, config.mutations));
   for (let group = 0; group < config.groups; group++)
     for (const slot of slots)
-      if (azOfSlot(slot) === zone && hostOf(config.hostsPerZone, group, slot) === host)
-        out.push(segmentId(group, slot));
-  return out;
+      if (azOfSlot(slot) === zone && initialHostOf(config.hostsPerZone, group, slot) === host)
+        segments.push(segmentId(group, slot));
+  return segments;
 }

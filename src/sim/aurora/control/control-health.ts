@@ -13,63 +13,74 @@ import {
 } from '../../engine/effect.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
-import { playsBy } from '../settings/engine-version.ts';
-import { CONTROL, type HostId, hostOfSegment, type SegmentId } from '../volume/topology.ts';
-import { type Control, isZoneAvailableFor } from './control-state.ts';
-import { want } from './control-suspects.ts';
-import { membershipsIn, workIn } from './control-work.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
+import {
+  CONTROL_PLANE_ID,
+  type HostId,
+  hostOfSegment,
+  type SegmentId,
+} from '../volume/topology.ts';
+import { type ControlPlaneState, isZoneAvailableFor } from './control-state.ts';
+import { requestReplacements } from './control-suspects.ts';
+import { currentMemberships, findRepairWork } from './control-work.ts';
 
 /** A node is asked this many times before it is suspected, so that one lost message does not start a repair. */
-const ATTEMPTS = 5;
+const HEALTH_CHECK_ATTEMPTS = 5;
 
-function lacksWriter(control: Control): boolean {
+function lacksWriter(control: ControlPlaneState): boolean {
   const { failover, volumeEpoch, endpointEpoch, writer } = control;
   const isFailingOver = failover !== null && failover.phase !== 'reconnecting';
   return isFailingOver || volumeEpoch !== endpointEpoch || !isZoneAvailableFor(control, writer);
 }
 
 /** Members that are not being replaced already. */
-const unsuspectedMembers = ({ repair }: Control): readonly SegmentId[] =>
-  membershipsIn(repair).flatMap(({ group, places }) => {
-    const replacements = workIn(repair, group)?.replacements ?? [];
+const unsuspectedMembers = ({ repair }: ControlPlaneState): readonly SegmentId[] =>
+  currentMemberships(repair).flatMap(({ group, places }) => {
+    const replacements = findRepairWork(repair, group)?.replacements ?? [];
     return places
       .map(({ member }) => member)
       .filter((id) => !replacements.some(({ segment }) => segment === id));
   });
 
-const hostOf = ({ repair }: Control, segment: SegmentId): HostId =>
+const hostOf = ({ repair }: ControlPlaneState, segment: SegmentId): HostId =>
   hostOfSegment(repair.settings.hostsPerZone, segment);
 
 /** Adds the start of health checks to a rule's outcome, if they are needed and not running. */
-export function withHealthChecks([control, effects]: RuleResult<Control>): RuleResult<Control> {
+export function withHealthChecks([
+  control,
+  effects,
+]: RuleResult<ControlPlaneState>): RuleResult<ControlPlaneState> {
   const isDue =
     control.healthCheck === null &&
     control.detection.on &&
-    playsBy(control.repair.settings.engine, 'repair needs no writer') &&
+    engineHasRule(control.repair.settings.engine, 'repair needs no writer') &&
     lacksWriter(control);
   if (!isDue) return [control, effects];
-  const [next, checkEffects] = beginCheck(control);
+  const [next, checkEffects] = startHealthCheck(control);
   return [next, [...effects, ...checkEffects]];
 }
 
-function beginCheck(control: Control): RuleResult<Control> {
+function startHealthCheck(control: ControlPlaneState): RuleResult<ControlPlaneState> {
   const hosts = new Set(unsuspectedMembers(control).map((id) => hostOf(control, id)));
   return sendHealthChecks(control, [...hosts], 1);
 }
 
 function sendHealthChecks(
-  control: Control,
+  control: ControlPlaneState,
   silent: readonly HostId[],
   attempt: number,
-): RuleResult<Control> {
-  const intervalUs: Micros = Math.ceil(control.detection.segmentUs / ATTEMPTS);
+): RuleResult<ControlPlaneState> {
+  const intervalUs: Micros = Math.ceil(control.detection.segmentUs / HEALTH_CHECK_ATTEMPTS);
   const effects: Effect[] = silent.map((host) => send(host, signal('HEALTH_CHECK')));
   effects.push(arm('health check', intervalUs, signal('HEALTH_CHECK_DUE')));
   return [{ ...control, healthCheck: { silent, attempt } }, effects];
 }
 
 /** A storage node has replied. */
-export function healthy(control: Control, { from }: Delivery): RuleResult<Control> {
+export function onHealthCheckReply(
+  control: ControlPlaneState,
+  { from }: Delivery,
+): RuleResult<ControlPlaneState> {
   const check = control.healthCheck;
   if (check === null) return [control, NO_EFFECTS];
   const silent = check.silent.filter((host) => host !== from);
@@ -77,13 +88,16 @@ export function healthy(control: Control, { from }: Delivery): RuleResult<Contro
 }
 
 /** Asks the silent nodes again. After the last attempt, their segments are replaced and the next check begins. */
-export function healthCheckDue(control: Control): RuleResult<Control> {
+export function onHealthCheckDue(control: ControlPlaneState): RuleResult<ControlPlaneState> {
   const check = control.healthCheck;
   if (check === null || !lacksWriter(control))
     return [{ ...control, healthCheck: null }, NO_EFFECTS];
-  if (check.attempt < ATTEMPTS) return sendHealthChecks(control, check.silent, check.attempt + 1);
+  if (check.attempt < HEALTH_CHECK_ATTEMPTS)
+    return sendHealthChecks(control, check.silent, check.attempt + 1);
   const segments = unsuspectedMembers(control).filter((id) =>
     check.silent.includes(hostOf(control, id)),
   );
-  return withHealthChecks(want({ ...control, healthCheck: null }, segments, 'suspected', CONTROL));
+  return withHealthChecks(
+    requestReplacements({ ...control, healthCheck: null }, segments, 'suspected', CONTROL_PLANE_ID),
+  );
 }

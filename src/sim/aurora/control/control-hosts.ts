@@ -1,5 +1,5 @@
 import { type Membership, membersOf } from '../volume/membership.ts';
-import { turnOf } from '../volume/placement.ts';
+import { hostPlacementRank } from '../volume/placement.ts';
 import type { GroupId } from '../volume/record.ts';
 import {
   azOfSlot,
@@ -10,31 +10,37 @@ import {
   type Slot,
   zoneOfHost,
 } from '../volume/topology.ts';
-import { membershipsIn, type PendingReplacement, type Repair, workIn } from './control-work.ts';
+import {
+  currentMemberships,
+  findRepairWork,
+  type PendingReplacement,
+  type RepairState,
+} from './control-work.ts';
 
 /**
  * The host that is to carry a place of a group, an old one's or a new one's: in the zone of the place, none
  * that carries or was promised another member of the group, rather none whose own segments are suspected,
- * and of these the best (see `bestOf`), promises counted (protocol choice). Null when the zone has none.
+ * and of these the best (see `pickBestHost`), promises counted (protocol choice). Null when the zone has none.
  */
-export function hostFor(
-  repair: Repair,
+export function chooseHostForSlot(
+  repair: RepairState,
   membership: Membership,
   { slot, tried }: Pick<PendingReplacement, 'slot' | 'tried'>,
 ): HostId | null {
   const { group } = membership;
-  const others = workIn(repair, group)?.replacements.filter((each) => each.slot !== slot) ?? [];
-  const promised = others.flatMap(({ candidate }) => candidate ?? []);
-  const open = openHosts(repair, slot, [...membersOf(membership), ...promised]);
+  const others =
+    findRepairWork(repair, group)?.replacements.filter((each) => each.slot !== slot) ?? [];
+  const pending = others.flatMap(({ candidate }) => candidate ?? []);
+  const eligible = eligibleHosts(repair, slot, [...membersOf(membership), ...pending]);
   const suspected = suspectedHosts(repair);
-  const well = open.filter((host) => !suspected.has(host));
-  const loads = loadsOf(repair, [...segmentsOf(repair), ...promisedSegments(repair)]);
-  return bestOf(repair, group, well.length > 0 ? well : open, tried, loads);
+  const healthy = eligible.filter((host) => !suspected.has(host));
+  const loads = countSegmentsPerHost(repair, [...allSegments(repair), ...pendingSegments(repair)]);
+  return pickBestHost(repair, group, healthy.length > 0 ? healthy : eligible, tried, loads);
 }
 
 /** Hosts in the zone of a place that carry none of these segments. */
-function openHosts(
-  { settings: { hostsPerZone } }: Repair,
+function eligibleHosts(
+  { settings: { hostsPerZone } }: RepairState,
   slot: Slot,
   segments: readonly SegmentId[],
 ): readonly HostId[] {
@@ -48,8 +54,8 @@ function openHosts(
  * Of these hosts one that was asked least often and has not answered, of these the one with the fewest
  * segments; of several the one whose turn it is.
  */
-function bestOf(
-  { settings: { hostsPerZone } }: Repair,
+function pickBestHost(
+  { settings: { hostsPerZone } }: RepairState,
   group: GroupId,
   hosts: readonly HostId[],
   tried: readonly HostId[],
@@ -57,7 +63,8 @@ function bestOf(
 ): HostId | null {
   const tries = (host: HostId): number => tried.filter((each) => each === host).length;
   const load = (host: HostId): number => loads.get(host) ?? 0;
-  const turn = (host: HostId): number => turnOf(hostsPerZone, group, Number(host.slice(1)) - 1);
+  const turn = (host: HostId): number =>
+    hostPlacementRank(hostsPerZone, group, Number(host.slice(1)) - 1);
   const [best] = hosts.toSorted(
     (a, b) => tries(a) - tries(b) || load(a) - load(b) || turn(a) - turn(b),
   );
@@ -65,8 +72,8 @@ function bestOf(
 }
 
 /** How many of these segments each host has. */
-function loadsOf(
-  { settings }: Repair,
+function countSegmentsPerHost(
+  { settings }: RepairState,
   segments: readonly SegmentId[],
 ): ReadonlyMap<HostId, number> {
   const loads = new Map<HostId, number>();
@@ -78,21 +85,21 @@ function loadsOf(
 }
 
 /** Every segment of the volume, by the memberships of the present. */
-const segmentsOf = (repair: Repair): readonly SegmentId[] =>
-  membershipsIn(repair).flatMap(membersOf);
+const allSegments = (repair: RepairState): readonly SegmentId[] =>
+  currentMemberships(repair).flatMap(membersOf);
 
 /** Segments that hosts were asked to carry and that no membership has yet. */
-const promisedSegments = ({ works }: Repair): readonly SegmentId[] =>
-  works.flatMap(({ replacements }) =>
+const pendingSegments = ({ groupWork }: RepairState): readonly SegmentId[] =>
+  groupWork.flatMap(({ replacements }) =>
     replacements.flatMap(({ candidate, added }) =>
       candidate === null || added ? [] : [candidate],
     ),
   );
 
 /** Hosts of which some segment is suspected: nothing new goes there. */
-function suspectedHosts({ works, settings }: Repair): ReadonlySet<HostId> {
+function suspectedHosts({ groupWork, settings }: RepairState): ReadonlySet<HostId> {
   const hosts = new Set<HostId>();
-  for (const { replacements } of works)
+  for (const { replacements } of groupWork)
     for (const { segment, reason, isResponding } of replacements)
       if (reason === 'suspected' && !isResponding)
         hosts.add(hostOfSegment(settings.hostsPerZone, segment));
@@ -100,5 +107,5 @@ function suspectedHosts({ works, settings }: Repair): ReadonlySet<HostId> {
 }
 
 /** Segments on a host, by the memberships of the present. */
-export const segmentsAt = (repair: Repair, host: HostId): readonly SegmentId[] =>
-  segmentsOf(repair).filter((id) => hostOfSegment(repair.settings.hostsPerZone, id) === host);
+export const currentSegmentsOnHost = (repair: RepairState, host: HostId): readonly SegmentId[] =>
+  allSegments(repair).filter((id) => hostOfSegment(repair.settings.hostsPerZone, id) === host);

@@ -5,42 +5,48 @@ import {
   type RuleResult,
   send,
 } from '../../engine/effect.ts';
-import type { AddInstance, Launch, ZoneStatus } from '../messages/recovery-messages.ts';
+import type {
+  AddInstanceRequest,
+  LaunchInstanceMessage,
+  ZoneStatusMessage,
+} from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
-import { nextReplicaId, WRITER } from '../volume/topology.ts';
-import { elect, launchUsOf } from './control-failover.ts';
-import { type Control, isZoneAvailableFor } from './control-state.ts';
+import { INITIAL_WRITER_ID, nextReplicaId } from '../volume/topology.ts';
+import { electFailoverTarget, instanceLaunchTimeUs } from './control-failover.ts';
+import { type ControlPlaneState, isZoneAvailableFor } from './control-state.ts';
 
 /** Creates a replica. If a failover is waiting for an instance, the new one becomes its target. */
-export function addInstance(
-  control: Control,
-  { message, atUs }: Delivery<AddInstance>,
-): RuleResult<Control> {
+export function onAddInstance(
+  control: ControlPlaneState,
+  { message, atUs }: Delivery<AddInstanceRequest>,
+): RuleResult<ControlPlaneState> {
   const { az } = message;
   const instance = nextReplicaId(control.instances, az);
   if (instance === null || control.unavailableZones.includes(az)) {
     const reason = instance === null ? 'limit' : 'zone-down';
     return [control, [note({ type: 'instance-not-started', az, reason })]];
   }
-  const order: Launch = { type: 'LAUNCH', launchUs: launchUsOf(control) };
-  const next: Control = {
+  const order: LaunchInstanceMessage = { type: 'LAUNCH', launchUs: instanceLaunchTimeUs(control) };
+  const next: ControlPlaneState = {
     ...control,
     instances: [...control.instances, instance],
     lastHeartbeatUs: [...control.lastHeartbeatUs, atUs],
     launches: [...control.launches, { instance, readyUs: atUs + order.launchUs }],
   };
   const effects: Effect[] = [send(instance, order)];
-  return next.failover?.isBlocked ? elect(next, next.failover, atUs, effects) : [next, effects];
+  return next.failover?.isBlocked
+    ? electFailoverTarget(next, next.failover, atUs, effects)
+    : [next, effects];
 }
 
 /** An Availability Zone has failed or returned. */
-export function zoneStatus(
-  control: Control,
-  { message, atUs }: Delivery<ZoneStatus>,
-): RuleResult<Control> {
-  const next: Control = { ...control, unavailableZones: message.unavailable };
+export function onZoneStatus(
+  control: ControlPlaneState,
+  { message, atUs }: Delivery<ZoneStatusMessage>,
+): RuleResult<ControlPlaneState> {
+  const next: ControlPlaneState = { ...control, unavailableZones: message.unavailable };
   const { failover, detection, instances, lastHeartbeatUs } = next;
-  if (!failover?.isBlocked || !detection.on || !isZoneAvailableFor(next, WRITER))
+  if (!failover?.isBlocked || !detection.on || !isZoneAvailableFor(next, INITIAL_WRITER_ID))
     return [next, NO_EFFECTS];
   // The old writer probably returns with its zone, and is ready long before a new instance would be.
   return [

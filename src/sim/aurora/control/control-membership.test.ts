@@ -1,26 +1,26 @@
 import { describe, expect, it } from 'vitest';
 import {
-  at,
-  config,
-  quiet,
+  actAt,
+  idleConfig,
   TestCluster,
   type TimestampedNote,
+  testConfig,
 } from '../integration/trial.testkit.ts';
-import type { GossipFill } from '../messages/messages.ts';
-import { receiveFillToCatchUp } from '../storage/segment-gossip.ts';
-import { controlIn } from '../view/view-actors.ts';
+import type { GossipFillMessage } from '../messages/messages.ts';
+import { onCatchUpGossipFill } from '../storage/segment-gossip.ts';
+import { getControlPlane } from '../view/view-actors.ts';
 import type { SegmentId } from '../volume/topology.ts';
-import { joined } from './control-membership.ts';
+import { onMemberJoined } from './control-membership.ts';
 
 const isCatchingUp = ({ state }: TimestampedNote<'segment-state'>): boolean =>
   state === 'catching up';
 
 describe('a word that a new member has begun, which comes a second time', () => {
-  const order = at(20, { op: 'replace', target: '0/f', reason: 'hot' });
-  const trial = new TestCluster(config({ copyMbps: 800_000 }), [order]).to(2_000);
-  const control = controlIn(trial.kernel).context;
+  const order = actAt(20, { op: 'replace', target: '0/f', reason: 'hot' });
+  const trial = new TestCluster(testConfig({ copyMbps: 800_000 }), [order]).runTo(2_000);
+  const control = getControlPlane(trial.kernel).context;
   const again = (segment: SegmentId) =>
-    joined(control, {
+    onMemberJoined(control, {
       message: { type: 'JOINED', segment, group: 0 },
       type: 'JOINED',
       from: segment,
@@ -50,10 +50,10 @@ describe('a writer that was started in the place of another', () => {
       segmentUs: 1_000_000,
       endpointUs: 10_000,
     };
-    const trial = new TestCluster(quiet({ replicas: 0, copyMbps: 1_600_000, detection }), [
-      at(10, { op: 'crash', target: 'W' }),
-      at(600, { op: 'replace', target: '0/f', reason: 'hot' }),
-    ]).to(2_000);
+    const trial = new TestCluster(idleConfig({ replicas: 0, copyMbps: 1_600_000, detection }), [
+      actAt(10, { op: 'crash', target: 'W' }),
+      actAt(600, { op: 'replace', target: '0/f', reason: 'hot' }),
+    ]).runTo(2_000);
     expect(trial.notesOf('volume-opened').map(({ instance }) => instance)).toEqual(['W2']);
     const adopted = trial.notesOf('membership-adopted').filter(({ actor }) => actor === 'W2');
     expect(adopted.map(({ epoch }) => epoch)).toEqual([2, 3]);
@@ -63,12 +63,12 @@ describe('a writer that was started in the place of another', () => {
 
 describe('two new members that ask each other what they missed', () => {
   it('do not take the other, who has nothing either, for somebody who knows', () => {
-    const trial = new TestCluster(quiet({ segmentBytes: 1_000_000 }), [
-      at(20, { op: 'replace', target: '0/f', reason: 'hot' }),
-      at(20, { op: 'replace', target: '0/d', reason: 'hot' }),
+    const trial = new TestCluster(idleConfig({ segmentBytes: 1_000_000 }), [
+      actAt(20, { op: 'replace', target: '0/f', reason: 'hot' }),
+      actAt(20, { op: 'replace', target: '0/d', reason: 'hot' }),
     ]);
     const both = (): boolean => trial.notesOf('segment-state').filter(isCatchingUp).length === 2;
-    expect(trial.until(both, 2)).toBe(true);
+    expect(trial.runUntil(both, 2)).toBe(true);
     const [one, other] = trial.notesOf('segment-state').filter(isCatchingUp);
     const asking = trial.segment(one!.segment);
     const { epochs, ranges, scl } = trial.segment(other!.segment);
@@ -82,9 +82,9 @@ describe('two new members that ask each other what they missed', () => {
       records: [],
       blocks: null,
     };
-    const said = (upTo: number) => ({ ...common, scl: upTo }) as GossipFill;
-    const types = (fill: GossipFill): readonly string[] =>
-      receiveFillToCatchUp(asking, { ...hand, message: fill })[1].map((each) =>
+    const said = (upTo: number) => ({ ...common, scl: upTo }) as GossipFillMessage;
+    const types = (fill: GossipFillMessage): readonly string[] =>
+      onCatchUpGossipFill(asking, { ...hand, message: fill })[1].map((each) =>
         each.kind === 'send' ? each.message.type : each.kind,
       );
     const hand = {

@@ -9,14 +9,14 @@ import {
 } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { Patch } from '../messages/messages.ts';
-import type { Patched } from '../messages/messages-membership.ts';
+import type { PatchRequest } from '../messages/messages.ts';
+import type { HostPatchedMessage } from '../messages/messages-membership.ts';
 import { note } from '../notes/note.ts';
 import { AZS, hostIds, zoneOfHost } from '../volume/topology.ts';
-import type { Control } from './control-state.ts';
+import type { ControlPlaneState } from './control-state.ts';
 
 /** How long the control plane waits before it looks again whether a host can be taken down. */
-const PATCH_AGAIN_US = 500_000;
+const PATCH_RETRY_US = 500_000;
 /** A host that is not back after so long is left to the repair of its segments. */
 const PATCH_TIMEOUT_US = 5_000_000;
 
@@ -24,39 +24,42 @@ const PATCH_TIMEOUT_US = 5_000_000;
  * A host, a zone or the whole fleet is patched: one host after the other, one zone after the other, so
  * that never more than one member of a group is away (SIGMOD'17 §2.3). Nothing is replaced: it comes back.
  */
-export function patch(control: Control, { message, atUs }: Delivery<Patch>): RuleResult<Control> {
+export function onPatchRequest(
+  control: ControlPlaneState,
+  { message, atUs }: Delivery<PatchRequest>,
+): RuleResult<ControlPlaneState> {
   const { repair } = control;
   const { target } = message;
   const all = hostIds(repair.settings.hostsPerZone);
-  const meant = all.filter((host) => host === target || zoneOfHost(host) === target);
+  const targeted = all.filter((host) => host === target || zoneOfHost(host) === target);
   const existing = repair.patching;
   const queued = existing === null ? [] : [...existing.queue, existing.current];
-  const fresh = meant.filter((host) => !queued.includes(host));
-  if (fresh.length === 0) return [control, NO_EFFECTS];
-  const inOrder = (az: string) => fresh.filter((host) => zoneOfHost(host) === az);
-  const queue = [...(existing?.queue ?? []), ...AZS.flatMap(inOrder)];
+  const unqueued = targeted.filter((host) => !queued.includes(host));
+  if (unqueued.length === 0) return [control, NO_EFFECTS];
+  const hostsInZone = (az: string) => unqueued.filter((host) => zoneOfHost(host) === az);
+  const queue = [...(existing?.queue ?? []), ...AZS.flatMap(hostsInZone)];
   const patching = {
     queue,
     current: existing?.current ?? null,
     sinceUs: existing?.sinceUs ?? atUs,
   };
   const next = { ...control, repair: { ...repair, patching } };
-  return existing === null ? nextHost(next, atUs) : [next, NO_EFFECTS];
+  return existing === null ? patchNextHost(next, atUs) : [next, NO_EFFECTS];
 }
 
 /** The next host of the queue goes down, once every group is whole. */
-function nextHost(
-  control: Control,
+function patchNextHost(
+  control: ControlPlaneState,
   atUs: Micros,
   effects: readonly Effect[] = [],
-): RuleResult<Control> {
+): RuleResult<ControlPlaneState> {
   const { repair } = control;
-  const { patching, works } = repair;
+  const { patching, groupWork } = repair;
   const host = patching?.queue[0];
   if (patching === null || host === undefined)
     return [{ ...control, repair: { ...repair, patching: null } }, effects];
-  if (works.length > 0)
-    return [control, [...effects, arm('patch', PATCH_AGAIN_US, signal('PATCH_NEXT'))]];
+  if (groupWork.length > 0)
+    return [control, [...effects, arm('patch', PATCH_RETRY_US, signal('PATCH_NEXT'))]];
   const queue = patching.queue.slice(1);
   const next = {
     ...control,
@@ -74,26 +77,26 @@ function nextHost(
 }
 
 /** Another look: nothing was free, or the host that was taken down has not come back. */
-export const patchNext = (
-  control: Control,
+export const onPatchTimer = (
+  control: ControlPlaneState,
   { atUs }: Delivery<Signal<'PATCH_NEXT'>>,
-): RuleResult<Control> => nextHost(freed(control), atUs);
+): RuleResult<ControlPlaneState> => patchNextHost(clearCurrentHost(control), atUs);
 
 /** A host is back and its segments are complete: the next one's turn. */
-export function patched(
-  control: Control,
-  { message, atUs }: Delivery<Patched>,
-): RuleResult<Control> {
+export function onHostPatched(
+  control: ControlPlaneState,
+  { message, atUs }: Delivery<HostPatchedMessage>,
+): RuleResult<ControlPlaneState> {
   const { patching } = control.repair;
   if (patching === null || patching.current !== message.host) return [control, NO_EFFECTS];
   const { host } = message;
-  const left = patching.queue.length;
+  const remaining = patching.queue.length;
   const tookUs = atUs - patching.sinceUs;
-  const done = note({ type: 'patch', host, state: 'done', left, tookUs });
-  return nextHost(freed(control), atUs, [disarm('patch'), done]);
+  const done = note({ type: 'patch', host, state: 'done', left: remaining, tookUs });
+  return patchNextHost(clearCurrentHost(control), atUs, [disarm('patch'), done]);
 }
 
-function freed(control: Control): Control {
+function clearCurrentHost(control: ControlPlaneState): ControlPlaneState {
   const { repair } = control;
   const { patching } = repair;
   if (patching === null) return control;

@@ -1,21 +1,25 @@
 import { type Delivery, type Effect, NO_EFFECTS, type RuleResult } from '../../engine/effect.ts';
-import type { ExtendedLoss } from '../messages/messages.ts';
+import type { ExtendedZoneLossMessage } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
-import type { Reform } from '../volume/membership.ts';
-import { type ModelName, modelFor, slotsOf } from '../volume/quorum-model.ts';
+import type { QuorumChange } from '../volume/membership.ts';
+import {
+  type EffectiveQuorumModel,
+  effectiveQuorumModel,
+  slotsOfModel,
+} from '../volume/quorum-model.ts';
 import type { GroupId } from '../volume/record.ts';
 import { type Az, azOfSlot } from '../volume/topology.ts';
-import type { Control } from './control-state.ts';
-import { isComplete } from './control-steps.ts';
+import type { ControlPlaneState } from './control-state.ts';
+import { isReadyForQuorumChange } from './control-steps.ts';
 import {
-  membershipIn,
-  membershipsIn,
-  newWork,
-  type Repair,
-  roundSoon,
-  withWork,
-  workIn,
-  type ZoneReform,
+  currentMembership,
+  currentMemberships,
+  findRepairWork,
+  newRepairWork,
+  type RepairState,
+  scheduleRepairRound,
+  withRepairWork,
+  type ZoneQuorumChange,
 } from './control-work.ts';
 
 /**
@@ -23,88 +27,112 @@ import {
  * first meets both, until its four survivors are complete; then the geometry changes for all of them
  * together (order: protocol choice). Taking the zone back goes the same way. Only a 4/6 volume can.
  */
-export function extendedLoss(
-  control: Control,
-  { message }: Delivery<ExtendedLoss>,
-): RuleResult<Control> {
+export function onExtendedZoneLoss(
+  control: ControlPlaneState,
+  { message }: Delivery<ExtendedZoneLossMessage>,
+): RuleResult<ControlPlaneState> {
   const { az, on } = message;
   const { repair } = control;
   const { quorumModel, mutations } = repair.settings;
-  const isZoneExcluded = repair.reform !== null;
+  const isZoneExcluded = repair.quorumChange !== null;
   if (quorumModel !== '4/6' || isZoneExcluded !== !on) return [control, NO_EFFECTS];
-  if (!on && repair.reform?.az !== az) return [control, NO_EFFECTS];
-  const model = modelFor(quorumModel, mutations);
-  const target: Reform = on ? without(model, az) : { model, away: [] };
-  const reform: ZoneReform = { az, goal: on ? 'given up' : 'taken back', done: false };
-  return [{ ...control, repair: directed(repair, reform, target) }, started(repair.groups)];
+  if (!on && repair.quorumChange?.az !== az) return [control, NO_EFFECTS];
+  const model = effectiveQuorumModel(quorumModel, mutations);
+  const target: QuorumChange = on ? quorumWithoutZone(model, az) : { model, away: [] };
+  const quorumChange: ZoneQuorumChange = { az, goal: on ? 'given up' : 'taken back', done: false };
+  return [
+    { ...control, repair: setTargetQuorum(repair, quorumChange, target) },
+    scheduleAllRounds(repair.groups),
+  ];
 }
 
-const without = (model: ModelName, az: Az): Reform => ({
+const quorumWithoutZone = (model: EffectiveQuorumModel, az: Az): QuorumChange => ({
   model: '3/4',
-  away: slotsOf(model).filter((slot) => azOfSlot(slot) === az),
+  away: slotsOfModel(model).filter((slot) => azOfSlot(slot) === az),
 });
 
 /** A group that is added while a zone is given up goes the same way as all others. */
-export function reformNewGroup(repair: Repair, group: GroupId, effects: Effect[]): Repair {
-  const { reform } = repair;
-  if (reform?.goal !== 'given up') return repair;
-  effects.push(roundSoon(group, 0));
-  const { model } = membershipIn(repair, group);
-  return withWork(repair, { ...newWork(group), reform: without(model, reform.az) });
+export function applyQuorumChangeToNewGroup(
+  repair: RepairState,
+  group: GroupId,
+  effects: Effect[],
+): RepairState {
+  const { quorumChange } = repair;
+  if (quorumChange?.goal !== 'given up') return repair;
+  effects.push(scheduleRepairRound(group, 0));
+  const { model } = currentMembership(repair, group);
+  return withRepairWork(repair, {
+    ...newRepairWork(group),
+    quorumChange: quorumWithoutZone(model, quorumChange.az),
+  });
 }
 
-const started = (groups: number): readonly Effect[] =>
-  Array.from({ length: groups }, (_, group) => roundSoon(group, 0));
+const scheduleAllRounds = (groups: number): readonly Effect[] =>
+  Array.from({ length: groups }, (_, group) => scheduleRepairRound(group, 0));
 
 /** Every group is on its way to a model, or, where it has not left the present one, stays there. */
-function directed(repair: Repair, reform: ZoneReform, target: Reform): Repair {
-  let next: Repair = { ...repair, reform };
+function setTargetQuorum(
+  repair: RepairState,
+  quorumChange: ZoneQuorumChange,
+  target: QuorumChange,
+): RepairState {
+  let next: RepairState = { ...repair, quorumChange };
   for (let group = 0; group < repair.groups; group++) {
-    const work = workIn(next, group) ?? newWork(group);
-    const { model, towards } = membershipIn(next, group);
+    const work = findRepairWork(next, group) ?? newRepairWork(group);
+    const { model, towards } = currentMembership(next, group);
     const stays = towards !== null && model === target.model;
-    next = withWork(next, { ...work, reform: stays ? null : target });
+    next = withRepairWork(next, { ...work, quorumChange: stays ? null : target });
   }
   return next;
 }
 
 /** Once all groups are ready, the geometry changes, and each of them takes its last step. */
-export function reformIfComplete(control: Control, effects: Effect[]): Control {
+export function advanceQuorumChange(
+  control: ControlPlaneState,
+  effects: Effect[],
+): ControlPlaneState {
   const { repair } = control;
-  const { reform } = repair;
-  if (reform === null) return control;
-  if (reform.done) return finished(control, reform);
-  if (!isReady(control)) return control;
+  const { quorumChange } = repair;
+  if (quorumChange === null) return control;
+  if (quorumChange.done) return clearFinishedQuorumChange(control, quorumChange);
+  if (!areAllGroupsReady(control)) return control;
   const geometryEpoch = control.geometryEpoch + 1;
-  const { az, goal } = reform;
+  const { az, goal } = quorumChange;
   effects.push(note({ type: 'geometry', epoch: geometryEpoch, az, state: goal }));
-  effects.push(...repair.works.map(({ group }) => roundSoon(group, 0)));
-  return { ...control, geometryEpoch, repair: { ...repair, reform: { ...reform, done: true } } };
+  effects.push(...repair.groupWork.map(({ group }) => scheduleRepairRound(group, 0)));
+  return {
+    ...control,
+    geometryEpoch,
+    repair: { ...repair, quorumChange: { ...quorumChange, done: true } },
+  };
 }
 
-function isReady(control: Control): boolean {
+function areAllGroupsReady(control: ControlPlaneState): boolean {
   const { repair } = control;
   for (let group = 0; group < repair.groups; group++) {
-    const work = workIn(repair, group);
-    const membership = membershipIn(repair, group);
-    const isUnchanging = work?.reform === null && membership.towards === null;
+    const work = findRepairWork(repair, group);
+    const membership = currentMembership(repair, group);
+    const isUnchanging = work?.quorumChange === null && membership.towards === null;
     if (work === undefined || isUnchanging) {
       if (!hasTargetQuorum(repair, group)) return false;
-    } else if (!isComplete(control, membership, work)) return false;
+    } else if (!isReadyForQuorumChange(control, membership, work)) return false;
   }
   return true;
 }
 
-function hasTargetQuorum(repair: Repair, group: GroupId): boolean {
-  const { away } = membershipIn(repair, group);
-  return away.length > 0 === (repair.reform?.goal === 'given up');
+function hasTargetQuorum(repair: RepairState, group: GroupId): boolean {
+  const { away } = currentMembership(repair, group);
+  return away.length > 0 === (repair.quorumChange?.goal === 'given up');
 }
 
 /** When every group has the zone back, nothing is left to remember of its loss. */
-function finished(control: Control, { goal }: ZoneReform): Control {
+function clearFinishedQuorumChange(
+  control: ControlPlaneState,
+  { goal }: ZoneQuorumChange,
+): ControlPlaneState {
   const { repair } = control;
   const isOver =
     goal === 'taken back' &&
-    membershipsIn(repair).every(({ away, towards }) => away.length === 0 && towards === null);
-  return isOver ? { ...control, repair: { ...repair, reform: null } } : control;
+    currentMemberships(repair).every(({ away, towards }) => away.length === 0 && towards === null);
+  return isOver ? { ...control, repair: { ...repair, quorumChange: null } } : control;
 }

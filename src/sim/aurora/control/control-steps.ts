@@ -2,38 +2,38 @@ import type { Lsn } from '../../database/ids.ts';
 import type { Effect } from '../../engine/effect.ts';
 import { note } from '../notes/note.ts';
 import type { MembershipStep } from '../notes/notes-membership.ts';
-import { playsBy } from '../settings/engine-version.ts';
-import { mutated } from '../settings/mutations.ts';
-import { type Membership, readSet, writeSet } from '../volume/membership.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
+import { hasMutation } from '../settings/mutations.ts';
+import { type Membership, readQuorumOf, writeQuorumOf } from '../volume/membership.ts';
 import {
-  added,
-  backwards,
-  filled,
-  forwards,
-  reformed,
-  reforming,
-  unreformed,
+  beginQuorumChange,
+  beginReplacement,
+  cancelQuorumChange,
+  cancelReplacement,
+  completeQuorumChange,
+  completeReplacement,
+  setHydrationProgress,
 } from '../volume/membership-steps.ts';
-import { quorumPoint, satisfies } from '../volume/quorum.ts';
+import { highestQuorumLsn, satisfiesQuorum } from '../volume/quorum.ts';
 import type { GroupId } from '../volume/record.ts';
 import type { SegmentId } from '../volume/topology.ts';
-import { lettered, quorumText } from '../volume/view-quorum.ts';
-import type { Control } from './control-state.ts';
+import { formatQuorum, toMemberLetters } from '../volume/view-quorum.ts';
+import type { ControlPlaneState } from './control-state.ts';
 import {
-  type GroupWork,
-  membershipIn,
+  currentMembership,
+  type GroupRepairWork,
   type PendingReplacement,
   REPAIR_TIMEOUT_ROUNDS,
-  replaced,
+  updatePendingReplacements,
 } from './control-work.ts';
 
 /** Changes of one group that go on together: expressions double with each (protocol choice). */
 const MAX_CONCURRENT_REPLACEMENTS = 2;
 
 /** What the control plane does next in a group. */
-interface Step {
+interface ChangeStep {
   readonly membership: Membership;
-  readonly work: GroupWork;
+  readonly work: GroupRepairWork;
   readonly noteEffect: Effect | null;
 }
 
@@ -43,13 +43,14 @@ interface Step {
  * Where so many members are gone that no write quorum is left, a read quorum is enough after a while: it
  * meets every write quorum too, and without it nothing could be repaired (SIGMOD'17 §2.1).
  */
-export function recordedBy(
+export function checkEpochRecorded(
   membership: Membership,
-  { reports, rounds }: GroupWork,
+  { reports, rounds }: GroupRepairWork,
 ): { readonly recorded: boolean; readonly settled: boolean } {
-  const has = (id: SegmentId): boolean => reports.some(({ segment }) => segment === id);
-  const settled = satisfies(writeSet(membership), has);
-  const fenced = rounds >= REPAIR_TIMEOUT_ROUNDS && satisfies(readSet(membership), has);
+  const hasReported = (id: SegmentId): boolean => reports.some(({ segment }) => segment === id);
+  const settled = satisfiesQuorum(writeQuorumOf(membership), hasReported);
+  const fenced =
+    rounds >= REPAIR_TIMEOUT_ROUNDS && satisfiesQuorum(readQuorumOf(membership), hasReported);
   return { recorded: settled || fenced, settled };
 }
 
@@ -58,80 +59,104 @@ export function recordedBy(
  * they refused everything older: whoever said nothing may have anything. Where single records count, what
  * lies beyond a gap counts too. Infinite while too few have been heard.
  */
-function maxDurableLsn({ repair }: Control, membership: Membership, { reports }: GroupWork): Lsn {
-  const counts = repair.settings.pgclRule === 'scl' ? 'scl' : 'highest';
-  const heldBy = (id: SegmentId): Lsn =>
-    reports.find(({ segment }) => segment === id)?.[counts] ?? Number.POSITIVE_INFINITY;
-  return quorumPoint(writeSet(membership), heldBy);
+function maxDurableLsn(
+  { repair }: ControlPlaneState,
+  membership: Membership,
+  { reports }: GroupRepairWork,
+): Lsn {
+  const lsnField = repair.settings.pgclRule === 'scl' ? 'scl' : 'highest';
+  const reportedLsn = (id: SegmentId): Lsn =>
+    reports.find(({ segment }) => segment === id)?.[lsnField] ?? Number.POSITIVE_INFINITY;
+  return highestQuorumLsn(writeQuorumOf(membership), reportedLsn);
 }
 
 /**
  * An LSN of a group, or where recoveries that annulled it since let the group end: nobody will ever be
  * complete to more.
  */
-function surviving({ ranges, ends, settings }: Control, group: GroupId, lsn: Lsn): Lsn {
-  const endOf = (recovery: number): Lsn => ends[recovery]?.[group] ?? settings.firstLsn;
+function lsnAfterTruncations(
+  { ranges, groupTails, settings }: ControlPlaneState,
+  group: GroupId,
+  lsn: Lsn,
+): Lsn {
+  const endOf = (recovery: number): Lsn => groupTails[recovery]?.[group] ?? settings.firstLsn;
   return ranges.reduce(
-    (left, { above, upTo }, i) => (left > above && left <= upTo ? endOf(i) : left),
+    (current, { above, upTo }, i) => (current > above && current <= upTo ? endOf(i) : current),
     lsn,
   );
 }
 
 /** Whoever is complete to here holds everything of the group that can be durable. */
-const neededOf = (control: Control, membership: Membership, work: GroupWork): Lsn =>
-  surviving(control, work.group, Math.max(work.bound, maxDurableLsn(control, membership, work)));
+const requiredLsn = (
+  control: ControlPlaneState,
+  membership: Membership,
+  work: GroupRepairWork,
+): Lsn =>
+  lsnAfterTruncations(
+    control,
+    work.group,
+    Math.max(work.durableBound, maxDurableLsn(control, membership, work)),
+  );
 
 /** The next step in a group, or null while there is nothing to do but wait. */
-export function nextStep(control: Control, work: GroupWork): Step | null {
-  const membership = membershipIn(control.repair, work.group);
-  if (work.before !== null) {
+export function nextMembershipStep(
+  control: ControlPlaneState,
+  work: GroupRepairWork,
+): ChangeStep | null {
+  const membership = currentMembership(control.repair, work.group);
+  if (work.priorMembership !== null) {
     if (!work.recorded) return null;
     return recordDurableBound(control, membership, work);
   }
   for (const pending of work.replacements) {
-    const step = stepFor(control, membership, work, pending);
+    const step = nextReplacementStep(control, membership, work, pending);
     if (step !== null) return step;
   }
-  return reformStep(control, membership, work);
+  return nextQuorumChangeStep(control, membership, work);
 }
 
 /** What was durable before the present epoch is known now: a new member has to hold it. */
 function recordDurableBound(
-  control: Control,
+  control: ControlPlaneState,
   membership: Membership,
-  work: GroupWork,
-): Step | null {
-  const { before } = work;
-  if (before === null) return null;
-  const durable = maxDurableLsn(control, before, work);
+  work: GroupRepairWork,
+): ChangeStep | null {
+  const { priorMembership } = work;
+  if (priorMembership === null) return null;
+  const durable = maxDurableLsn(control, priorMembership, work);
   if (!Number.isFinite(durable)) return null;
-  const bound = Math.max(work.bound, durable);
+  const durableBound = Math.max(work.durableBound, durable);
   const joining = membership.places.filter(
     ({ replacement }) => replacement !== null && replacement.joinedAt === null,
   );
   const next = joining.reduce(
-    (changed, { slot }) => filled(changed, slot, { joinedAt: bound, hydrated: false }),
+    (changed, { slot }) =>
+      setHydrationProgress(changed, slot, { joinedAt: durableBound, hydrated: false }),
     membership,
   );
-  return { membership: next, work: { ...work, before: null, bound }, noteEffect: null };
+  return {
+    membership: next,
+    work: { ...work, priorMembership: null, durableBound },
+    noteEffect: null,
+  };
 }
 
-function stepFor(
-  control: Control,
+function nextReplacementStep(
+  control: ControlPlaneState,
   membership: Membership,
-  work: GroupWork,
+  work: GroupRepairWork,
   pending: PendingReplacement,
-): Step | null {
+): ChangeStep | null {
   const { isResponding, joined, candidate, segment, reason, slot } = pending;
   if (!pending.added) {
-    if (isResponding || isMistaken(control, work, pending))
-      return dropped(membership, work, pending);
-    const others = work.replacements.filter((each) => each.added).length;
-    if (!joined || candidate === null || others >= MAX_CONCURRENT_REPLACEMENTS) return null;
-    const next = added(membership, slot, candidate, reason);
+    if (isResponding || isFalseSuspicion(control, work, pending))
+      return dropPendingStep(membership, work, pending);
+    const inProgress = work.replacements.filter((each) => each.added).length;
+    if (!joined || candidate === null || inProgress >= MAX_CONCURRENT_REPLACEMENTS) return null;
+    const next = beginReplacement(membership, slot, candidate, reason);
     const after = {
-      ...begun(work, membership),
-      replacements: replaced(work, { ...pending, added: true }),
+      ...resetForNewEpoch(work, membership),
+      replacements: updatePendingReplacements(work, { ...pending, added: true }),
     };
     return {
       membership: next,
@@ -140,77 +165,85 @@ function stepFor(
     };
   }
   if (candidate === null) return null;
-  if (isResponding || pending.silent >= REPAIR_TIMEOUT_ROUNDS)
-    return back(membership, work, pending);
-  return fill(control, membership, work, pending) ?? finish(control, membership, work, pending);
+  if (isResponding || pending.silentRounds >= REPAIR_TIMEOUT_ROUNDS)
+    return revertReplacementStep(membership, work, pending);
+  return (
+    markHydratedStep(control, membership, work, pending) ??
+    completeReplacementStep(control, membership, work, pending)
+  );
 }
 
 /** A suspicion that had to wait, of a member that has answered the control plane meanwhile. */
-function isMistaken(
-  { repair }: Control,
-  { reports }: GroupWork,
-  { reason, joined, waited, segment, priorReport }: PendingReplacement,
+function isFalseSuspicion(
+  { repair }: ControlPlaneState,
+  { reports }: GroupRepairWork,
+  { reason, joined, waitedRounds, segment, priorReport }: PendingReplacement,
 ): boolean {
-  if (reason !== 'suspected' || joined || waited < REPAIR_TIMEOUT_ROUNDS) return false;
+  if (reason !== 'suspected' || joined || waitedRounds < REPAIR_TIMEOUT_ROUNDS) return false;
   const report = reports.find((each) => each.segment === segment);
-  const isNews =
-    report !== priorReport || !playsBy(repair.settings.engine, 'old words clear nobody');
-  return isNews && (report?.based ?? false);
+  const isNewReport =
+    report !== priorReport || !engineHasRule(repair.settings.engine, 'old words clear nobody');
+  return isNewReport && (report?.hasBasePages ?? false);
 }
 
 const isHydrated = ({ places }: Membership, id: SegmentId): boolean =>
   places.some(({ replacement }) => replacement?.segment === id && replacement.hydrated);
 
 /** A suspicion that is over before anything was changed. */
-function dropped(
+function dropPendingStep(
   membership: Membership,
-  work: GroupWork,
+  work: GroupRepairWork,
   { slot, candidate }: PendingReplacement,
-): Step {
+): ChangeStep {
   const replacements = work.replacements.filter((each) => each.slot !== slot);
   const retired = candidate === null ? work.retired : [...work.retired, candidate];
   return { membership, work: { ...work, replacements, retired }, noteEffect: null };
 }
 
 /** The member is back, or the new one is gone: the old one keeps its place (SIGMOD'18 §4.1). */
-function back(membership: Membership, work: GroupWork, pending: PendingReplacement): Step {
+function revertReplacementStep(
+  membership: Membership,
+  work: GroupRepairWork,
+  pending: PendingReplacement,
+): ChangeStep {
   const { slot, candidate, segment, isResponding } = pending;
-  const next = backwards(membership, slot);
-  const again = {
+  const next = cancelReplacement(membership, slot);
+  const reset = {
     ...pending,
-    number: null,
+    memberNumber: null,
     candidate: null,
     joined: false,
     added: false,
-    silent: 0,
+    silentRounds: 0,
   };
-  const left = isResponding
+  const remaining = isResponding
     ? work.replacements.filter((each) => each.slot !== slot)
-    : replaced(work, again);
+    : updatePendingReplacements(work, reset);
   const retired = candidate === null ? work.retired : [...work.retired, candidate];
   return {
     membership: next,
-    work: { ...begun(work, membership), replacements: left, retired },
+    work: { ...resetForNewEpoch(work, membership), replacements: remaining, retired },
     noteEffect: stepNote(next, 'back', segment, candidate),
   };
 }
 
 /** The new member holds what was durable when it joined, in pages and log: it counts for reads. */
-function fill(
-  control: Control,
+function markHydratedStep(
+  control: ControlPlaneState,
   membership: Membership,
-  work: GroupWork,
+  work: GroupRepairWork,
   { slot, candidate }: PendingReplacement,
-): Step | null {
+): ChangeStep | null {
   const place = membership.places.find((each) => each.slot === slot);
   const replacement = place?.replacement ?? null;
   if (replacement === null || replacement.hydrated || replacement.joinedAt === null) return null;
   const { joinedAt } = replacement;
   const report = work.reports.find(({ segment }) => segment === candidate);
-  const isFull =
-    report?.based === true && report.scl >= surviving(control, membership.group, joinedAt);
-  const early = mutated(control.repair.settings.mutations, 'count-empty-member');
-  if (!isFull && !early) return null;
+  const isCaughtUp =
+    report?.hasBasePages === true &&
+    report.scl >= lsnAfterTruncations(control, membership.group, joinedAt);
+  const countsEarly = hasMutation(control.repair.settings.mutations, 'count-empty-member');
+  if (!isCaughtUp && !countsEarly) return null;
   const noteEffect = note({
     type: 'hydrated',
     group: membership.group,
@@ -218,29 +251,33 @@ function fill(
     scl: report?.scl ?? 0,
     joinedAt,
   });
-  return { membership: filled(membership, slot, { joinedAt, hydrated: true }), work, noteEffect };
+  return {
+    membership: setHydrationProgress(membership, slot, { joinedAt, hydrated: true }),
+    work,
+    noteEffect,
+  };
 }
 
 /** The new member holds everything that can be durable: it takes the place. */
-function finish(
-  control: Control,
+function completeReplacementStep(
+  control: ControlPlaneState,
   membership: Membership,
-  work: GroupWork,
+  work: GroupRepairWork,
   { slot, candidate, segment }: PendingReplacement,
-): Step | null {
+): ChangeStep | null {
   if (candidate === null) return null;
   const scl = work.reports.find((report) => report.segment === candidate)?.scl ?? 0;
   const complete =
     isHydrated(membership, candidate) &&
     work.recorded &&
-    scl >= neededOf(control, membership, work);
-  if (!complete && !mutated(control.repair.settings.mutations, 'retire-before-hydrated'))
+    scl >= requiredLsn(control, membership, work);
+  if (!complete && !hasMutation(control.repair.settings.mutations, 'retire-before-hydrated'))
     return null;
-  const next = forwards(membership, slot);
+  const next = completeReplacement(membership, slot);
   return {
     membership: next,
     work: {
-      ...begun(work, membership),
+      ...resetForNewEpoch(work, membership),
       replacements: work.replacements.filter((each) => each.slot !== slot),
       retired: [...work.retired, segment],
     },
@@ -249,30 +286,42 @@ function finish(
 }
 
 /** A zone is given up for long, or taken back: another model, with the other one in force until then. */
-function reformStep(control: Control, membership: Membership, work: GroupWork): Step | null {
-  const { reform } = work;
+function nextQuorumChangeStep(
+  control: ControlPlaneState,
+  membership: Membership,
+  work: GroupRepairWork,
+): ChangeStep | null {
+  const { quorumChange } = work;
   const { towards } = membership;
-  const leaves = (reform?.away ?? membership.away).length > 0;
-  if (reform === null && towards === null) return null;
-  if (reform === null) {
-    const next = unreformed(membership);
+  const excludesZone = (quorumChange?.away ?? membership.away).length > 0;
+  if (quorumChange === null && towards === null) return null;
+  if (quorumChange === null) {
+    const next = cancelQuorumChange(membership);
     return {
       membership: next,
-      work: begun(work, membership),
+      work: resetForNewEpoch(work, membership),
       noteEffect: stepNote(next, 'keeping the zone'),
     };
   }
   if (towards === null) {
-    const next = reforming(membership, reform);
-    const step = leaves ? 'leaving the zone' : 'returning to the zone';
-    return { membership: next, work: begun(work, membership), noteEffect: stepNote(next, step) };
+    const next = beginQuorumChange(membership, quorumChange);
+    const step = excludesZone ? 'leaving the zone' : 'returning to the zone';
+    return {
+      membership: next,
+      work: resetForNewEpoch(work, membership),
+      noteEffect: stepNote(next, step),
+    };
   }
-  if (!isComplete(control, membership, work) || control.repair.reform?.done !== true) return null;
-  const next = reformed(membership);
-  const step = leaves ? 'without the zone' : 'with the zone';
+  if (
+    !isReadyForQuorumChange(control, membership, work) ||
+    control.repair.quorumChange?.done !== true
+  )
+    return null;
+  const next = completeQuorumChange(membership);
+  const step = excludesZone ? 'without the zone' : 'with the zone';
   return {
     membership: next,
-    work: { ...begun(work, membership), reform: null },
+    work: { ...resetForNewEpoch(work, membership), quorumChange: null },
     noteEffect: stepNote(next, step),
   };
 }
@@ -281,25 +330,31 @@ function reformStep(control: Control, membership: Membership, work: GroupWork): 
  * Whether everyone who will count under the new model is complete to what can be durable: else a smaller
  * read quorum could miss it, in 6 of 90 cases.
  */
-export function isComplete(control: Control, membership: Membership, work: GroupWork): boolean {
+export function isReadyForQuorumChange(
+  control: ControlPlaneState,
+  membership: Membership,
+  work: GroupRepairWork,
+): boolean {
   const { towards, places } = membership;
-  if (towards === null || work.before !== null || !work.recorded) return false;
-  if (mutated(control.repair.settings.mutations, 'shrink-before-complete')) return true;
-  const needed = neededOf(control, membership, work);
+  if (towards === null || work.priorMembership !== null || !work.recorded) return false;
+  if (hasMutation(control.repair.settings.mutations, 'shrink-before-complete')) return true;
+  const needed = requiredLsn(control, membership, work);
   return places
     .filter(({ slot }) => !towards.away.includes(slot))
     .every(({ member }) =>
-      work.reports.some(({ segment, scl, based }) => segment === member && based && scl >= needed),
+      work.reports.some(
+        ({ segment, scl, hasBasePages }) => segment === member && hasBasePages && scl >= needed,
+      ),
     );
 }
 
 /** The work after a step: nobody has recorded the new epoch yet. */
-const begun = (work: GroupWork, before: Membership): GroupWork => ({
+const resetForNewEpoch = (work: GroupRepairWork, priorMembership: Membership): GroupRepairWork => ({
   ...work,
-  before,
+  priorMembership,
   reports: [],
   recorded: false,
-  settled: false,
+  hasWriteQuorum: false,
   rounds: 0,
 });
 
@@ -310,7 +365,7 @@ function stepNote(
   instead: SegmentId | null = null,
 ): Effect {
   const { group, epoch } = membership;
-  const write = quorumText(lettered(writeSet(membership)));
-  const read = quorumText(lettered(readSet(membership)));
+  const write = formatQuorum(toMemberLetters(writeQuorumOf(membership)));
+  const read = formatQuorum(toMemberLetters(readQuorumOf(membership)));
   return note({ type: 'membership', group, epoch, step, subject, instead, write, read });
 }

@@ -6,29 +6,29 @@ import {
   send,
 } from '../../engine/effect.ts';
 import type {
-  OpenVolume,
-  RangeRecorded,
-  RecordRange,
-  VolumeOpened,
-  VolumeReady,
-  VolumeRefused,
+  OpenVolumeRequest,
+  RecordTruncationRequest,
+  RecordTruncationResponse,
+  VolumeOpenedMessage,
+  VolumeReadyMessage,
+  VolumeRefusedMessage,
 } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
-import { LOAD } from '../volume/topology.ts';
-import { designated, endpointOf } from './control-endpoint.ts';
-import { claimed, settledOn } from './control-failover.ts';
-import { growthReclaimed } from './control-geometry.ts';
-import type { Control } from './control-state.ts';
-import { membershipsIn } from './control-work.ts';
+import { LOAD_GENERATOR_ID } from '../volume/topology.ts';
+import { designatedWriter, endpointMessageOf } from './control-endpoint.ts';
+import { enterReconnectingPhase, recordVolumeClaim } from './control-failover.ts';
+import { restartGrowthIfPending } from './control-geometry.ts';
+import type { ControlPlaneState } from './control-state.ts';
+import { currentMemberships } from './control-work.ts';
 
 /**
  * Opening for writing raises the volume epoch by compare-and-set (SIGMOD'18 §2.4): of two who want to,
  * one gets it. Whoever asks again because the answer was lost gets the same answer.
  */
-export function openVolume(
-  control: Control,
-  { message, atUs }: Delivery<OpenVolume>,
-): RuleResult<Control> {
+export function onOpenVolume(
+  control: ControlPlaneState,
+  { message, atUs }: Delivery<OpenVolumeRequest>,
+): RuleResult<ControlPlaneState> {
   const { instance, boot, expected } = message;
   const { claim } = control;
   const isRepeated =
@@ -36,41 +36,44 @@ export function openVolume(
     claim.instance === instance &&
     claim.boot === boot &&
     claim.expected === expected;
-  if (isRepeated) return [control, [opened(control, instance, boot)]];
-  if (designated(control) !== instance || expected !== control.volumeEpoch)
-    return refused(control, message);
-  const next = claimed(
+  if (isRepeated) return [control, [sendVolumeOpened(control, instance, boot)]];
+  if (designatedWriter(control) !== instance || expected !== control.volumeEpoch)
+    return refuseVolumeClaim(control, message);
+  const next = recordVolumeClaim(
     { ...control, volumeEpoch: expected + 1, claim: { instance, boot, expected } },
     instance,
     atUs,
   );
-  const [after, growthEffects] = growthReclaimed(next);
+  const [after, growthEffects] = restartGrowthIfPending(next);
   return [
     after,
     [
-      opened(after, instance, boot),
+      sendVolumeOpened(after, instance, boot),
       note({ type: 'epoch-raised', instance, epoch: after.volumeEpoch }),
       ...growthEffects,
     ],
   ];
 }
 
-function opened(control: Control, instance: ActorId, boot: number): Effect {
+function sendVolumeOpened(control: ControlPlaneState, instance: ActorId, boot: number): Effect {
   const { volumeEpoch, geometryEpoch, ranges, instances, repair } = control;
-  const reply: VolumeOpened = {
+  const reply: VolumeOpenedMessage = {
     type: 'VOLUME_OPENED',
     boot,
     epoch: volumeEpoch,
     geometry: geometryEpoch,
-    memberships: membershipsIn(repair),
+    memberships: currentMemberships(repair),
     ranges,
     instances,
   };
   return send(instance, reply);
 }
 
-function refused(control: Control, { instance, boot, expected }: OpenVolume): RuleResult<Control> {
-  const refusal: VolumeRefused = { type: 'VOLUME_REFUSED', boot };
+function refuseVolumeClaim(
+  control: ControlPlaneState,
+  { instance, boot, expected }: OpenVolumeRequest,
+): RuleResult<ControlPlaneState> {
+  const refusal: VolumeRefusedMessage = { type: 'VOLUME_REFUSED', boot };
   return [
     control,
     [
@@ -85,40 +88,45 @@ function refused(control: Control, { instance, boot, expected }: OpenVolume): Ru
  * present epoch: a recovery that is repeated knows all that any segment may have dropped (protocol
  * choice; SIGMOD'17 §4.3 has the ranges carry epochs for the same end).
  */
-export function recordRange(
-  control: Control,
-  { message }: Delivery<RecordRange>,
-): RuleResult<Control> {
+export function recordTruncationRange(
+  control: ControlPlaneState,
+  { message }: Delivery<RecordTruncationRequest>,
+): RuleResult<ControlPlaneState> {
   const { instance, boot, range, tails } = message;
   if (range.epoch !== control.volumeEpoch)
-    return refused(control, { type: 'OPEN_VOLUME', instance, boot, expected: range.epoch - 1 });
+    return refuseVolumeClaim(control, {
+      type: 'OPEN_VOLUME',
+      instance,
+      boot,
+      expected: range.epoch - 1,
+    });
   const isRecorded = control.ranges.some(({ epoch }) => epoch === range.epoch);
   const ranges = isRecorded ? control.ranges : [...control.ranges, range];
-  const ends = isRecorded ? control.ends : [...control.ends, tails];
-  const reply: RangeRecorded = { type: 'RANGE_RECORDED', epoch: range.epoch, ranges };
+  const groupTails = isRecorded ? control.groupTails : [...control.groupTails, tails];
+  const reply: RecordTruncationResponse = { type: 'RANGE_RECORDED', epoch: range.epoch, ranges };
   const effects: Effect[] = [send(instance, reply)];
   if (!isRecorded) effects.push(note({ type: 'range-recorded', ...range }));
-  return [{ ...control, ranges, ends }, effects];
+  return [{ ...control, ranges, groupTails }, effects];
 }
 
 /** The volume is open: the cluster endpoint leads there from now on. */
-export function volumeReady(
-  control: Control,
-  { message, atUs }: Delivery<VolumeReady>,
-): RuleResult<Control> {
+export function onVolumeReady(
+  control: ControlPlaneState,
+  { message, atUs }: Delivery<VolumeReadyMessage>,
+): RuleResult<ControlPlaneState> {
   const { instance, epoch } = message;
   if (epoch !== control.volumeEpoch) return [control, []];
-  const reply = endpointOf({ ...control, writer: instance });
+  const reply = endpointMessageOf({ ...control, writer: instance });
   if (control.endpointEpoch === epoch) return [control, [send(instance, reply)]];
-  const moved: Control = {
+  const moved: ControlPlaneState = {
     ...control,
     writer: instance,
     endpointEpoch: epoch,
     endpointSinceUs: control.writer === instance ? control.endpointSinceUs : atUs,
   };
   const effects: Effect[] = [
-    ...[...control.instances, LOAD].map((id) => send(id, reply)),
+    ...[...control.instances, LOAD_GENERATOR_ID].map((id) => send(id, reply)),
     note({ type: 'endpoint', writer: instance, epoch }),
   ];
-  return settledOn(moved, instance, atUs, effects);
+  return enterReconnectingPhase(moved, instance, atUs, effects);
 }

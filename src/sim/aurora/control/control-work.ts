@@ -1,12 +1,12 @@
 import type { Lsn } from '../../database/ids.ts';
 import { arm, type Effect } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { Round } from '../messages/messages-membership.ts';
+import type { RepairRoundMessage } from '../messages/messages-membership.ts';
 import type { ClusterConfig } from '../settings/config.ts';
 import {
-  firstMembership,
+  initialMembership,
   type Membership,
-  type Reform,
+  type QuorumChange,
   type ReplaceReason,
 } from '../volume/membership.ts';
 import type { GroupId } from '../volume/record.ts';
@@ -31,7 +31,7 @@ export interface PendingReplacement {
   readonly segment: SegmentId;
   readonly reason: ReplaceReason;
   /** The number that the new member is called after; null before one was given. */
-  readonly number: number | null;
+  readonly memberNumber: number | null;
   /** The new member, once a host has been asked to carry it. */
   readonly candidate: SegmentId | null;
   /** The candidate has begun to copy. */
@@ -43,36 +43,36 @@ export interface PendingReplacement {
   /** The member acknowledges again. */
   readonly isResponding: boolean;
   /** Rounds since the candidate was last heard of. */
-  readonly silent: number;
+  readonly silentRounds: number;
   /** Rounds since it was wanted. */
-  readonly waited: number;
+  readonly waitedRounds: number;
   /** What the member had said by then: it may have been lost since. */
-  readonly priorReport: Report | null;
+  readonly priorReport: MemberReport | null;
 }
 
 /** What a member said when it recorded the present epoch, or later. */
-export interface Report {
+export interface MemberReport {
   readonly segment: SegmentId;
   readonly scl: Lsn;
   readonly highest: Lsn;
-  readonly based: boolean;
+  readonly hasBasePages: boolean;
 }
 
 /** One group that is being changed. Part of the metadata: it outlives an outage of the control plane. */
-export interface GroupWork {
+export interface GroupRepairWork {
   readonly group: GroupId;
   readonly replacements: readonly PendingReplacement[];
-  readonly reform: Reform | null;
+  readonly quorumChange: QuorumChange | null;
   /** By members that have recorded the present epoch. */
-  readonly reports: readonly Report[];
+  readonly reports: readonly MemberReport[];
   /** Enough of them that no older epoch can have a write quorum any more. */
   readonly recorded: boolean;
   /** A write quorum of them. */
-  readonly settled: boolean;
+  readonly hasWriteQuorum: boolean;
   /** The membership before the present one, until it is known what was durable under it. */
-  readonly before: Membership | null;
+  readonly priorMembership: Membership | null;
   /** No more than this was durable when the present epoch began. */
-  readonly bound: Lsn;
+  readonly durableBound: Lsn;
   /** Rounds since the present epoch began. */
   readonly rounds: number;
   /** Members that take part no more, and have not been told yet that they may erase what they hold. */
@@ -80,14 +80,14 @@ export interface GroupWork {
 }
 
 /** A zone that is given up for long, or is to be. */
-export interface ZoneReform {
+export interface ZoneQuorumChange {
   readonly az: Az;
   readonly goal: 'given up' | 'taken back';
   readonly done: boolean;
 }
 
 /** A fleet being patched, one host at a time. */
-interface Patching {
+interface FleetPatchState {
   readonly queue: readonly HostId[];
   /** The host that is away now. */
   readonly current: HostId | null;
@@ -95,85 +95,91 @@ interface Patching {
 }
 
 /** What the control plane knows of who keeps what. */
-export interface Repair {
+export interface RepairState {
   readonly settings: RepairSettings;
   readonly groups: number;
   /** Memberships that are not those their groups began with. */
   readonly memberships: ReadonlyMap<GroupId, Membership>;
-  readonly works: readonly GroupWork[];
-  readonly reform: ZoneReform | null;
-  readonly patching: Patching | null;
+  readonly groupWork: readonly GroupRepairWork[];
+  readonly quorumChange: ZoneQuorumChange | null;
+  readonly patching: FleetPatchState | null;
   /** Hosts that will not come back, and whose segments have not been looked after yet. */
   readonly lostHosts: readonly HostId[];
 }
 
 /** A control plane that changes nothing: every group has the members it began with. */
-export const newRepair = (settings: RepairSettings, groups: number): Repair => ({
+export const newRepairState = (settings: RepairSettings, groups: number): RepairState => ({
   settings,
   groups,
   memberships: new Map(),
-  works: [],
-  reform: null,
+  groupWork: [],
+  quorumChange: null,
   patching: null,
   lostHosts: [],
 });
 
 /** Who keeps a group, by the metadata service. */
-export const membershipIn = ({ memberships, settings }: Repair, group: GroupId): Membership =>
-  memberships.get(group) ?? firstMembership(settings, group);
+export const currentMembership = (
+  { memberships, settings }: RepairState,
+  group: GroupId,
+): Membership => memberships.get(group) ?? initialMembership(settings, group);
 
 /** Who keeps each group, in order. */
-export const membershipsIn = (repair: Repair): readonly Membership[] =>
-  Array.from({ length: repair.groups }, (_, group) => membershipIn(repair, group));
+export const currentMemberships = (repair: RepairState): readonly Membership[] =>
+  Array.from({ length: repair.groups }, (_, group) => currentMembership(repair, group));
 
 /** What goes on in a group; undefined when nothing does. */
-export const workIn = ({ works }: Repair, group: GroupId): GroupWork | undefined =>
-  works.find((work) => work.group === group);
+export const findRepairWork = (
+  { groupWork }: RepairState,
+  group: GroupId,
+): GroupRepairWork | undefined => groupWork.find((work) => work.group === group);
 
 /** Work in a group that has only begun: its present epoch is recorded, nobody is wanted. */
-export const newWork = (group: GroupId): GroupWork => ({
+export const newRepairWork = (group: GroupId): GroupRepairWork => ({
   group,
   replacements: [],
-  reform: null,
+  quorumChange: null,
   reports: [],
   recorded: true,
-  settled: true,
-  before: null,
-  bound: 0,
+  hasWriteQuorum: true,
+  priorMembership: null,
+  durableBound: 0,
   rounds: 0,
   retired: [],
 });
 
 /** The repair with one group's work changed, begun, or, when nothing is left of it, taken away. */
-export function withWork(repair: Repair, work: GroupWork): Repair {
-  const exists = repair.works.some(({ group }) => group === work.group);
-  const works = exists
-    ? repair.works.map((each) => (each.group === work.group ? work : each))
-    : [...repair.works, work];
-  return { ...repair, works };
+export function withRepairWork(repair: RepairState, work: GroupRepairWork): RepairState {
+  const exists = repair.groupWork.some(({ group }) => group === work.group);
+  const groupWork = exists
+    ? repair.groupWork.map((each) => (each.group === work.group ? work : each))
+    : [...repair.groupWork, work];
+  return { ...repair, groupWork };
 }
 
-/** What is wanted in a group, with `by` in the place of what was wanted at the same slot. */
-export const replaced = (
-  { replacements }: GroupWork,
-  by: PendingReplacement,
-): readonly PendingReplacement[] => replacements.map((each) => (each.slot === by.slot ? by : each));
+/** What is wanted in a group, with `updated` in the place of what was wanted at the same slot. */
+export const updatePendingReplacements = (
+  { replacements }: GroupRepairWork,
+  updated: PendingReplacement,
+): readonly PendingReplacement[] =>
+  replacements.map((each) => (each.slot === updated.slot ? updated : each));
 
 /** The repair with one wanted member of a group changed. */
 export const withPendingReplacement = (
-  repair: Repair,
-  work: GroupWork,
+  repair: RepairState,
+  work: GroupRepairWork,
   pending: PendingReplacement,
-): Repair => withWork(repair, { ...work, replacements: replaced(work, pending) });
+): RepairState =>
+  withRepairWork(repair, { ...work, replacements: updatePendingReplacements(work, pending) });
 
 /** The repair once a group's work is over. */
-export const withoutWork = (repair: Repair, group: GroupId): Repair => ({
+export const withoutRepairWork = (repair: RepairState, group: GroupId): RepairState => ({
   ...repair,
-  works: repair.works.filter((work) => work.group !== group),
+  groupWork: repair.groupWork.filter((work) => work.group !== group),
 });
 
 /** The repair with the membership of a group that is in force from now on. */
-export const withMembership = (repair: Repair, membership: Membership): Repair => ({
+export const withMembership = (repair: RepairState, membership: Membership): RepairState => ({
   ...repair,
   memberships: new Map(repair.memberships).set(membership.group, membership),
 });
@@ -182,7 +188,7 @@ export const withMembership = (repair: Repair, membership: Membership): Repair =
 export const REPAIR_TIMEOUT_ROUNDS = 5;
 
 /** The next look at a group that changes. */
-export function roundSoon(group: GroupId, inUs: Micros): Effect {
-  const round: Round = { type: 'ROUND', group };
-  return arm(`round ${group}`, inUs, round);
+export function scheduleRepairRound(group: GroupId, delayUs: Micros): Effect {
+  const round: RepairRoundMessage = { type: 'ROUND', group };
+  return arm(`round ${group}`, delayUs, round);
 }

@@ -9,61 +9,72 @@ import {
 } from '../../engine/effect.ts';
 import { Lazy } from '../../engine/lazy.ts';
 import type { SignalDelivery } from '../../engine/signal.ts';
-import type { ExtendedLoss, Patch, Promote, Replace } from '../messages/messages.ts';
-import type { GeometryRequest, Hosted } from '../messages/messages-growth.ts';
 import type {
-  HostLost,
-  HostMissed,
-  Joined,
-  Patched,
-  Recorded,
-  Retiring,
-  Round,
-  Suspect,
+  ExtendedZoneLossMessage,
+  PatchRequest,
+  PromoteRequest,
+  ReplaceSegmentsRequest,
+} from '../messages/messages.ts';
+import type { GeometryRequest, SegmentHostedMessage } from '../messages/messages-growth.ts';
+import type {
+  HostLostMessage,
+  HostPatchedMessage,
+  LostHostTimeoutMessage,
+  MemberJoinedMessage,
+  MemberRetiringMessage,
+  MembershipRecordedMessage,
+  RepairRoundMessage,
   SuspectRespondingMessage,
+  SuspectSegmentMessage,
 } from '../messages/messages-membership.ts';
 import type {
-  AddInstance,
-  Heartbeat,
-  OpenVolume,
-  RecordRange,
-  Register,
-  Resolve,
-  VolumeReady,
-  ZoneStatus,
+  AddInstanceRequest,
+  HeartbeatMessage,
+  OpenVolumeRequest,
+  RecordTruncationRequest,
+  RegisterInstanceRequest,
+  ResolveEndpointRequest,
+  VolumeReadyMessage,
+  ZoneStatusMessage,
 } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
-import type { DetectionConfig } from '../settings/config.ts';
-import { CONTROL, WRITER } from '../volume/topology.ts';
-import { register, resolve } from './control-endpoint.ts';
+import type { FailureDetectionConfig } from '../settings/config.ts';
+import { CONTROL_PLANE_ID, INITIAL_WRITER_ID } from '../volume/topology.ts';
+import { onRegisterInstance, onResolveEndpoint } from './control-endpoint.ts';
 import {
-  heartbeat,
-  promote,
-  reconnected,
+  checkHeartbeats,
+  completeFailover,
+  onHeartbeat,
+  onPromoteRequest,
+  resumeFailoverTimers,
   retryTakeover,
-  watch,
-  watchAgain,
 } from './control-failover.ts';
 import {
-  growthResumed,
   lazyControlGrowth,
   lazyQuorumChange,
   onGeometryRequest,
+  resumeGrowthTimer,
 } from './control-geometry.ts';
-import { healthCheckDue, healthy, withHealthChecks } from './control-health.ts';
-import { addInstance, zoneStatus } from './control-instances.ts';
+import { onHealthCheckDue, onHealthCheckReply, withHealthChecks } from './control-health.ts';
+import { onAddInstance, onZoneStatus } from './control-instances.ts';
 import {
-  joined,
+  onMemberJoined,
+  onMemberRetiring,
+  onMembershipRecorded,
   onSuspectResponding,
-  recorded,
-  resumed,
-  retiring,
-  round,
+  resumeRepairRounds,
+  runRepairRound,
 } from './control-membership.ts';
-import type { Control, GrowthSettings } from './control-state.ts';
-import { hostLost, hostMissed, missedAgain, replace, suspect } from './control-suspects.ts';
-import { openVolume, recordRange, volumeReady } from './control-volume.ts';
-import { newRepair, type RepairSettings } from './control-work.ts';
+import type { ControlPlaneState, GrowthSettings } from './control-state.ts';
+import {
+  onHostLost,
+  onLostHostTimeout,
+  onReplaceRequest,
+  onSegmentSuspected,
+  rearmLostHostTimers,
+} from './control-suspects.ts';
+import { onOpenVolume, onVolumeReady, recordTruncationRange } from './control-volume.ts';
+import { newRepairState, type RepairSettings } from './control-work.ts';
 
 /** No host is patched unless somebody orders it. */
 export const lazyHostPatching = new Lazy<typeof import('./control-patch.ts')>();
@@ -71,19 +82,25 @@ export const lazyHostPatching = new Lazy<typeof import('./control-patch.ts')>();
 export interface ControlInput {
   readonly settings: GrowthSettings;
   readonly instances: readonly ActorId[];
-  readonly detection: DetectionConfig;
+  readonly detection: FailureDetectionConfig;
   readonly repair: RepairSettings;
   readonly groups: number;
 }
 
-const newControl = ({ instances, detection, repair, groups, settings }: ControlInput): Control => ({
-  id: CONTROL,
+const newControlPlaneState = ({
+  instances,
+  detection,
+  repair,
+  groups,
+  settings,
+}: ControlInput): ControlPlaneState => ({
+  id: CONTROL_PLANE_ID,
   volumeEpoch: 1,
   geometryEpoch: 1,
   ranges: [],
-  ends: [],
+  groupTails: [],
   claim: null,
-  writer: WRITER,
+  writer: INITIAL_WRITER_ID,
   endpointEpoch: 1,
   endpointSinceUs: 0,
   instances,
@@ -96,116 +113,129 @@ const newControl = ({ instances, detection, repair, groups, settings }: ControlI
   growth: null,
   lateMembers: [],
   detection,
-  repair: newRepair(repair, groups),
+  repair: newRepairState(repair, groups),
 });
 
-const goDown = (control: Control): RuleResult<Control> => [
+const onControlDown = (control: ControlPlaneState): RuleResult<ControlPlaneState> => [
   { ...control, healthCheck: null },
   [disarm('*'), note({ type: 'control', state: 'down' })],
 ];
 
 /** The monitor of machines goes on without it, and keeps what it saw. */
-const rememberLost = (control: Control, delivery: Delivery<HostLost>): RuleResult<Control> => [
-  hostLost(control, delivery)[0],
-  NO_EFFECTS,
-];
+const recordLostHost = (
+  control: ControlPlaneState,
+  delivery: Delivery<HostLostMessage>,
+): RuleResult<ControlPlaneState> => [onHostLost(control, delivery)[0], NO_EFFECTS];
 
 /** It goes on with what it had begun: its knowledge is in a service that keeps it (SIGMOD'17 §5). */
-function comeUp(control: Control, { atUs }: Delivery): RuleResult<Control> {
-  const [next, effects] = watchAgain(control, atUs);
+function onControlUp(
+  control: ControlPlaneState,
+  { atUs }: Delivery,
+): RuleResult<ControlPlaneState> {
+  const [next, effects] = resumeFailoverTimers(control, atUs);
   const upNote = note({ type: 'control', state: 'up' });
   return [
     next,
-    [upNote, ...effects, ...growthResumed(next), ...resumed(next.repair), ...missedAgain(next)],
+    [
+      upNote,
+      ...effects,
+      ...resumeGrowthTimer(next),
+      ...resumeRepairRounds(next.repair),
+      ...rearmLostHostTimers(next),
+    ],
   ];
 }
 
-const watchAll = (control: Control, tick: SignalDelivery<'WATCH'>): RuleResult<Control> =>
-  withHealthChecks(watch(control, tick));
+const checkInstancesAndStorage = (
+  control: ControlPlaneState,
+  tick: SignalDelivery<'WATCH'>,
+): RuleResult<ControlPlaneState> => withHealthChecks(checkHeartbeats(control, tick));
 
-const checkZones = (control: Control, status: Delivery<ZoneStatus>): RuleResult<Control> =>
-  withHealthChecks(zoneStatus(control, status));
+const updateZonesAndCheckStorage = (
+  control: ControlPlaneState,
+  status: Delivery<ZoneStatusMessage>,
+): RuleResult<ControlPlaneState> => withHealthChecks(onZoneStatus(control, status));
 
 export type ControlEvent =
-  | Delivery<AddInstance>
-  | Delivery<ZoneStatus>
+  | Delivery<AddInstanceRequest>
+  | Delivery<ZoneStatusMessage>
   | SignalDelivery<'HEALTH_CHECK_DUE' | 'HEALTHY'>
-  | Delivery<Register>
-  | Delivery<OpenVolume>
-  | Delivery<RecordRange>
-  | Delivery<VolumeReady>
-  | Delivery<Resolve>
-  | Delivery<Heartbeat>
-  | Delivery<Promote>
+  | Delivery<RegisterInstanceRequest>
+  | Delivery<OpenVolumeRequest>
+  | Delivery<RecordTruncationRequest>
+  | Delivery<VolumeReadyMessage>
+  | Delivery<ResolveEndpointRequest>
+  | Delivery<HeartbeatMessage>
+  | Delivery<PromoteRequest>
   | Delivery<GeometryRequest>
-  | Delivery<Hosted>
+  | Delivery<SegmentHostedMessage>
   | SignalDelivery<'GROW' | 'GROW_AGAIN'>
-  | Delivery<Suspect>
+  | Delivery<SuspectSegmentMessage>
   | Delivery<SuspectRespondingMessage>
-  | Delivery<Replace>
-  | Delivery<Joined>
-  | Delivery<Recorded>
-  | Delivery<Retiring>
-  | Delivery<Round>
-  | Delivery<ExtendedLoss>
-  | Delivery<Patch>
-  | Delivery<Patched>
-  | Delivery<HostLost>
-  | Delivery<HostMissed>
+  | Delivery<ReplaceSegmentsRequest>
+  | Delivery<MemberJoinedMessage>
+  | Delivery<MembershipRecordedMessage>
+  | Delivery<MemberRetiringMessage>
+  | Delivery<RepairRoundMessage>
+  | Delivery<ExtendedZoneLossMessage>
+  | Delivery<PatchRequest>
+  | Delivery<HostPatchedMessage>
+  | Delivery<HostLostMessage>
+  | Delivery<LostHostTimeoutMessage>
   | SignalDelivery<
       'WATCH' | 'ASK_AGAIN' | 'RECONNECTED' | 'CONTROL_DOWN' | 'CONTROL_UP' | 'PATCH_NEXT'
     >;
 
 /** Available, or not: a running volume goes on without it, nothing about it can be changed. */
 export const controlMachine = setup({
-  types: {} as { context: Control; events: ControlEvent; input: ControlInput },
+  types: {} as { context: ControlPlaneState; events: ControlEvent; input: ControlInput },
   actions: protocolActions,
 }).createMachine({
   id: 'control plane',
-  context: ({ input }) => newControl(input),
+  context: ({ input }) => newControlPlaneState(input),
   initial: 'available',
   states: {
     available: {
       on: {
-        REGISTER: { actions: ruleAction(register) },
-        OPEN_VOLUME: { actions: ruleAction(openVolume) },
-        RECORD_RANGE: { actions: ruleAction(recordRange) },
-        VOLUME_READY: { actions: ruleAction(volumeReady) },
-        RESOLVE: { actions: ruleAction(resolve) },
-        HEARTBEAT: { actions: ruleAction(heartbeat) },
-        WATCH: { actions: ruleAction(watchAll) },
-        HEALTH_CHECK_DUE: { actions: ruleAction(healthCheckDue) },
-        HEALTHY: { actions: ruleAction(healthy) },
-        ZONE_STATUS: { actions: ruleAction(checkZones) },
-        ADD_INSTANCE: { actions: ruleAction(addInstance) },
-        PROMOTE: { actions: ruleAction(promote) },
+        REGISTER: { actions: ruleAction(onRegisterInstance) },
+        OPEN_VOLUME: { actions: ruleAction(onOpenVolume) },
+        RECORD_RANGE: { actions: ruleAction(recordTruncationRange) },
+        VOLUME_READY: { actions: ruleAction(onVolumeReady) },
+        RESOLVE: { actions: ruleAction(onResolveEndpoint) },
+        HEARTBEAT: { actions: ruleAction(onHeartbeat) },
+        WATCH: { actions: ruleAction(checkInstancesAndStorage) },
+        HEALTH_CHECK_DUE: { actions: ruleAction(onHealthCheckDue) },
+        HEALTHY: { actions: ruleAction(onHealthCheckReply) },
+        ZONE_STATUS: { actions: ruleAction(updateZonesAndCheckStorage) },
+        ADD_INSTANCE: { actions: ruleAction(onAddInstance) },
+        PROMOTE: { actions: ruleAction(onPromoteRequest) },
         ASK_AGAIN: { actions: ruleAction(retryTakeover) },
         ASK_GEOMETRY: { actions: ruleAction(onGeometryRequest) },
-        HOSTED: { actions: ruleAction(lazyControlGrowth.forward('hosted')) },
-        GROW: { actions: ruleAction(lazyControlGrowth.forward('grow')) },
-        GROW_AGAIN: { actions: ruleAction(lazyControlGrowth.forward('growAgain')) },
-        RECONNECTED: { actions: ruleAction(reconnected) },
-        SUSPECT: { actions: ruleAction(suspect) },
+        HOSTED: { actions: ruleAction(lazyControlGrowth.forward('onSegmentHosted')) },
+        GROW: { actions: ruleAction(lazyControlGrowth.forward('onGrowRequest')) },
+        GROW_AGAIN: { actions: ruleAction(lazyControlGrowth.forward('retryGrowth')) },
+        RECONNECTED: { actions: ruleAction(completeFailover) },
+        SUSPECT: { actions: ruleAction(onSegmentSuspected) },
         ANSWERS: { actions: ruleAction(onSuspectResponding) },
-        REPLACE: { actions: ruleAction(replace) },
-        JOINED: { actions: ruleAction(joined) },
-        RECORDED: { actions: ruleAction(recorded) },
-        RETIRING: { actions: ruleAction(retiring) },
-        ROUND: { actions: ruleAction(round) },
-        EXTENDED_LOSS: { actions: ruleAction(lazyQuorumChange.forward('extendedLoss')) },
-        PATCH: { actions: ruleAction(lazyHostPatching.forward('patch')) },
-        PATCHED: { actions: ruleAction(lazyHostPatching.forward('patched')) },
-        HOST_LOST: { actions: ruleAction(hostLost) },
-        HOST_MISSED: { actions: ruleAction(hostMissed) },
-        PATCH_NEXT: { actions: ruleAction(lazyHostPatching.forward('patchNext')) },
-        CONTROL_DOWN: { target: 'unavailable', actions: ruleAction(goDown) },
+        REPLACE: { actions: ruleAction(onReplaceRequest) },
+        JOINED: { actions: ruleAction(onMemberJoined) },
+        RECORDED: { actions: ruleAction(onMembershipRecorded) },
+        RETIRING: { actions: ruleAction(onMemberRetiring) },
+        ROUND: { actions: ruleAction(runRepairRound) },
+        EXTENDED_LOSS: { actions: ruleAction(lazyQuorumChange.forward('onExtendedZoneLoss')) },
+        PATCH: { actions: ruleAction(lazyHostPatching.forward('onPatchRequest')) },
+        PATCHED: { actions: ruleAction(lazyHostPatching.forward('onHostPatched')) },
+        HOST_LOST: { actions: ruleAction(onHostLost) },
+        HOST_MISSED: { actions: ruleAction(onLostHostTimeout) },
+        PATCH_NEXT: { actions: ruleAction(lazyHostPatching.forward('onPatchTimer')) },
+        CONTROL_DOWN: { target: 'unavailable', actions: ruleAction(onControlDown) },
       },
     },
     unavailable: {
       on: {
-        HOST_LOST: { actions: ruleAction(rememberLost) },
-        ZONE_STATUS: { actions: ruleAction(zoneStatus) },
-        CONTROL_UP: { target: 'available', actions: ruleAction(comeUp) },
+        HOST_LOST: { actions: ruleAction(recordLostHost) },
+        ZONE_STATUS: { actions: ruleAction(onZoneStatus) },
+        CONTROL_UP: { target: 'available', actions: ruleAction(onControlUp) },
       },
     },
   },

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { at, records, TestCluster } from '../integration/trial.testkit.ts';
+import { actAt, rawLogConfig, TestCluster } from '../integration/trial.testkit.ts';
 
 /** How long after its order each of two members, copied in 8 ms, has been replaced. */
 function replacedAfterMs(engine: 4 | 5): readonly number[] {
   const acts = ['0/a', '0/c'].map((target, i) =>
-    at(50 * i, { op: 'replace', target, reason: 'hot' }),
+    actAt(50 * i, { op: 'replace', target, reason: 'hot' }),
   );
-  return new TestCluster(records({ engine, segmentBytes: 10_000_000 }), acts)
-    .to(1_000)
+  return new TestCluster(rawLogConfig({ engine, segmentBytes: 10_000_000 }), acts)
+    .runTo(1_000)
     .notesOf('membership')
     .filter(({ step }) => step === 'forward')
     .map(({ atUs }, i) => atUs / 1_000 - 50 * i);

@@ -2,73 +2,84 @@ import type { Lsn, SessionId } from '../../database/ids.ts';
 import { arm, disarm, type Effect, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { Forward, ForwardDue } from '../messages/messages-forwarding.ts';
-import { disconnected, unanswered } from '../messages/reply.ts';
+import type { ForwardRequest, ForwardTimerMessage } from '../messages/messages-forwarding.ts';
+import { replyWithDisconnect, replyWithError } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
-import type { Forwarder } from '../replica/forwarder-state.ts';
+import type { ForwardingSession } from '../replica/forwarder-state.ts';
 import type { Replica, ReplicaSession } from '../replica/replica.ts';
-import { newSession } from '../replica/replica-transactions.ts';
+import { newReplicaSession } from '../replica/replica-transactions.ts';
 
 /** A request is repeated after this long, as TCP would (protocol choice). */
-export const AGAIN_US = 200_000;
+export const FORWARD_RETRY_US = 200_000;
 
-export const IDLE =
+export const IDLE_TIMEOUT_ERROR =
   'The forwarded transaction was idle for a minute (aurora_fwd_writer_idle_timeout) and was rolled back. Start it again.';
 
-export const forwarderOf = ({ forwarders }: Replica, id: SessionId): Forwarder | undefined =>
-  forwarders.find((each) => each.id === id);
+export const findForwardingSession = (
+  { forwardingSessions }: Replica,
+  id: SessionId,
+): ForwardingSession | undefined => forwardingSessions.find((each) => each.id === id);
 
-export const sessionAt = ({ sessions, settings, vdl }: Replica, id: SessionId): ReplicaSession =>
-  sessions.find((each) => each.id === id) ?? newSession(id, settings.firstDatabase, vdl);
+export const replicaSessionOf = (
+  { sessions, settings, vdl }: Replica,
+  id: SessionId,
+): ReplicaSession =>
+  sessions.find((each) => each.id === id) ?? newReplicaSession(id, settings.defaultDatabase, vdl);
 
 /** All that the session has written lies at or below this. */
-export const writtenBy = ({ committed, open }: Forwarder): Lsn =>
-  Math.max(committed, open?.lsn ?? 0);
+export const lastWrittenLsn = ({ lastCommitLsn, openTxn }: ForwardingSession): Lsn =>
+  Math.max(lastCommitLsn, openTxn?.lsn ?? 0);
 
 /** The list with this in the place of what it had for the session. */
-export const replacing = <T extends { readonly id: SessionId }>(
-  all: readonly T[],
-  one: T,
-): readonly T[] => [...all.filter(({ id }) => id !== one.id), one];
+export const upsertById = <T extends { readonly id: SessionId }>(
+  items: readonly T[],
+  item: T,
+): readonly T[] => [...items.filter(({ id }) => id !== item.id), item];
 
-export function keep(replica: Mutable<Replica>, forwarder: Forwarder): void {
-  replica.forwarders = replacing(replica.forwarders, forwarder);
+export function saveForwardingSession(
+  replica: Mutable<Replica>,
+  forwarder: ForwardingSession,
+): void {
+  replica.forwardingSessions = upsertById(replica.forwardingSessions, forwarder);
 }
 
-export function changeSession(
+export function updateReplicaSession(
   replica: Mutable<Replica>,
   id: SessionId,
-  parts: Partial<ReplicaSession>,
+  changes: Partial<ReplicaSession>,
 ): void {
-  replica.sessions = replacing(replica.sessions, { ...sessionAt(replica, id), ...parts });
+  replica.sessions = upsertById(replica.sessions, { ...replicaSessionOf(replica, id), ...changes });
 }
 
-export function dueIn(session: SessionId, delayUs: Micros): Effect {
-  const due: ForwardDue = { type: 'FORWARD_DUE', session };
+export function armForwardTimer(session: SessionId, delayUs: Micros): Effect {
+  const due: ForwardTimerMessage = { type: 'FORWARD_DUE', session };
   return arm(`forward ${session}`, delayUs, due);
 }
 
-export const notDue = (session: SessionId): Effect => disarm(`forward ${session}`);
+export const disarmForwardTimer = (session: SessionId): Effect => disarm(`forward ${session}`);
 
 /** The statement is not run; a transaction goes on. */
-export const refusal = (
+export const rejectStatement = (
   { id: instance }: Pick<Replica, 'id'>,
   session: SessionId,
   problem: string,
 ): readonly Effect[] => [
   note({ type: 'statement-failed', instance, session, problem }),
-  unanswered(session, problem),
+  replyWithError(session, problem),
 ];
 
 /** Tells the writer to take back what is not committed. If that is lost, its idle timeout does. */
-export function letGo(replica: Mutable<Replica>, forwarder: Forwarder): readonly Effect[] {
-  const { id: session, open, held } = forwarder;
-  keep(replica, { ...forwarder, open: null, held: null });
-  const askedUs = held?.request?.askedUs ?? open?.begunUs;
+export function rollBackAtWriter(
+  replica: Mutable<Replica>,
+  forwarder: ForwardingSession,
+): readonly Effect[] {
+  const { id: session, openTxn, pending } = forwarder;
+  saveForwardingSession(replica, { ...forwarder, openTxn: null, pending: null });
+  const askedUs = pending?.request?.askedUs ?? openTxn?.begunUs;
   if (askedUs === undefined) return [];
   const { epoch, writer } = replica;
-  const begunUs = open?.begunUs ?? null;
-  const end: Forward = {
+  const begunUs = openTxn?.begunUs ?? null;
+  const end: ForwardRequest = {
     type: 'FORWARD',
     session,
     epoch,
@@ -81,25 +92,25 @@ export function letGo(replica: Mutable<Replica>, forwarder: Forwarder): readonly
 }
 
 /** The statement fails, and its transaction is over at both instances. */
-export function breakOff(
+export function abortForwardedTransaction(
   replica: Mutable<Replica>,
-  forwarder: Forwarder,
+  forwarder: ForwardingSession,
   cause: string,
 ): readonly Effect[] {
-  const { id: session, held } = forwarder;
-  const problem = mayCommit(held?.request ?? null)
+  const { id: session, pending } = forwarder;
+  const problem = mayCommit(pending?.request ?? null)
     ? `${cause} The write may have committed: check before you retry it.`
     : cause;
-  changeSession(replica, session, { txn: null, lost: false });
+  updateReplicaSession(replica, session, { txn: null, txnLost: false });
   return [
-    ...letGo(replica, forwarder),
-    notDue(session),
+    ...rollBackAtWriter(replica, forwarder),
+    disarmForwardTimer(session),
     note({ type: 'statement-failed', instance: replica.id, session, problem }),
-    disconnected(session, problem),
+    replyWithDisconnect(session, problem),
   ];
 }
 
-function mayCommit(request: Forward | null): boolean {
+function mayCommit(request: ForwardRequest | null): boolean {
   if (request === null || typeof request.wants === 'string') return false;
   const { kind } = request.wants;
   return kind === 'commit' || (request.begunUs === null && kind !== 'select');

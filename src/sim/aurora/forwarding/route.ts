@@ -1,70 +1,73 @@
 import { isReadStatement } from '../../database/reads/read.ts';
 import type { Statement } from '../../database/statements/statement.ts';
-import type { Forwarder } from '../replica/forwarder-state.ts';
+import type { ForwardingSession } from '../replica/forwarder-state.ts';
 import type { ReplicaSession } from '../replica/replica.ts';
 
 /** Where a statement of a session that forwards is run: `read` is here too, once the level allows it. */
-type Route =
+type StatementRoute =
   | { readonly to: 'here' | 'read' }
   | { readonly to: 'writer'; readonly statement: Statement }
   | { readonly to: 'nobody'; readonly problem: string };
 
-export const ONLY_REPEATABLE =
+export const REPEATABLE_READ_REQUIRED_ERROR =
   'Write forwarding requires REPEATABLE READ. It does not work with READ COMMITTED.';
-const NO_SAVEPOINTS =
+const SAVEPOINT_ERROR =
   'Savepoints are not supported with write forwarding: use the writer endpoint.';
-const NO_DEFINITIONS = 'DDL statements are not forwarded: send this one to the writer endpoint.';
-const READ_ONLY = 'Cannot forward writes in a READ ONLY transaction: COMMIT or ROLLBACK first.';
+const DDL_ERROR = 'DDL statements are not forwarded: send this one to the writer endpoint.';
+const READ_ONLY_ERROR =
+  'Cannot forward writes in a READ ONLY transaction: COMMIT or ROLLBACK first.';
 
-const HERE: Route = { to: 'here' };
-const READ: Route = { to: 'read' };
-const refused = (problem: string): Route => ({ to: 'nobody', problem });
+const LOCAL_ROUTE: StatementRoute = { to: 'here' };
+const READ_ROUTE: StatementRoute = { to: 'read' };
+const rejectedRoute = (problem: string): StatementRoute => ({ to: 'nobody', problem });
 
 /** Changes of rows and locking reads are forwarded, whole (AWS documentation: Write forwarding). */
-export function routeOf(
+export function routeStatement(
   statement: Statement,
   session: ReplicaSession,
-  forwarder: Forwarder,
-): Route {
+  forwarder: ForwardingSession,
+): StatementRoute {
   switch (statement.kind) {
     case 'select':
-      return statement.lock ? toWriter(statement, session, forwarder) : READ;
+      return statement.lock ? routeToWriter(statement, session, forwarder) : READ_ROUTE;
     case 'insert':
     case 'update':
     case 'delete':
-      return toWriter(statement, session, forwarder);
+      return routeToWriter(statement, session, forwarder);
     case 'begin':
-      return ofBegin(statement.snapshot === true, forwarder);
+      return routeBegin(statement.snapshot === true, forwarder);
     case 'commit':
     case 'rollback':
-      return forwarder.open ? { to: 'writer', statement } : HERE;
+      return forwarder.openTxn ? { to: 'writer', statement } : LOCAL_ROUTE;
     case 'set-isolation':
-      return statement.level === 'repeatable-read' ? HERE : refused(ONLY_REPEATABLE);
+      return statement.level === 'repeatable-read'
+        ? LOCAL_ROUTE
+        : rejectedRoute(REPEATABLE_READ_REQUIRED_ERROR);
     case 'savepoint':
     case 'rollback-to':
     case 'release-savepoint':
-      return refused(NO_SAVEPOINTS);
+      return rejectedRoute(SAVEPOINT_ERROR);
     case 'values':
     case 'set-lock-wait':
     case 'set-read-committed':
-      return HERE;
+      return LOCAL_ROUTE;
     default:
-      return isReadStatement(statement) ? READ : refused(NO_DEFINITIONS);
+      return isReadStatement(statement) ? READ_ROUTE : rejectedRoute(DDL_ERROR);
   }
 }
 
 /** As at the writer, BEGIN commits what is open. */
-function ofBegin(takesView: boolean, { open }: Forwarder): Route {
-  if (open) return { to: 'writer', statement: { kind: 'commit' } };
-  return takesView ? READ : HERE;
+function routeBegin(takesView: boolean, { openTxn }: ForwardingSession): StatementRoute {
+  if (openTxn) return { to: 'writer', statement: { kind: 'commit' } };
+  return takesView ? READ_ROUTE : LOCAL_ROUTE;
 }
 
-function toWriter(
+function routeToWriter(
   statement: Extract<Statement, { readonly kind: 'select' | 'insert' | 'update' | 'delete' }>,
   { txn, database }: ReplicaSession,
-  { readOnly }: Forwarder,
-): Route {
-  if (txn !== null && readOnly) return refused(READ_ONLY);
+  { readOnly }: ForwardingSession,
+): StatementRoute {
+  if (txn !== null && readOnly) return rejectedRoute(READ_ONLY_ERROR);
   // The writer knows nothing of a USE at the replica.
   const table = { ...statement.table, database: statement.table.database ?? database };
   return { to: 'writer', statement: { ...statement, table } };

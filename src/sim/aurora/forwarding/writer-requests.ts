@@ -20,26 +20,35 @@ import {
 } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { Query, Reply } from '../messages/messages.ts';
-import type { Forward, ForwardDue, Forwarded } from '../messages/messages-forwarding.ts';
-import { unanswered } from '../messages/reply.ts';
+import type { QueryMessage, QueryReply } from '../messages/messages.ts';
+import type {
+  ForwardRequest,
+  ForwardResponse,
+  ForwardTimerMessage,
+} from '../messages/messages-forwarding.ts';
+import { replyWithError } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
-import { mutated } from '../settings/mutations.ts';
+import { hasMutation } from '../settings/mutations.ts';
 import type { ForwardedSession } from '../writer/forwarded-state.ts';
 import { cloneWriter, type Writer } from '../writer/writer.ts';
-import { startHere } from '../writer/writer-sessions.ts';
-import { dueIn, IDLE, notDue, replacing } from './forwarder.ts';
+import { startLocalStatement } from '../writer/writer-sessions.ts';
+import {
+  armForwardTimer,
+  disarmForwardTimer,
+  IDLE_TIMEOUT_ERROR,
+  upsertById,
+} from './forwarder.ts';
 
-type ForwardResult = Forwarded['answer'];
+type ForwardResult = ForwardResponse['answer'];
 
 /** The default of `aurora_fwd_writer_idle_timeout` (AWS documentation: Write forwarding). */
-const IDLE_US = 60_000_000;
+const IDLE_TIMEOUT_US = 60_000_000;
 
-const WORKING: ForwardResult = { kind: 'working' };
-const lost = (problem: string): ForwardResult => ({ kind: 'lost', problem });
-const RESTARTED = lost('The writer stopped. Any open transaction is lost.');
+const IN_PROGRESS: ForwardResult = { kind: 'working' };
+const lostResult = (problem: string): ForwardResult => ({ kind: 'lost', problem });
+const WRITER_STOPPED = lostResult('The writer stopped. Any open transaction is lost.');
 const ROLLED_BACK_ERROR = 'The writer rolled back the forwarded transaction. Start it again.';
-const openAt = (instance: ActorId): string =>
+const openTransactionError = (instance: ActorId): string =>
   `This session has an open transaction on ${instance}. End it there, or use another session.`;
 
 const findForwardedSession = ({ forwarded }: Writer, id: SessionId) =>
@@ -53,95 +62,119 @@ function sendResult(
   { id: session, replica, requestedUs }: ForwardedSession,
   answer: ForwardResult,
 ): Effect {
-  const message: Forwarded = { type: 'FORWARDED', session, askedUs: requestedUs, answer };
+  const message: ForwardResponse = { type: 'FORWARDED', session, askedUs: requestedUs, answer };
   return send(replica, message);
 }
 
 /** A client asks the writer itself: it may not get into what it has begun through a replica. */
-export function takeDirect(writer: Writer, query: Delivery<Query>): RuleResult<Writer> {
+export function onDirectQuery(writer: Writer, query: Delivery<QueryMessage>): RuleResult<Writer> {
   const existing = findForwardedSession(writer, query.message.session);
-  if (!existing || !isInUse(existing)) return startHere(writer, query);
-  return [writer, [unanswered(existing.id, openAt(existing.replica))]];
+  if (!existing || !isInUse(existing)) return startLocalStatement(writer, query);
+  return [writer, [replyWithError(existing.id, openTransactionError(existing.replica))]];
 }
 
 /** A replica asks for one of its sessions, perhaps not for the first time. */
-export function takeRequest(writer: Writer, delivery: Delivery<Forward>): RuleResult<Writer> {
-  const { session: id, epoch, askedUs: requestedUs, begunUs, wants } = delivery.message;
-  const request = { id, replica: delivery.from, requestedUs, begunUs, response: WORKING };
-  if (wants === 'end') return end(writer, request);
-  if (epoch !== writer.epoch) return [writer, [sendResult(request, RESTARTED)]];
+export function onForwardRequest(
+  writer: Writer,
+  delivery: Delivery<ForwardRequest>,
+): RuleResult<Writer> {
+  const { session: id, epoch, askedUs: requestedUs, begunUs: startedUs, wants } = delivery.message;
+  const request = { id, replica: delivery.from, requestedUs, startedUs, response: IN_PROGRESS };
+  if (wants === 'end') return onEndRequest(writer, request);
+  if (epoch !== writer.epoch) return [writer, [sendResult(request, WRITER_STOPPED)]];
   if (wants === 'vdl')
     return [writer, [sendResult(request, { kind: 'vdl', vdl: writer.volume.vdl })]];
   const existing = findForwardedSession(writer, id);
   const forgetsAnswer =
-    existing?.response.kind === 'ran' && mutated(writer.settings.mutations, 'forward-runs-twice');
+    existing?.response.kind === 'ran' &&
+    hasMutation(writer.settings.mutations, 'forward-runs-twice');
   if (!existing || existing.requestedUs < requestedUs || forgetsAnswer)
-    return hindered(writer, request) ?? run(writer, request, wants, delivery);
-  const alive = existing.response.kind === 'working' ? [dueIn(id, IDLE_US)] : [];
-  return [writer, [sendResult(existing, existing.response), ...alive]];
+    return (
+      checkRequestConflict(writer, request) ??
+      runForwardedStatement(writer, request, wants, delivery)
+    );
+  const idleTimer =
+    existing.response.kind === 'working' ? [armForwardTimer(id, IDLE_TIMEOUT_US)] : [];
+  return [writer, [sendResult(existing, existing.response), ...idleTimer]];
 }
 
 /** What happens instead when a new request cannot be run now; null when it can. */
-function hindered(writer: Writer, request: ForwardedSession): RuleResult<Writer> | null {
-  const { id, replica, requestedUs, begunUs } = request;
+function checkRequestConflict(
+  writer: Writer,
+  request: ForwardedSession,
+): RuleResult<Writer> | null {
+  const { id, replica, requestedUs, startedUs } = request;
   const existing = findForwardedSession(writer, id);
-  const refused = (problem: string): RuleResult<Writer> => [
+  const refuse = (problem: string): RuleResult<Writer> => [
     writer,
     [sendResult(request, { kind: 'refused', problem })],
   ];
   if (existing && isInUse(existing)) {
-    if (existing.replica !== replica) return refused(openAt(existing.replica));
-    if (begunUs === existing.begunUs && existing.response.kind === 'ran') return null;
+    if (existing.replica !== replica) return refuse(openTransactionError(existing.replica));
+    if (startedUs === existing.startedUs && existing.response.kind === 'ran') return null;
     // Word of its end was lost. The request comes again, and finds the connection free.
-    return cancel(writer, existing, 'given up');
+    return cancelForwardedTransaction(writer, existing, 'given up');
   }
-  if (begunUs !== null && begunUs < requestedUs) return refused(ROLLED_BACK_ERROR);
+  if (startedUs !== null && startedUs < requestedUs) return refuse(ROLLED_BACK_ERROR);
   const isBusy =
     hasActiveStatement(writer.db, id) || [...writer.commits].some(({ session }) => session === id);
-  return isBusy || get(writer.db.sessions, id)?.txn ? refused(openAt('the writer')) : null;
+  return isBusy || get(writer.db.sessions, id)?.txn
+    ? refuse(openTransactionError('the writer'))
+    : null;
 }
 
-function run(
+function runForwardedStatement(
   before: Writer,
   request: ForwardedSession,
   statement: Statement,
-  delivery: Delivery<Forward>,
+  delivery: Delivery<ForwardRequest>,
 ): RuleResult<Writer> {
-  const { id, begunUs } = request;
+  const { id, startedUs } = request;
   const writer = cloneWriter(before);
-  writer.forwarded = replacing(before.forwarded, request);
+  writer.forwarded = upsertById(before.forwarded, request);
   if (!get(writer.db.sessions, id))
-    writer.db = openSession(writer.db, id, writer.settings.firstDatabase);
-  if (begunUs !== null) writer.db = ensureTransaction(writer.db, sessionOf(writer.db, id), true).db;
+    writer.db = openSession(writer.db, id, writer.settings.defaultDatabase);
+  if (startedUs !== null)
+    writer.db = ensureTransaction(writer.db, sessionOf(writer.db, id), true).db;
   const { text } = delivery.message;
-  const message: Query = { type: 'QUERY', session: id, begins: false, statement, text };
-  const [next, effects] = startHere(writer, { ...delivery, type: 'QUERY', message });
-  return [next, [dueIn(id, IDLE_US), ...effects]];
+  const message: QueryMessage = { type: 'QUERY', session: id, begins: false, statement, text };
+  const [next, effects] = startLocalStatement(writer, { ...delivery, type: 'QUERY', message });
+  return [next, [armForwardTimer(id, IDLE_TIMEOUT_US), ...effects]];
 }
 
 /** The replica has given up. Its word may overtake the request that it is about, which is then not run. */
-function end(writer: Writer, request: ForwardedSession): RuleResult<Writer> {
+function onEndRequest(writer: Writer, request: ForwardedSession): RuleResult<Writer> {
   const existing = findForwardedSession(writer, request.id);
   if (existing && isInUse(existing)) {
-    const isMeant =
+    const isSameTransaction =
       existing.replica === request.replica &&
-      (existing.begunUs ?? existing.requestedUs) <= request.requestedUs;
-    return isMeant ? cancel(writer, existing, 'given up') : [writer, []];
+      (existing.startedUs ?? existing.requestedUs) <= request.requestedUs;
+    return isSameTransaction
+      ? cancelForwardedTransaction(writer, existing, 'given up')
+      : [writer, []];
   }
   if (existing && existing.requestedUs >= request.requestedUs) return [writer, []];
   const next = cloneWriter(writer);
-  next.forwarded = replacing(writer.forwarded, { ...request, response: lost(ROLLED_BACK_ERROR) });
+  next.forwarded = upsertById(writer.forwarded, {
+    ...request,
+    response: lostResult(ROLLED_BACK_ERROR),
+  });
   return [next, []];
 }
 
 /** Nothing was heard of a forwarded session for as long as it may be idle. */
-export function expire(writer: Writer, { message }: Delivery<ForwardDue>): RuleResult<Writer> {
+export function expireIdleSession(
+  writer: Writer,
+  { message }: Delivery<ForwardTimerMessage>,
+): RuleResult<Writer> {
   const existing = findForwardedSession(writer, message.session);
-  return existing && isInUse(existing) ? cancel(writer, existing, 'idle') : [writer, []];
+  return existing && isInUse(existing)
+    ? cancelForwardedTransaction(writer, existing, 'idle')
+    : [writer, []];
 }
 
 /** Rolls back and frees the locks, unless the commit is in the log. */
-function cancel(
+function cancelForwardedTransaction(
   writer: Writer,
   existing: ForwardedSession,
   cause: 'idle' | 'given up',
@@ -151,8 +184,8 @@ function cancel(
   if (work === null ? txn === null : work.commit !== null) return [writer, []];
   const next = cloneWriter(writer);
   const busy = work === null ? submitStatement(writer.db, id, { kind: 'rollback' }) : writer.db;
-  next.db = abortTransaction(busy, id, cause === 'idle' ? IDLE : ROLLED_BACK_ERROR);
-  next.forwarded = replacing(writer.forwarded, { ...existing, response: WORKING });
+  next.db = abortTransaction(busy, id, cause === 'idle' ? IDLE_TIMEOUT_ERROR : ROLLED_BACK_ERROR);
+  next.forwarded = upsertById(writer.forwarded, { ...existing, response: IN_PROGRESS });
   return [
     next,
     [note({ type: 'forward-cancelled', replica, session: id, cause }), scheduleSession(id)],
@@ -160,36 +193,42 @@ function cancel(
 }
 
 /** Sends what the writer is about to tell a forwarded session's client to its replica instead. */
-function redirect(
+function redirectReplies(
   writer: Mutable<Writer>,
   effects: Effect[],
-  toResult: (existing: ForwardedSession, reply: Reply) => ForwardResult,
+  toResult: (existing: ForwardedSession, reply: QueryReply) => ForwardResult,
 ): void {
   for (const existing of writer.forwarded) {
     if (existing.response.kind !== 'working') continue;
-    const at = effects.findIndex(
+    const index = effects.findIndex(
       (each) => each.kind === 'send' && each.to === clientOfSession(existing.id),
     );
-    const effect = effects[at];
+    const effect = effects[index];
     if (effect?.kind !== 'send') continue;
-    const done = { ...existing, response: toResult(existing, effect.message as Reply) };
-    writer.forwarded = replacing(writer.forwarded, done);
-    effects[at] = sendResult(done, done.response);
-    effects.push(isInUse(done) ? dueIn(done.id, IDLE_US) : notDue(done.id));
+    const done = { ...existing, response: toResult(existing, effect.message as QueryReply) };
+    writer.forwarded = upsertById(writer.forwarded, done);
+    effects[index] = sendResult(done, done.response);
+    effects.push(
+      isInUse(done) ? armForwardTimer(done.id, IDLE_TIMEOUT_US) : disarmForwardTimer(done.id),
+    );
   }
 }
 
 /** Answers go back the way their statements came, with how far the replica has to be to show them. */
-export function relay(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]): void {
-  redirect(writer, effects, ({ id, begunUs }, reply) => {
+export function relayRepliesToReplicas(
+  writer: Mutable<Writer>,
+  atUs: Micros,
+  effects: Effect[],
+): void {
+  redirectReplies(writer, effects, ({ id, startedUs }, reply) => {
     const { txn, lastId } = sessionOf(writer.db, id);
-    if (txn === null || begunUs === null) return { kind: 'ran', reply, open: null, lastId };
+    if (txn === null || startedUs === null) return { kind: 'ran', reply, open: null, lastId };
     const lsn = txn.id === null ? 0 : writer.prevVolumeLsn;
-    const open = { begunUs, txn: txn.id, lsn, expiresUs: atUs + IDLE_US };
+    const open = { begunUs: startedUs, txn: txn.id, lsn, expiresUs: atUs + IDLE_TIMEOUT_US };
     return { kind: 'ran', reply, open, lastId };
   });
 }
 
 /** The writer stops: it is the replicas that see these connections end. */
-export const relayStop = (writer: Writer, effects: Effect[]): void =>
-  redirect(cloneWriter(writer), effects, () => RESTARTED);
+export const notifyReplicasOfStop = (writer: Writer, effects: Effect[]): void =>
+  redirectReplies(cloneWriter(writer), effects, () => WRITER_STOPPED);

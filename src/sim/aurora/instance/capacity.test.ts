@@ -1,11 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { at, config, quiet, records, TestCluster } from '../integration/trial.testkit.ts';
+import {
+  actAt,
+  idleConfig,
+  rawLogConfig,
+  TestCluster,
+  testConfig,
+} from '../integration/trial.testkit.ts';
 
 describe('the one sender of an instance', () => {
   it('delays no commit while it is free', () => {
     const waits = (engine: 4 | 5) =>
-      new TestCluster(records({ engine }))
-        .to(200)
+      new TestCluster(rawLogConfig({ engine }))
+        .runTo(200)
         .notesOf('commit-returned')
         .map(({ waitedUs }) => waitedUs);
     expect(waits(5).length).toBeGreaterThan(60);
@@ -14,7 +20,7 @@ describe('the one sender of an instance', () => {
 
   it('takes 0.95 I/Os a transaction at the rate of SIGMOD’17 Table 1, and six at a low one', () => {
     const ios = (perSecond: number) => {
-      const trial = new TestCluster(records({ workload: { perSecond } })).to(200);
+      const trial = new TestCluster(rawLogConfig({ workload: { perSecond } })).runTo(200);
       return (6 * trial.notesOf('batch-sent').length) / trial.notesOf('mtr-closed').length;
     };
     expect(ios(200)).toBeCloseTo(6, 0);
@@ -24,8 +30,10 @@ describe('the one sender of an instance', () => {
   it('is shared by all groups', () => {
     const workload = { perSecond: 8_000, readPermille: 0, skewPermille: 0 };
     const batches = (engine: 4 | 5) =>
-      new TestCluster(config({ engine, connections: 64, cachePages: 64, replicas: 0, workload }))
-        .to(100)
+      new TestCluster(
+        testConfig({ engine, connections: 64, cachePages: 64, replicas: 0, workload }),
+      )
+        .runTo(100)
         .notesOf('batch-sent');
     const sent = batches(5);
     expect(new Set(sent.map(({ group }) => group)).size).toBeGreaterThan(1);
@@ -36,10 +44,10 @@ describe('the one sender of an instance', () => {
 });
 
 describe.each(['W', 'R1'])('the vCPUs of %s', (target) => {
-  const reads = Array.from({ length: 640 }, () => at(1, { op: 'read', target }));
+  const reads = Array.from({ length: 640 }, () => actAt(1, { op: 'read', target }));
   const tookUs = (vcpus: number, engine: 4 | 5 = 5) => {
-    const cluster = quiet({ engine, vcpus, connections: 64, cachePages: 64 });
-    const replies = new TestCluster(cluster, reads).to(100).notesOf('replied');
+    const cluster = idleConfig({ engine, vcpus, connections: 64, cachePages: 64 });
+    const replies = new TestCluster(cluster, reads).runTo(100).notesOf('replied');
     expect(replies).toHaveLength(640);
     return (replies.at(-1)?.atUs ?? 0) - (replies[0]?.atUs ?? 0);
   };

@@ -3,260 +3,297 @@ import type { RunSessionTimer } from '../../database/turn.ts';
 import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
 import type { Delivery } from '../../engine/effect.ts';
 import type { SignalDelivery } from '../../engine/signal.ts';
-import type { Overdue } from '../access/page-fetch.ts';
+import type { ReadOverdueMessage } from '../access/page-fetch.ts';
 import type {
-  Ack,
-  Attach,
-  Attached,
-  FallenBehind,
-  Feedback,
-  Query,
-  Raw,
+  FallenBehindMessage,
+  QueryMessage,
+  RawWriteMessage,
   ReadPageResponse,
-  ReadRefused,
-  Refused,
-  Resumed,
-  Stream,
+  ReadRefusedMessage,
+  RedoStreamMessage,
+  ReplicaAttachRequest,
+  ReplicaAttachResponse,
+  ReplicaFeedbackMessage,
+  StaleEpochRefusal,
+  StreamResumedMessage,
+  WriteAckMessage,
 } from '../messages/messages.ts';
-import type { Crash } from '../messages/messages-faults.ts';
-import type { Forward, ForwardDue, Forwarded } from '../messages/messages-forwarding.ts';
-import type { GeometryIs } from '../messages/messages-growth.ts';
-import type { MembershipIs, MembershipRequest } from '../messages/messages-membership.ts';
+import type { CrashMessage } from '../messages/messages-faults.ts';
 import type {
-  Endpoint,
-  Launch,
-  RangeRecorded,
-  RecoveryState,
-  Role,
-  TakeOver,
-  Truncated,
-  VolumeOpened,
-  VolumeRefused,
+  ForwardRequest,
+  ForwardResponse,
+  ForwardTimerMessage,
+} from '../messages/messages-forwarding.ts';
+import type { GeometryMessage } from '../messages/messages-growth.ts';
+import type { MembershipMessage, MembershipRequest } from '../messages/messages-membership.ts';
+import type {
+  EndpointMessage,
+  LaunchInstanceMessage,
+  RecordTruncationResponse,
+  RecoveryReadResponse,
+  RoleAssignmentMessage,
+  TakeoverRequest,
+  TruncateResponse,
+  VolumeOpenedMessage,
+  VolumeRefusedMessage,
 } from '../messages/recovery-messages.ts';
-import { complete, completeAgain, stored, truncatedLate } from '../recovery/recovery-complete.ts';
 import {
+  onLateTruncateResponse,
+  onReReplicationAck,
+  retryReReplication,
+  startReReplication,
+} from '../recovery/recovery-complete.ts';
+import {
+  onRecoveryPageResponse,
   onVolumeReadyAcked,
-  opened,
-  readUndo,
-  readyAgain,
-  undoPageArrived,
+  openRecoveredVolume,
+  retryVolumeReady,
+  startReadingUndoPages,
 } from '../recovery/recovery-open.ts';
 import {
-  decide,
-  membersChanged,
+  computeRecoveryPoints,
+  onRecoveryMembershipChange,
   onRecoveryReadResponse,
-  pollAgain,
+  retryRecoveryReads,
 } from '../recovery/recovery-poll.ts';
-import { rangeRecorded, truncateAgain, truncated } from '../recovery/recovery-truncate.ts';
+import {
+  onTruncateResponse,
+  onTruncationRecorded,
+  retryTruncation,
+} from '../recovery/recovery-truncate.ts';
 import { newReplica, type ReplicaInput } from '../replica/replica.ts';
 import { lazyReplicaForwarding } from '../replica/replica-forwarding.ts';
-import * as reader from '../replica/replica-sessions.ts';
+import * as replica from '../replica/replica-sessions.ts';
 import {
-  attached,
-  receiveStream,
+  onAttachResponse,
+  onRedoStream,
   requestStreamAttach,
-  sendFeedback,
+  sendReplicaFeedback,
 } from '../replica/replica-stream.ts';
 import { newWriter, type Writer, type WriterInput } from '../writer/writer.ts';
-import { acknowledge } from '../writer/writer-acks.ts';
+import { onAck } from '../writer/writer-acks.ts';
 import { lazyWriterForwarding } from '../writer/writer-forwarding.ts';
 import { lazyWriterGrowth } from '../writer/writer-geometry.ts';
-import { flush } from '../writer/writer-issue.ts';
-import { adoptMembership, refresh } from '../writer/writer-membership.ts';
+import { flushBoxcar } from '../writer/writer-issue.ts';
+import { adoptMembership, onWriteRefused } from '../writer/writer-membership.ts';
 import { sendPointsToIdleGroups } from '../writer/writer-points.ts';
 import * as writer from '../writer/writer-reads.ts';
-import { resend } from '../writer/writer-resend.ts';
-import type { Flush } from '../writer/writer-sender.ts';
-import { issueRaw, purge, runStatement, startStatement } from '../writer/writer-sessions.ts';
-import { attach, heed, probe, sendStream } from '../writer/writer-stream.ts';
-import { watch } from '../writer/writer-suspects.ts';
-import { beat } from './heartbeat.ts';
-import { asReplica, asWriter, type Instance } from './instance.ts';
+import { resendOverdueRecords } from '../writer/writer-resend.ts';
+import type { FlushTimer } from '../writer/writer-sender.ts';
 import {
-  epochIn,
-  fallOut,
-  fence,
-  followEndpoint,
-  followStream,
-  keepEarly,
-  type News,
+  issueRawTransaction,
+  resumeStatement,
+  runPurgeStep,
+  startStatement,
+} from '../writer/writer-sessions.ts';
+import {
+  onReplicaAttach,
+  onReplicaFeedback,
+  probeReplicas,
+  sendStream,
+} from '../writer/writer-stream.ts';
+import { reportSuspectSegments } from '../writer/writer-suspects.ts';
+import { sendHeartbeat } from './heartbeat.ts';
+import { asReplicaRule, asWriterRule, type Instance } from './instance.ts';
+import {
+  attachToEndpointWriter,
+  attachToStreamSender,
+  bufferEarlyStream,
+  type DeliveryWithEpoch,
+  fenceWriter,
+  interruptReadsAndReattach,
+  volumeEpochOf,
 } from './instance-fence.ts';
 import {
-  becomeReader,
-  crash,
-  launch,
-  refuse,
-  register,
-  restart,
-  standBack,
+  becomeReplica,
+  crashInstance,
+  launchInstance,
+  refuseQuery,
+  registerWithControlPlane,
+  restartAfterRefusedClaim,
+  restartInstance,
 } from './instance-life.ts';
-import { followMembership, onMembershipRequest } from './instance-membership.ts';
-import { lazyInstancePatching, mindingPatch } from './patching.ts';
-import { claimAgain, recoverInPlace, takeOver, volumeOpened } from './recovery-claim.ts';
-import { onReplicaConnection, refuseAndClose } from './replica-connections.ts';
-import { fallBehind, resumed } from './replica-resume.ts';
-import { orSystem } from './system-statements.ts';
+import { onMembershipRequest, updateReplicaMembership } from './instance-membership.ts';
+import { lazyInstancePatching, withPatchHandling } from './patching.ts';
+import {
+  onVolumeOpened,
+  promoteToWriter,
+  recoverInPlace,
+  retryVolumeClaim,
+} from './recovery-claim.ts';
+import { refuseQueryAndDisconnect, withConnectionCheck } from './replica-connections.ts';
+import { onStreamResumed, restartLaggingReplica } from './replica-resume.ts';
+import { withSystemStatements } from './system-statements.ts';
 
 type InstanceEvent =
-  | Delivery<Ack>
-  | Delivery<Query>
-  | Delivery<Forward>
-  | Delivery<Forwarded>
-  | Delivery<ForwardDue>
+  | Delivery<WriteAckMessage>
+  | Delivery<QueryMessage>
+  | Delivery<ForwardRequest>
+  | Delivery<ForwardResponse>
+  | Delivery<ForwardTimerMessage>
   | Delivery<RunSessionTimer>
-  | Delivery<Raw>
-  | Delivery<Flush>
+  | Delivery<RawWriteMessage>
+  | Delivery<FlushTimer>
   | Delivery<ReadPageResponse>
-  | Delivery<ReadRefused>
-  | Delivery<Overdue>
-  | Delivery<Feedback>
-  | Delivery<Attach>
-  | Delivery<Stream>
-  | Delivery<Attached>
-  | Delivery<Resumed>
-  | Delivery<FallenBehind>
-  | Delivery<Refused>
-  | Delivery<Role>
-  | Delivery<TakeOver>
-  | Delivery<Launch>
-  | Delivery<Endpoint>
-  | Delivery<VolumeOpened>
-  | Delivery<VolumeRefused>
-  | Delivery<RecoveryState>
-  | Delivery<RangeRecorded>
-  | Delivery<Truncated>
+  | Delivery<ReadRefusedMessage>
+  | Delivery<ReadOverdueMessage>
+  | Delivery<ReplicaFeedbackMessage>
+  | Delivery<ReplicaAttachRequest>
+  | Delivery<RedoStreamMessage>
+  | Delivery<ReplicaAttachResponse>
+  | Delivery<StreamResumedMessage>
+  | Delivery<FallenBehindMessage>
+  | Delivery<StaleEpochRefusal>
+  | Delivery<RoleAssignmentMessage>
+  | Delivery<TakeoverRequest>
+  | Delivery<LaunchInstanceMessage>
+  | Delivery<EndpointMessage>
+  | Delivery<VolumeOpenedMessage>
+  | Delivery<VolumeRefusedMessage>
+  | Delivery<RecoveryReadResponse>
+  | Delivery<RecordTruncationResponse>
+  | Delivery<TruncateResponse>
   | SignalDelivery<'SEND_STREAM' | 'PURGE' | 'PROBE' | 'RESEND' | 'READY_AGAIN' | 'START_OVER'>
-  | Delivery<GeometryIs>
-  | Delivery<MembershipIs>
+  | Delivery<GeometryMessage>
+  | Delivery<MembershipMessage>
   | Delivery<MembershipRequest>
   | SignalDelivery<'TELL_POINTS' | 'ASK_AGAIN_TO_GROW' | 'WATCH'>
   | SignalDelivery<'RECOVERY_AGAIN' | 'GRACE_OVER' | 'TRUNCATION_DONE' | 'COMPLETED' | 'OPENED'>
   | SignalDelivery<'HEARTBEAT_DUE' | 'REGISTER_DUE' | 'PATCH'>
   | SignalDelivery<'FEEDBACK_DUE' | 'STREAM_GAP' | 'ATTACH_AGAIN' | 'RESTORE'>
-  | Delivery<Crash>;
+  | Delivery<CrashMessage>;
 
 /** Storage has collected what this reader still reads: its read point has not counted for a while. */
 const isBelowFloor = ({ event }: { readonly event: InstanceEvent }): boolean =>
-  (event as Delivery<ReadRefused>).message.reason === 'below-floor';
+  (event as Delivery<ReadRefusedMessage>).message.reason === 'below-floor';
 
 /** That a message is of a newer volume epoch than this instance knows. */
-const isNews = ({ context, event }: { context: Instance; event: InstanceEvent }): boolean =>
-  epochIn(event as News) > context.epoch;
+const hasNewerEpoch = ({ context, event }: { context: Instance; event: InstanceEvent }): boolean =>
+  volumeEpochOf(event as DeliveryWithEpoch) > context.epoch;
 
 /** That an answer of the control plane is for this start of the instance, not for an earlier one. */
 const isForThisBoot = ({ context, event }: { context: Instance; event: InstanceEvent }): boolean =>
-  (event as Delivery<Role | VolumeOpened | VolumeRefused>).message.boot === context.boot;
+  (event as Delivery<RoleAssignmentMessage | VolumeOpenedMessage | VolumeRefusedMessage>).message
+    .boot === context.boot;
 
-const isTheWriter = (args: { context: Instance; event: InstanceEvent }): boolean =>
-  isForThisBoot(args) && (args.event as Delivery<Role>).message.writer === args.context.id;
+const isDesignatedWriter = (args: { context: Instance; event: InstanceEvent }): boolean =>
+  isForThisBoot(args) &&
+  (args.event as Delivery<RoleAssignmentMessage>).message.writer === args.context.id;
 
-const isNotOlder = ({ context, event }: { context: Instance; event: InstanceEvent }): boolean =>
-  (event as Delivery<Attached | Resumed | FallenBehind>).message.epoch >= context.epoch;
+const hasCurrentEpoch = ({
+  context,
+  event,
+}: {
+  context: Instance;
+  event: InstanceEvent;
+}): boolean =>
+  (event as Delivery<ReplicaAttachResponse | StreamResumedMessage | FallenBehindMessage>).message
+    .epoch >= context.epoch;
 
 /** That the endpoint leads to another writer than the one this reader tries to attach to. */
-const leadsElsewhere = ({
+const pointsToOtherWriter = ({
   context,
   event,
 }: {
   context: Instance;
   event: InstanceEvent;
 }): boolean => {
-  const { writer, epoch } = (event as Delivery<Endpoint>).message;
+  const { writer, epoch } = (event as Delivery<EndpointMessage>).message;
   if (context.role !== 'replica' || writer === context.id) return false;
   return epoch > context.epoch || (epoch === context.epoch && writer !== context.writer);
 };
 
 /** That no transaction is open: the instant that a patch waits for. */
-const isQuiet = ({ context }: { context: Instance }): boolean =>
-  lazyInstancePatching.module.isQuiet(context as Writer);
-const spool = (instance: Instance, delivery: Delivery) =>
-  lazyInstancePatching.module.spool(instance as Writer, delivery);
-const retryPatchLater = asWriter((instance, delivery) =>
+const isQuiescent = ({ context }: { context: Instance }): boolean =>
+  lazyInstancePatching.module.isQuiescent(context as Writer);
+const restartForPatch = (instance: Instance, delivery: Delivery) =>
+  lazyInstancePatching.module.restartForPatch(instance as Writer, delivery);
+const retryPatchLater = asWriterRule((instance, delivery) =>
   lazyInstancePatching.module.retryPatchLater(instance, delivery),
 );
 
 /** What happens to an instance in every state in which its process runs. */
-const RUNNING = {
-  HEARTBEAT_DUE: { actions: ruleAction(beat) },
-  CRASH: { target: 'down', actions: ruleAction(mindingPatch(crash)) },
+const RUNNING_TRANSITIONS = {
+  HEARTBEAT_DUE: { actions: ruleAction(sendHeartbeat) },
+  CRASH: { target: 'down', actions: ruleAction(withPatchHandling(crashInstance)) },
 } as const;
 
 /** Rules of write forwarding, which are brought later. */
-const takeRequest = asWriter<Delivery<Forward>>((...args) =>
-  lazyWriterForwarding.module.takeRequest(...args),
+const onForwardRequest = asWriterRule<Delivery<ForwardRequest>>((...args) =>
+  lazyWriterForwarding.module.onForwardRequest(...args),
 );
-const expire = asWriter<Delivery<ForwardDue>>((...args) =>
-  lazyWriterForwarding.module.expire(...args),
+const expireIdleSession = asWriterRule<Delivery<ForwardTimerMessage>>((...args) =>
+  lazyWriterForwarding.module.expireIdleSession(...args),
 );
-const onForwardResponse = asReplica<Delivery<Forwarded>>((...args) =>
+const onForwardResponse = asReplicaRule<Delivery<ForwardResponse>>((...args) =>
   lazyReplicaForwarding.module.onForwardResponse(...args),
 );
-const goOn = asReplica<Delivery<ForwardDue>>((...args) =>
-  lazyReplicaForwarding.module.goOn(...args),
+const resumeHeldStatement = asReplicaRule<Delivery<ForwardTimerMessage>>((...args) =>
+  lazyReplicaForwarding.module.resumeHeldStatement(...args),
 );
-const waitOn = asReplica<Delivery<ForwardDue>>((...args) =>
-  lazyReplicaForwarding.module.waitOn(...args),
+const retryOrTimeOutStatement = asReplicaRule<Delivery<ForwardTimerMessage>>((...args) =>
+  lazyReplicaForwarding.module.retryOrTimeOutStatement(...args),
 );
 
 /** While a writer works, it may learn that it was replaced. */
-const FENCED = {
-  guard: isNews,
+const FENCE_TRANSITION = {
+  guard: hasNewerEpoch,
   target: 'fenced',
-  actions: ruleAction(mindingPatch(fence)),
+  actions: ruleAction(withPatchHandling(fenceWriter)),
 } as const;
 
 /** Open for writing: all of it is the writer's work, but for the news that it was replaced. */
-const OPEN = {
+const OPEN_STATE = {
   on: {
-    ...RUNNING,
-    QUERY: { actions: ruleAction(orSystem(asWriter(startStatement))) },
-    RUN: { actions: ruleAction(asWriter(runStatement)) },
-    RAW: { actions: ruleAction(asWriter(issueRaw)) },
-    FLUSH: { actions: ruleAction(asWriter(flush)) },
-    ACK: { actions: ruleAction(asWriter(acknowledge)) },
-    PAGE: { actions: ruleAction(asWriter(writer.pageArrived)) },
-    READ_REFUSED: [FENCED, { actions: ruleAction(asWriter(writer.retryPageRead)) }],
-    OVERDUE: { actions: ruleAction(asWriter(writer.retryPageRead)) },
-    SEND_STREAM: { actions: ruleAction(asWriter(sendStream)) },
-    PROBE: { actions: ruleAction(asWriter(probe)) },
-    FEEDBACK: { actions: ruleAction(asWriter(heed)) },
-    ATTACH: { actions: ruleAction(asWriter(attach)) },
-    FORWARD: { actions: ruleAction(takeRequest) },
-    FORWARD_DUE: { actions: ruleAction(expire) },
-    PURGE: { actions: ruleAction(asWriter(purge)) },
-    RESEND: { actions: ruleAction(asWriter(resend)) },
-    WATCH: { actions: ruleAction(asWriter(watch)) },
-    MEMBERSHIP: { actions: ruleAction(asWriter(adoptMembership)) },
-    ASK_MEMBERSHIP: { actions: ruleAction(asWriter(onMembershipRequest)) },
-    TELL_POINTS: { actions: ruleAction(asWriter(sendPointsToIdleGroups)) },
-    GEOMETRY: { actions: ruleAction(asWriter(lazyWriterGrowth.forward('adoptGeometry'))) },
+    ...RUNNING_TRANSITIONS,
+    QUERY: { actions: ruleAction(withSystemStatements(asWriterRule(startStatement))) },
+    RUN: { actions: ruleAction(asWriterRule(resumeStatement)) },
+    RAW: { actions: ruleAction(asWriterRule(issueRawTransaction)) },
+    FLUSH: { actions: ruleAction(asWriterRule(flushBoxcar)) },
+    ACK: { actions: ruleAction(asWriterRule(onAck)) },
+    PAGE: { actions: ruleAction(asWriterRule(writer.onPageResponse)) },
+    READ_REFUSED: [FENCE_TRANSITION, { actions: ruleAction(asWriterRule(writer.retryPageRead)) }],
+    OVERDUE: { actions: ruleAction(asWriterRule(writer.retryPageRead)) },
+    SEND_STREAM: { actions: ruleAction(asWriterRule(sendStream)) },
+    PROBE: { actions: ruleAction(asWriterRule(probeReplicas)) },
+    FEEDBACK: { actions: ruleAction(asWriterRule(onReplicaFeedback)) },
+    ATTACH: { actions: ruleAction(asWriterRule(onReplicaAttach)) },
+    FORWARD: { actions: ruleAction(onForwardRequest) },
+    FORWARD_DUE: { actions: ruleAction(expireIdleSession) },
+    PURGE: { actions: ruleAction(asWriterRule(runPurgeStep)) },
+    RESEND: { actions: ruleAction(asWriterRule(resendOverdueRecords)) },
+    WATCH: { actions: ruleAction(asWriterRule(reportSuspectSegments)) },
+    MEMBERSHIP: { actions: ruleAction(asWriterRule(adoptMembership)) },
+    ASK_MEMBERSHIP: { actions: ruleAction(asWriterRule(onMembershipRequest)) },
+    TELL_POINTS: { actions: ruleAction(asWriterRule(sendPointsToIdleGroups)) },
+    GEOMETRY: { actions: ruleAction(asWriterRule(lazyWriterGrowth.forward('adoptGeometry'))) },
     ASK_AGAIN_TO_GROW: {
-      actions: ruleAction(asWriter(lazyWriterGrowth.forward('retryVolumeGrowth'))),
+      actions: ruleAction(asWriterRule(lazyWriterGrowth.forward('retryVolumeGrowth'))),
     },
-    READY_AGAIN: { actions: ruleAction(asWriter(readyAgain)) },
-    ENDPOINT: [FENCED, { actions: ruleAction(asWriter(onVolumeReadyAcked)) }],
-    REFUSED: [FENCED, { actions: ruleAction(asWriter(refresh)) }],
-    STREAM: FENCED,
+    READY_AGAIN: { actions: ruleAction(asWriterRule(retryVolumeReady)) },
+    ENDPOINT: [FENCE_TRANSITION, { actions: ruleAction(asWriterRule(onVolumeReadyAcked)) }],
+    REFUSED: [FENCE_TRANSITION, { actions: ruleAction(asWriterRule(onWriteRefused)) }],
+    STREAM: FENCE_TRANSITION,
     PATCH: [
-      { guard: isQuiet, target: 'restarting', actions: ruleAction(spool) },
+      { guard: isQuiescent, target: 'restarting', actions: ruleAction(restartForPatch) },
       { actions: ruleAction(retryPatchLater) },
     ],
   },
 } as const;
 
 /** On its way to open the volume, phase by phase (SIGMOD'17 §4.3, '18 §2.4). */
-const RECOVERING = {
+const RECOVERING_STATE = {
   initial: 'claiming',
   on: {
-    ...RUNNING,
-    QUERY: { actions: ruleAction(mindingPatch(refuse)) },
-    REFUSED: [FENCED, { actions: ruleAction(asWriter(refresh)) }],
-    MEMBERSHIP: { actions: ruleAction(asWriter(membersChanged)) },
-    ASK_MEMBERSHIP: { actions: ruleAction(asWriter(onMembershipRequest)) },
+    ...RUNNING_TRANSITIONS,
+    QUERY: { actions: ruleAction(withPatchHandling(refuseQuery)) },
+    REFUSED: [FENCE_TRANSITION, { actions: ruleAction(asWriterRule(onWriteRefused)) }],
+    MEMBERSHIP: { actions: ruleAction(asWriterRule(onRecoveryMembershipChange)) },
+    ASK_MEMBERSHIP: { actions: ruleAction(asWriterRule(onMembershipRequest)) },
     VOLUME_REFUSED: {
       guard: isForThisBoot,
       target: 'restarting',
-      actions: ruleAction(mindingPatch(standBack)),
+      actions: ruleAction(withPatchHandling(restartAfterRefusedClaim)),
     },
   },
   states: {
@@ -265,105 +302,136 @@ const RECOVERING = {
         VOLUME_OPENED: {
           guard: isForThisBoot,
           target: 'polling',
-          actions: ruleAction(asWriter(volumeOpened)),
+          actions: ruleAction(asWriterRule(onVolumeOpened)),
         },
-        RECOVERY_AGAIN: { actions: ruleAction(asWriter(claimAgain)) },
+        RECOVERY_AGAIN: { actions: ruleAction(asWriterRule(retryVolumeClaim)) },
       },
     },
     polling: {
       on: {
-        RECOVERY_STATE: { actions: ruleAction(asWriter(onRecoveryReadResponse)) },
-        RECOVERY_AGAIN: { actions: ruleAction(asWriter(pollAgain)) },
-        GRACE_OVER: { target: 'truncating', actions: ruleAction(asWriter(decide)) },
+        RECOVERY_STATE: { actions: ruleAction(asWriterRule(onRecoveryReadResponse)) },
+        RECOVERY_AGAIN: { actions: ruleAction(asWriterRule(retryRecoveryReads)) },
+        GRACE_OVER: {
+          target: 'truncating',
+          actions: ruleAction(asWriterRule(computeRecoveryPoints)),
+        },
       },
     },
     truncating: {
       on: {
-        RANGE_RECORDED: { actions: ruleAction(asWriter(rangeRecorded)) },
-        TRUNCATED: { actions: ruleAction(asWriter(truncated)) },
-        RECOVERY_AGAIN: { actions: ruleAction(asWriter(truncateAgain)) },
-        TRUNCATION_DONE: { target: 'completing', actions: ruleAction(asWriter(complete)) },
+        RANGE_RECORDED: { actions: ruleAction(asWriterRule(onTruncationRecorded)) },
+        TRUNCATED: { actions: ruleAction(asWriterRule(onTruncateResponse)) },
+        RECOVERY_AGAIN: { actions: ruleAction(asWriterRule(retryTruncation)) },
+        TRUNCATION_DONE: {
+          target: 'completing',
+          actions: ruleAction(asWriterRule(startReReplication)),
+        },
       },
     },
     completing: {
       on: {
-        ACK: { actions: ruleAction(asWriter(stored)) },
-        TRUNCATED: { actions: ruleAction(asWriter(truncatedLate)) },
-        RECOVERY_AGAIN: { actions: ruleAction(asWriter(completeAgain)) },
-        COMPLETED: { target: 'opening', actions: ruleAction(asWriter(readUndo)) },
+        ACK: { actions: ruleAction(asWriterRule(onReReplicationAck)) },
+        TRUNCATED: { actions: ruleAction(asWriterRule(onLateTruncateResponse)) },
+        RECOVERY_AGAIN: { actions: ruleAction(asWriterRule(retryReReplication)) },
+        COMPLETED: { target: 'opening', actions: ruleAction(asWriterRule(startReadingUndoPages)) },
       },
     },
     opening: {
       on: {
-        PAGE: { actions: ruleAction(asWriter(undoPageArrived)) },
+        PAGE: { actions: ruleAction(asWriterRule(onRecoveryPageResponse)) },
         // It only reads by now: nothing else would tell it.
         READ_REFUSED: [
-          { ...FENCED, target: '#instance.fenced' },
-          { actions: ruleAction(asWriter(writer.retryPageRead)) },
+          { ...FENCE_TRANSITION, target: '#instance.fenced' },
+          { actions: ruleAction(asWriterRule(writer.retryPageRead)) },
         ],
-        OVERDUE: { actions: ruleAction(asWriter(writer.retryPageRead)) },
-        OPENED: { target: '#instance.open', actions: ruleAction(mindingPatch(asWriter(opened))) },
+        OVERDUE: { actions: ruleAction(asWriterRule(writer.retryPageRead)) },
+        OPENED: {
+          target: '#instance.open',
+          actions: ruleAction(withPatchHandling(asWriterRule(openRecoveredVolume))),
+        },
       },
     },
   },
 } as const;
 
 /** Reading along with the writer. */
-const FOLLOWING = {
+const FOLLOWING_STATE = {
   on: {
-    ...RUNNING,
+    ...RUNNING_TRANSITIONS,
     STREAM: [
-      { guard: isNews, target: 'attaching', actions: ruleAction(asReplica(followStream)) },
-      { actions: ruleAction(asReplica(receiveStream)) },
+      {
+        guard: hasNewerEpoch,
+        target: 'attaching',
+        actions: ruleAction(asReplicaRule(attachToStreamSender)),
+      },
+      { actions: ruleAction(asReplicaRule(onRedoStream)) },
     ],
     QUERY: {
-      actions: ruleAction(asReplica(onReplicaConnection(orSystem(asReplica(reader.startRead))))),
+      actions: ruleAction(
+        asReplicaRule(
+          withConnectionCheck(withSystemStatements(asReplicaRule(replica.onReplicaQuery))),
+        ),
+      ),
     },
-    RUN: { actions: ruleAction(asReplica(reader.runRead)) },
-    PAGE: { actions: ruleAction(asReplica(reader.pageArrived)) },
+    RUN: { actions: ruleAction(asReplicaRule(replica.resumeReplicaStatement)) },
+    PAGE: { actions: ruleAction(asReplicaRule(replica.onReplicaPageResponse)) },
     READ_REFUSED: [
-      { guard: isBelowFloor, target: 'attaching', actions: ruleAction(asReplica(fallOut)) },
-      { actions: ruleAction(asReplica(reader.retryReplicaPageRead)) },
+      {
+        guard: isBelowFloor,
+        target: 'attaching',
+        actions: ruleAction(asReplicaRule(interruptReadsAndReattach)),
+      },
+      { actions: ruleAction(asReplicaRule(replica.retryReplicaPageRead)) },
     ],
-    OVERDUE: { actions: ruleAction(asReplica(reader.retryReplicaPageRead)) },
-    FEEDBACK_DUE: { actions: ruleAction(asReplica(sendFeedback)) },
+    OVERDUE: { actions: ruleAction(asReplicaRule(replica.retryReplicaPageRead)) },
+    FEEDBACK_DUE: { actions: ruleAction(asReplicaRule(sendReplicaFeedback)) },
     FORWARDED: { actions: ruleAction(onForwardResponse) },
-    FORWARD_DUE: { actions: ruleAction(goOn) },
-    MEMBERSHIP: { actions: ruleAction(asReplica(followMembership)) },
-    ASK_MEMBERSHIP: { actions: ruleAction(asReplica(onMembershipRequest)) },
-    STREAM_GAP: { target: 'attaching', actions: ruleAction(asReplica(fallOut)) },
-    ENDPOINT: {
-      guard: isNews,
+    FORWARD_DUE: { actions: ruleAction(resumeHeldStatement) },
+    MEMBERSHIP: { actions: ruleAction(asReplicaRule(updateReplicaMembership)) },
+    ASK_MEMBERSHIP: { actions: ruleAction(asReplicaRule(onMembershipRequest)) },
+    STREAM_GAP: {
       target: 'attaching',
-      actions: ruleAction(asReplica(followEndpoint)),
+      actions: ruleAction(asReplicaRule(interruptReadsAndReattach)),
     },
-    TAKE_OVER: { target: 'recovering', actions: ruleAction(asReplica(takeOver)) },
+    ENDPOINT: {
+      guard: hasNewerEpoch,
+      target: 'attaching',
+      actions: ruleAction(asReplicaRule(attachToEndpointWriter)),
+    },
+    TAKE_OVER: { target: 'recovering', actions: ruleAction(asReplicaRule(promoteToWriter)) },
   },
 } as const;
 
 /** On its way to read along: it asks the writer where to begin. */
-const ATTACHING = {
+const ATTACHING_STATE = {
   on: {
-    ...RUNNING,
+    ...RUNNING_TRANSITIONS,
     ATTACHED: {
-      guard: isNotOlder,
+      guard: hasCurrentEpoch,
       target: 'following',
-      actions: ruleAction(asReplica(attached)),
+      actions: ruleAction(asReplicaRule(onAttachResponse)),
     },
-    RESUMED: { guard: isNotOlder, target: 'following', actions: ruleAction(asReplica(resumed)) },
+    RESUMED: {
+      guard: hasCurrentEpoch,
+      target: 'following',
+      actions: ruleAction(asReplicaRule(onStreamResumed)),
+    },
     FALLEN_BEHIND: {
-      guard: isNotOlder,
+      guard: hasCurrentEpoch,
       target: 'restarting',
-      actions: ruleAction(asReplica(fallBehind)),
+      actions: ruleAction(asReplicaRule(restartLaggingReplica)),
     },
-    STREAM: { actions: ruleAction(asReplica(keepEarly)) },
-    QUERY: { actions: ruleAction(asReplica(refuseAndClose)) },
-    MEMBERSHIP: { actions: ruleAction(asReplica(followMembership)) },
-    ATTACH_AGAIN: { actions: ruleAction(asReplica(requestStreamAttach)) },
+    STREAM: { actions: ruleAction(asReplicaRule(bufferEarlyStream)) },
+    QUERY: { actions: ruleAction(asReplicaRule(refuseQueryAndDisconnect)) },
+    MEMBERSHIP: { actions: ruleAction(asReplicaRule(updateReplicaMembership)) },
+    ATTACH_AGAIN: { actions: ruleAction(asReplicaRule(requestStreamAttach)) },
     FORWARDED: { actions: ruleAction(onForwardResponse) },
-    FORWARD_DUE: { actions: ruleAction(waitOn) },
-    ENDPOINT: { guard: leadsElsewhere, actions: ruleAction(asReplica(followEndpoint)) },
-    TAKE_OVER: { target: 'recovering', actions: ruleAction(asReplica(takeOver)) },
+    FORWARD_DUE: { actions: ruleAction(retryOrTimeOutStatement) },
+    ENDPOINT: {
+      guard: pointsToOtherWriter,
+      actions: ruleAction(asReplicaRule(attachToEndpointWriter)),
+    },
+    TAKE_OVER: { target: 'recovering', actions: ruleAction(asReplicaRule(promoteToWriter)) },
   },
 } as const;
 
@@ -372,7 +440,7 @@ const ATTACHING = {
  * its way back. There is one chart for all, because the parts they play change; they differ only in how
  * they begin.
  */
-const machineFrom = (initial: 'open' | 'following' | 'absent') =>
+const createInstanceMachine = (initial: 'open' | 'following' | 'absent') =>
   setup({
     types: {} as { context: Instance; events: InstanceEvent; input: WriterInput | ReplicaInput },
     actions: protocolActions,
@@ -381,57 +449,57 @@ const machineFrom = (initial: 'open' | 'following' | 'absent') =>
     context: ({ input }) => (input.role === 'writer' ? newWriter(input) : newReplica(input)),
     initial,
     states: {
-      open: OPEN,
-      recovering: RECOVERING,
+      open: OPEN_STATE,
+      recovering: RECOVERING_STATE,
       fenced: {
         on: {
-          ...RUNNING,
-          QUERY: { actions: ruleAction(refuse) },
-          START_OVER: { target: 'restarting', actions: ruleAction(restart) },
+          ...RUNNING_TRANSITIONS,
+          QUERY: { actions: ruleAction(refuseQuery) },
+          START_OVER: { target: 'restarting', actions: ruleAction(restartInstance) },
         },
       },
-      following: FOLLOWING,
-      attaching: ATTACHING,
+      following: FOLLOWING_STATE,
+      attaching: ATTACHING_STATE,
       down: {
         on: {
-          QUERY: { actions: ruleAction(refuse) },
-          RESTORE: { target: 'restarting', actions: ruleAction(restart) },
+          QUERY: { actions: ruleAction(refuseQuery) },
+          RESTORE: { target: 'restarting', actions: ruleAction(restartInstance) },
         },
       },
       restarting: {
         on: {
-          ...RUNNING,
-          QUERY: { actions: ruleAction(mindingPatch(refuse)) },
-          REGISTER_DUE: { actions: ruleAction(register) },
+          ...RUNNING_TRANSITIONS,
+          QUERY: { actions: ruleAction(withPatchHandling(refuseQuery)) },
+          REGISTER_DUE: { actions: ruleAction(registerWithControlPlane) },
           ROLE: [
             {
-              guard: isTheWriter,
+              guard: isDesignatedWriter,
               target: 'recovering',
-              actions: ruleAction(mindingPatch(recoverInPlace)),
+              actions: ruleAction(withPatchHandling(recoverInPlace)),
             },
             {
               guard: isForThisBoot,
               target: 'attaching',
-              actions: ruleAction(mindingPatch(becomeReader)),
+              actions: ruleAction(withPatchHandling(becomeReplica)),
             },
           ],
         },
       },
       absent: {
         on: {
-          QUERY: { actions: ruleAction(refuse) },
-          TAKE_OVER: { target: 'restarting', actions: ruleAction(launch) },
-          LAUNCH: { target: 'restarting', actions: ruleAction(launch) },
+          QUERY: { actions: ruleAction(refuseQuery) },
+          TAKE_OVER: { target: 'restarting', actions: ruleAction(launchInstance) },
+          LAUNCH: { target: 'restarting', actions: ruleAction(launchInstance) },
         },
       },
     },
   });
 
 /** The instance that has the volume open for writing when a run begins. */
-export const writerMachine = machineFrom('open');
+export const writerMachine = createInstanceMachine('open');
 
 /** An instance that begins as a reader. */
-export const readerMachine = machineFrom('following');
+export const replicaMachine = createInstanceMachine('following');
 
 /** An instance that is started only when the control plane needs one. */
-export const absentMachine = machineFrom('absent');
+export const unlaunchedInstanceMachine = createInstanceMachine('absent');

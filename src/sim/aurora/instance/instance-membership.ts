@@ -1,19 +1,23 @@
 import { type Delivery, NO_EFFECTS, type RuleResult, send } from '../../engine/effect.ts';
-import { informed, isNews } from '../access/seats.ts';
-import type { MembershipIs, MembershipRequest } from '../messages/messages-membership.ts';
-import { cloneReplica, groupAt, type Replica } from '../replica/replica.ts';
+import { applyMembershipUpdate, isNewerMembershipOrGeometry } from '../access/seats.ts';
+import type { MembershipMessage, MembershipRequest } from '../messages/messages-membership.ts';
+import { cloneReplica, newReplicaGroup, type Replica } from '../replica/replica.ts';
 import type { Instance } from './instance.ts';
 
 /** A reader learns who keeps a group: from now on it asks those for pages (SIGMOD'18 §4.1). */
-export function followMembership(
+export function updateReplicaMembership(
   replica: Replica,
-  { message }: Delivery<MembershipIs>,
+  { message }: Delivery<MembershipMessage>,
 ): RuleResult<Replica> {
   const { group: id } = message.membership;
   const group = replica.groups.at(id);
-  if (group === undefined || !isNews(group, message)) return [replica, NO_EFFECTS];
+  if (group === undefined || !isNewerMembershipOrGeometry(group, message))
+    return [replica, NO_EFFECTS];
   const next = cloneReplica(replica);
-  next.groups = replica.groups.with(id, groupAt(informed(group, message, replica.id), group.tail));
+  next.groups = replica.groups.with(
+    id,
+    newReplicaGroup(applyMembershipUpdate(group, message, replica.id), group.tail),
+  );
   return [next, NO_EFFECTS];
 }
 
@@ -26,6 +30,6 @@ export function onMembershipRequest<I extends Instance>(
   if (group === undefined) return [instance, NO_EFFECTS];
   const { membership, epochs } = group;
   const { geometry, volume } = epochs;
-  const reply: MembershipIs = { type: 'MEMBERSHIP', membership, geometry, volume };
+  const reply: MembershipMessage = { type: 'MEMBERSHIP', membership, geometry, volume };
   return [instance, [send(from, reply)]];
 }

@@ -12,10 +12,10 @@ export type Instance = Writer | Replica;
  * A rule of the writer, for a state of the chart in which an instance is one. The chart is what makes
  * this true, so nothing is tested when an event arrives.
  */
-export const asWriter = <D extends Delivery>(rule: Rule<Writer, D>): Rule<Instance, D> =>
+export const asWriterRule = <D extends Delivery>(rule: Rule<Writer, D>): Rule<Instance, D> =>
   rule as unknown as Rule<Instance, D>;
 
 /** The same for a reader. */
-export const asReplica = <D extends Delivery>(
+export const asReplicaRule = <D extends Delivery>(
   rule: (replica: Replica, delivery: D) => RuleResult<Instance>,
 ): Rule<Instance, D> => rule as unknown as Rule<Instance, D>;

@@ -7,9 +7,13 @@ import type * as rules from './instance-patch.ts';
 export const lazyInstancePatching = new Lazy<typeof rules>();
 
 /** A rule of an instance's life in which a patch has a say, if there is one. */
-export const mindingPatch =
+export const withPatchHandling =
   <D extends Delivery>(rule: Rule<Instance, D>): Rule<Instance, D> =>
   (instance, delivery) =>
     instance.role === 'writer' && instance.patch
-      ? lazyInstancePatching.module.amend(instance, delivery, rule(instance, delivery))
+      ? lazyInstancePatching.module.adjustOutcomeForPatch(
+          instance,
+          delivery,
+          rule(instance, delivery),
+        )
       : rule(instance, delivery);

@@ -11,47 +11,62 @@ import {
 } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
-import { seatsOf } from '../access/seats.ts';
-import type { OpenVolume, Role, TakeOver, VolumeOpened } from '../messages/recovery-messages.ts';
+import { createGroupRouting } from '../access/seats.ts';
+import type {
+  OpenVolumeRequest,
+  RoleAssignmentMessage,
+  TakeoverRequest,
+  VolumeOpenedMessage,
+} from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
-import { poll } from '../recovery/recovery-poll.ts';
+import { sendRecoveryReads } from '../recovery/recovery-poll.ts';
 import type { Replica } from '../replica/replica.ts';
-import { abandonReads } from '../replica/replica-sessions.ts';
-import { CONTROL } from '../volume/topology.ts';
-import { newRecovery, RECOVERY_AGAIN_US, recoveryOf } from '../writer/recovery.ts';
-import type { Warm } from '../writer/recovery-state.ts';
-import { cloneWriter, newGroup, newWriter, type Writer } from '../writer/writer.ts';
-import { heartbeatSoon } from './heartbeat.ts';
+import { abortReplicaTransactions } from '../replica/replica-sessions.ts';
+import { CONTROL_PLANE_ID } from '../volume/topology.ts';
+import { newRecoveryState, RECOVERY_RETRY_US, requireRecoveryState } from '../writer/recovery.ts';
+import type { WarmCachePoints } from '../writer/recovery-state.ts';
+import { cloneWriter, newWriter, newWriterGroup, type Writer } from '../writer/writer.ts';
+import { scheduleHeartbeat } from './heartbeat.ts';
 import type { Instance } from './instance.ts';
-import { cacheOf, cacheSurvives, snapshotPoint } from './surviving-cache.ts';
+import { bufferCacheOf, cacheSnapshotPoint, cacheSurvivesRestart } from './surviving-cache.ts';
 
-const PROMOTED = 'This replica is being promoted to writer. Run the statement again.';
+const PROMOTION_ERROR = 'This replica is being promoted to writer. Run the statement again.';
 
 /** A replica is to become the writer: it keeps its cache, and recovers the volume (SIGMOD'18 §3.2). */
-export function takeOver(
+export function promoteToWriter(
   replica: Replica,
-  { message, atUs }: Delivery<TakeOver>,
+  { message, atUs }: Delivery<TakeoverRequest>,
 ): RuleResult<Instance> {
-  const warm = snapshotPoint(replica);
-  const [, clientEffects] = abandonReads(replica, PROMOTED);
-  const [writer, effects] = claim(candidateOf(replica, replica.cache), message.epoch, warm, atUs);
+  const warm = cacheSnapshotPoint(replica);
+  const [, clientEffects] = abortReplicaTransactions(replica, PROMOTION_ERROR);
+  const [writer, effects] = startVolumeClaim(
+    newRecoveringWriter(replica, replica.cache),
+    message.epoch,
+    warm,
+    atUs,
+  );
   return [writer, [...clientEffects, ...effects]];
 }
 
 /** An instance that has started is still the writer: crash recovery, in place, with any cache that survived. */
 export function recoverInPlace(
   instance: Instance,
-  { message, atUs }: Delivery<Role>,
+  { message, atUs }: Delivery<RoleAssignmentMessage>,
 ): RuleResult<Instance> {
-  const cache = cacheOf(instance);
-  if (cacheSurvives(instance) && cache.size > 0)
-    return claim(candidateOf(instance, cache), message.epoch, snapshotPoint(instance), atUs);
-  const writer = candidateOf(instance, emptyCache(instance.settings.cachePages));
-  return claim(writer, message.epoch, null, atUs);
+  const cache = bufferCacheOf(instance);
+  if (cacheSurvivesRestart(instance) && cache.size > 0)
+    return startVolumeClaim(
+      newRecoveringWriter(instance, cache),
+      message.epoch,
+      cacheSnapshotPoint(instance),
+      atUs,
+    );
+  const writer = newRecoveringWriter(instance, emptyCache(instance.settings.cachePages));
+  return startVolumeClaim(writer, message.epoch, null, atUs);
 }
 
 /** A writer that knows nothing yet: what it was told in its life before counts no more. */
-export function candidateOf(instance: Instance, cache: PageCache): Writer {
+export function newRecoveringWriter(instance: Instance, cache: PageCache): Writer {
   const { id, settings, boot, epoch, ranges, nextRequest } = instance;
   const lsn = instance.role === 'writer' ? instance.volume.vdl : instance.vdl;
   const layout = { groups: instance.groups.length, pagesPerGroup: settings.pagesPerGroup };
@@ -73,21 +88,21 @@ export function candidateOf(instance: Instance, cache: PageCache): Writer {
   return { ...fresh, boot, epoch, ranges, nextRequest, counters };
 }
 
-function claim(
+function startVolumeClaim(
   writer: Writer,
   expected: number,
-  warm: Warm | null,
+  warm: WarmCachePoints | null,
   atUs: Micros,
 ): RuleResult<Instance> {
-  const next = { ...writer, recovery: newRecovery(expected, atUs, warm) };
-  const effects: Effect[] = [disarm('*'), ...heartbeatSoon(next)];
+  const next = { ...writer, recovery: newRecoveryState(expected, atUs, warm) };
+  const effects: Effect[] = [disarm('*'), ...scheduleHeartbeat(next)];
   effects.push(note({ type: 'recovery', instance: writer.id, phase: 'claiming', epoch: expected }));
   sendOpenVolume(next, effects);
   return [next, effects];
 }
 
 /** The answer may have been lost: the same claim again. */
-export function claimAgain(
+export function retryVolumeClaim(
   writer: Writer,
   _: Delivery<Signal<'RECOVERY_AGAIN'>>,
 ): RuleResult<Writer> {
@@ -98,36 +113,44 @@ export function claimAgain(
 
 function sendOpenVolume(writer: Writer, effects: Effect[]): void {
   const { id, boot } = writer;
-  const { expected } = recoveryOf(writer);
-  const message: OpenVolume = { type: 'OPEN_VOLUME', instance: id, boot, expected };
+  const { expectedEpoch } = requireRecoveryState(writer);
+  const message: OpenVolumeRequest = {
+    type: 'OPEN_VOLUME',
+    instance: id,
+    boot,
+    expected: expectedEpoch,
+  };
   effects.push(
-    send(CONTROL, message),
-    arm('recovery', RECOVERY_AGAIN_US, signal('RECOVERY_AGAIN')),
+    send(CONTROL_PLANE_ID, message),
+    arm('recovery', RECOVERY_RETRY_US, signal('RECOVERY_AGAIN')),
   );
 }
 
 /** The epoch is this instance's alone: it may ask the segments, who keep the volume, what they hold. */
-export function volumeOpened(
+export function onVolumeOpened(
   writer: Writer,
-  { message }: Delivery<VolumeOpened>,
+  { message }: Delivery<VolumeOpenedMessage>,
 ): RuleResult<Writer> {
   const { epoch, geometry, memberships, ranges, instances } = message;
   const { id, settings } = writer;
   const groups = memberships.map((membership) => {
     const epochs = { volume: epoch, membership: membership.epoch, geometry };
     const tail = writer.groups.at(membership.group)?.durableTail ?? 0;
-    return newGroup({ ...seatsOf(membership, id, settings.hostsPerZone), epochs }, tail);
+    return newWriterGroup(
+      { ...createGroupRouting(membership, id, settings.hostsPerZone), epochs },
+      tail,
+    );
   });
   const next = cloneWriter(writer);
   next.epoch = epoch;
   next.ranges = ranges;
   next.groups = Vector.of(groups);
   next.recovery = {
-    ...recoveryOf(writer),
+    ...requireRecoveryState(writer),
     polls: groups.map(() => ({ responses: [], truncated: [] })),
-    others: instances.filter((other) => other !== id),
+    otherInstances: instances.filter((other) => other !== id),
   };
   const effects: Effect[] = [note({ type: 'recovery', instance: id, phase: 'polling', epoch })];
-  poll(next, effects);
+  sendRecoveryReads(next, effects);
   return [next, effects];
 }

@@ -1,43 +1,43 @@
 import type { SessionId } from '../../database/ids.ts';
 import type { Delivery, Effect, Rule, RuleResult } from '../../engine/effect.ts';
-import type { Query } from '../messages/messages.ts';
-import { refusedAt } from '../messages/reply.ts';
+import type { QueryMessage } from '../messages/messages.ts';
+import { replyWithRefusal } from '../messages/reply.ts';
 import { cloneReplica, type Replica } from '../replica/replica.ts';
 import { lazyReplicaForwarding } from '../replica/replica-forwarding.ts';
-import { newSession } from '../replica/replica-transactions.ts';
-import { playsBy } from '../settings/engine-version.ts';
-import { mutated } from '../settings/mutations.ts';
+import { newReplicaSession } from '../replica/replica-transactions.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
+import { hasMutation } from '../settings/mutations.ts';
 import type { Instance } from './instance.ts';
-import { refuse } from './instance-life.ts';
+import { refuseQuery } from './instance-life.ts';
 
-const NOT_THE_WRITER =
+const FAILOVER_ERROR =
   'The connection was lost in a failover, and any open transaction was rolled back. Start it again.';
-const NO_CONNECTION =
+const NO_CONNECTION_ERROR =
   'The connection was lost when the instance restarted, and any open transaction was rolled back. Start it again.';
 
 const tracksConnections = ({ settings }: Replica): boolean =>
-  playsBy(settings.engine, 'transactions belong to connections');
+  engineHasRule(settings.engine, 'transactions belong to connections');
 
 /**
  * Runs a statement only on a connection that this replica really has. Otherwise a demoted writer would accept the
  * COMMIT of a transaction that it lost when it restarted.
  */
-export const onReplicaConnection =
-  (run: Rule<Instance, Delivery<Query>>) =>
-  (replica: Replica, query: Delivery<Query>): RuleResult<Instance> => {
-    const acceptsAny = mutated(replica.settings.mutations, 'replica-invents-session');
+export const withConnectionCheck =
+  (run: Rule<Instance, Delivery<QueryMessage>>) =>
+  (replica: Replica, query: Delivery<QueryMessage>): RuleResult<Instance> => {
+    const acceptsAny = hasMutation(replica.settings.mutations, 'replica-invents-session');
     if (acceptsAny || !tracksConnections(replica)) return run(replica, query);
     const { session: id, begins, needsWriter } = query.message;
     // The client checks the role of the instance behind the cluster endpoint, as a failover-aware driver does.
     if (needsWriter) {
       const [closed, effects] = withoutTransaction(replica, id);
-      return [closed, [...effects, refusedAt(id, NOT_THE_WRITER, 'not-serving')]];
+      return [closed, [...effects, replyWithRefusal(id, FAILOVER_ERROR, 'not-serving')]];
     }
     const hasSession = replica.sessions.some((each) => each.id === id);
     if (!begins)
       return hasSession
         ? run(replica, query)
-        : [replica, [refusedAt(id, NO_CONNECTION, 'no-connection')]];
+        : [replica, [replyWithRefusal(id, NO_CONNECTION_ERROR, 'no-connection')]];
     const [opened, closing] = hasSession
       ? withoutTransaction(replica, id)
       : [withNewSession(replica, id), []];
@@ -46,17 +46,20 @@ export const onReplicaConnection =
   };
 
 /** A replica that is reattaching drops the connection, so the session's transaction has to end as well. */
-export function refuseAndClose(replica: Replica, query: Delivery<Query>): RuleResult<Instance> {
-  if (!tracksConnections(replica)) return refuse(replica, query);
+export function refuseQueryAndDisconnect(
+  replica: Replica,
+  query: Delivery<QueryMessage>,
+): RuleResult<Instance> {
+  if (!tracksConnections(replica)) return refuseQuery(replica, query);
   const [closed, closing] = withoutTransaction(replica, query.message.session);
-  return [closed, [...closing, ...refuse(closed, query)[1]]];
+  return [closed, [...closing, ...refuseQuery(closed, query)[1]]];
 }
 
 function withNewSession(replica: Replica, id: SessionId): Replica {
   const next = cloneReplica(replica);
   next.sessions = [
     ...replica.sessions,
-    newSession(id, replica.settings.firstDatabase, replica.vdl),
+    newReplicaSession(id, replica.settings.defaultDatabase, replica.vdl),
   ];
   return next;
 }
@@ -67,11 +70,11 @@ function withoutTransaction(
   id: SessionId,
 ): readonly [Replica, readonly Effect[]] {
   const session = replica.sessions.find((each) => each.id === id);
-  if (session === undefined || (session.txn === null && !session.lost)) return [replica, []];
+  if (session === undefined || (session.txn === null && !session.txnLost)) return [replica, []];
   const next = cloneReplica(replica);
   next.sessions = replica.sessions.map((each) =>
-    each === session ? { ...session, txn: null, lost: false } : each,
+    each === session ? { ...session, txn: null, txnLost: false } : each,
   );
-  const forwarder = replica.forwarders.find((each) => each.id === id);
-  return [next, forwarder ? lazyReplicaForwarding.module.letGo(next, forwarder) : []];
+  const forwarder = replica.forwardingSessions.find((each) => each.id === id);
+  return [next, forwarder ? lazyReplicaForwarding.module.rollBackAtWriter(next, forwarder) : []];
 }

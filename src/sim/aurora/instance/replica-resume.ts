@@ -1,30 +1,30 @@
 import { emptyCache } from '../../database/pages/page-cache.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
 import { type Delivery, disarm, type Effect, type RuleResult } from '../../engine/effect.ts';
-import type { FallenBehind, Resumed } from '../messages/messages.ts';
+import type { FallenBehindMessage, StreamResumedMessage } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
 import { cloneReplica, type Replica } from '../replica/replica.ts';
-import { abandonReads } from '../replica/replica-sessions.ts';
-import { takeUp } from '../replica/replica-stream.ts';
-import { cutOff } from '../replica/replica-transactions.ts';
+import { abortReplicaTransactions } from '../replica/replica-sessions.ts';
+import { replayMissedStream } from '../replica/replica-stream.ts';
+import { abortSessionTransaction } from '../replica/replica-transactions.ts';
 import type { Instance } from './instance.ts';
-import { restart } from './instance-life.ts';
+import { restartInstance } from './instance-life.ts';
 import { withSurvivingCache } from './surviving-cache.ts';
 
-const BEHIND =
+const FELL_BEHIND_ERROR =
   'The replica fell too far behind the writer and is restarting. Run the statement again.';
 
 /**
  * What was missed is here: the replica goes on with the cache it has. Read views are kept only if the
  * writer has kept what they need; otherwise the transactions that hold them are over.
  */
-export function resumed(
+export function onStreamResumed(
   replica: Replica,
-  { message, atUs }: Delivery<Resumed>,
+  { message, atUs }: Delivery<StreamResumedMessage>,
 ): RuleResult<Replica> {
   const effects: Effect[] = [disarm('attach')];
   const next = cloneReplica(replica);
-  if (!message.held) next.sessions = replica.sessions.map(cutOff);
+  if (!message.held) next.sessions = replica.sessions.map(abortSessionTransaction);
   const missed = message.parts.filter(({ sequence }) => sequence > replica.sequence);
   effects.push(
     note({
@@ -34,32 +34,32 @@ export function resumed(
       records: missed.reduce((sum, { records }) => sum + records.length, 0),
     }),
   );
-  takeUp(next, missed, message, atUs, effects);
+  replayMissedStream(next, missed, message, atUs, effects);
   return [next, effects];
 }
 
 /** Too far behind to catch up: the replica's engine restarts. */
-export function fallBehind(
+export function restartLaggingReplica(
   replica: Replica,
-  { message }: Delivery<FallenBehind>,
+  { message }: Delivery<FallenBehindMessage>,
 ): RuleResult<Instance> {
-  const [left, clientEffects] = abandonReads(replica, BEHIND);
-  const next = cloneReplica(left);
+  const [stopped, clientEffects] = abortReplicaTransactions(replica, FELL_BEHIND_ERROR);
+  const next = cloneReplica(stopped);
   next.cache = emptyCache(replica.cache.capacity);
   next.queue = AppendLog.empty();
   next.arrivals = AppendLog.empty();
-  next.early = [];
-  next.feedbackDue = false;
+  next.outOfOrder = [];
+  next.feedbackArmed = false;
   const { lagUs } = message;
   const limitUs = replica.settings.replicaBehindUs;
-  const [restarted, boot] = restart(withSurvivingCache(next, replica));
+  const [restarted, bootEffects] = restartInstance(withSurvivingCache(next, replica));
   return [
     restarted,
     [
       disarm('*'),
       note({ type: 'fallen-behind', replica: replica.id, lagUs, limitUs }),
       ...clientEffects,
-      ...boot,
+      ...bootEffects,
     ],
   ];
 }

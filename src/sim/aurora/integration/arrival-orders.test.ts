@@ -2,28 +2,28 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { emptyPage } from '../../database/pages/page.ts';
 import type { Delivery, Effect } from '../../engine/effect.ts';
-import type { DiskDone, Write } from '../messages/messages.ts';
-import type { RecoveryState } from '../messages/recovery-messages.ts';
+import type { DiskDoneMessage, WriteBatchMessage } from '../messages/messages.ts';
+import type { RecoveryReadResponse } from '../messages/recovery-messages.ts';
 import type { PgclRule } from '../settings/config.ts';
 import { ENGINE_VERSION } from '../settings/engine-version.ts';
 import { newSegment, type Segment } from '../storage/segment.ts';
-import { onRecoveryReadRequest, truncate } from '../storage/segment-recovery.ts';
-import { persist, receive } from '../storage/segment-write.ts';
-import { FIRST_EPOCHS } from '../volume/epochs.ts';
-import { firstMembership } from '../volume/membership.ts';
-import { acknowledged, type GroupPoints, issued, newGroupPoints } from '../volume/points.ts';
+import { onRecoveryReadRequest, onTruncateRequest } from '../storage/segment-recovery.ts';
+import { onWriteBatch, onWritePersisted } from '../storage/segment-write.ts';
+import { INITIAL_EPOCHS } from '../volume/epochs.ts';
+import { initialMembership } from '../volume/membership.ts';
+import { applyAck, type GroupPoints, newGroupPoints, trackIssuedRecord } from '../volume/points.ts';
 import type { Quorum } from '../volume/quorum.ts';
 import type { LogRecord } from '../volume/record.ts';
 import {
+  nextTruncationRange,
   type RecoveryResponse,
   type RecoveryRule,
-  rangeAfter,
   recoverPoints,
 } from '../volume/recovery-points.ts';
 import { SLOTS, type Slot, segmentId } from '../volume/topology.ts';
 
-const OLD = FIRST_EPOCHS;
-const NEW = { ...FIRST_EPOCHS, volume: 2 };
+const OLD = INITIAL_EPOCHS;
+const NEW = { ...INITIAL_EPOCHS, volume: 2 };
 const LIMIT = 20;
 const WRITE_QUORUM: Quorum<number> = { k: 4, of: [0, 1, 2, 3, 4, 5] };
 
@@ -55,17 +55,22 @@ const empty = (slot: Slot): Segment =>
   newSegment({
     id: segmentId(0, slot),
     host: 'A1',
-    membership: firstMembership({ quorumModel: '4/6', mutations: [] }, 0),
+    membership: initialMembership({ quorumModel: '4/6', mutations: [] }, 0),
     writer: 'W',
     firstPage: 0,
     pages: [emptyPage(0)],
     lsn: 0,
-    builtLimit: 4,
+    pageCacheSize: 4,
     mutations: [],
-    upkeep: { engine: ENGINE_VERSION, backupEveryUs: 0, scrubEveryUs: 0, repairRoundUs: 200_000 },
+    maintenance: {
+      engine: ENGINE_VERSION,
+      backupEveryUs: 0,
+      scrubEveryUs: 0,
+      repairRoundUs: 200_000,
+    },
   });
 
-const WRITE: Write = {
+const WRITE: WriteBatchMessage = {
   type: 'WRITE',
   group: 0,
   batch: 1,
@@ -77,7 +82,7 @@ const WRITE: Write = {
   pgmrpl: 0,
   allCompleteTo: 0,
 };
-const ON_DISK: DiskDone = {
+const ON_DISK: DiskDoneMessage = {
   type: 'DISK_DONE',
   job: { kind: 'write', write: WRITE, from: 'W' },
   tookUs: 0,
@@ -113,7 +118,7 @@ class Member {
     } as const;
     const [segment, effects] = onRecoveryReadRequest(this.#segment, delivery(message, 'R1'));
     this.#segment = segment;
-    const state = sent<RecoveryState>(effects, 'RECOVERY_STATE');
+    const state = sent<RecoveryReadResponse>(effects, 'RECOVERY_STATE');
     if (state === undefined) throw new Error('No answer.');
     return state;
   }
@@ -121,22 +126,22 @@ class Member {
   /** The time between the answer and the range, then the range, then whatever is still on its way. */
   cutOff(vdl: number): void {
     this.#reach('between');
-    const ranges = [rangeAfter(NEW.volume, vdl, [], LIMIT)];
+    const ranges = [nextTruncationRange(NEW.volume, vdl, [], LIMIT)];
     const message = { type: 'TRUNCATE', group: 0, epochs: NEW, ranges } as const;
-    this.#segment = truncate(this.#segment, delivery(message, 'R1'))[0];
+    this.#segment = onTruncateRequest(this.#segment, delivery(message, 'R1'))[0];
     this.#reach('after');
   }
 
   #reach(moment: Moment): void {
     if (moment !== this.#arrives) return;
     if (!this.#waitsForDisk && !this.#receive()) return;
-    const [segment, effects] = persist(this.#segment, delivery(ON_DISK, 'A1'));
+    const [segment, effects] = onWritePersisted(this.#segment, delivery(ON_DISK, 'A1'));
     this.#segment = segment;
     this.acks = sent(effects, 'ACK') !== undefined;
   }
 
   #receive(): boolean {
-    const [segment, effects] = receive(this.#segment, delivery(WRITE, 'W'));
+    const [segment, effects] = onWriteBatch(this.#segment, delivery(WRITE, 'W'));
     this.#segment = segment;
     return sent(effects, 'REFUSED') === undefined;
   }
@@ -204,10 +209,10 @@ function shortOf(masks: readonly number[], pgclRule: PgclRule, rule: RecoveryRul
   const records = masks.map((_, i) => recordOf(i + 1));
   const answers = SLOTS.map((_, at) => answerOf(records, masks, at));
   let points: GroupPoints = newGroupPoints(0, SLOTS.length);
-  for (const { lsn } of records) points = issued(points, lsn, pgclRule);
+  for (const { lsn } of records) points = trackIssuedRecord(points, lsn, pgclRule);
   answers.forEach(({ scl, records: held }, at) => {
     const got = held.map(({ lsn }) => lsn);
-    points = acknowledged(points, WRITE_QUORUM, pgclRule, at, { scl, got });
+    points = applyAck(points, WRITE_QUORUM, pgclRule, at, { scl, got });
   });
   return THREES.filter((three) => {
     const chosen = answers.filter((_, at) => three.includes(at));

@@ -1,24 +1,24 @@
 import { describe, expect, it, vi } from 'vitest';
 import { checked } from '../../../verify/checked.testkit.ts';
 import { SLOTS } from '../volume/topology.ts';
-import { at, config, records, TestCluster } from './trial.testkit.ts';
+import { actAt, rawLogConfig, TestCluster, testConfig } from './trial.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
-const off = { op: 'workload', workload: { ...config().workload, on: false } } as const;
+const off = { op: 'workload', workload: { ...testConfig().workload, on: false } } as const;
 
 describe('gossip', () => {
   it('fills what was lost on the way, without the writer sending it again', () => {
-    const trial = new TestCluster(records({ lossPpm: 50_000, workload: { perSecond: 200 } }), [
-      at(300, { op: 'loss', ppm: 0 }),
-      at(300, off),
+    const trial = new TestCluster(rawLogConfig({ lossPpm: 50_000, workload: { perSecond: 200 } }), [
+      actAt(300, { op: 'loss', ppm: 0 }),
+      actAt(300, off),
     ]);
     checked(trial);
-    trial.to(300);
+    trial.runTo(300);
     expect(trial.notesOf('gap-found').length).toBeGreaterThan(3);
     expect(new Set(SLOTS.map((slot) => trial.segment(`0/${slot}`).scl)).size).toBeGreaterThan(1);
     expect(
-      trial.until(
+      trial.runUntil(
         () => SLOTS.every((slot) => trial.segment(`0/${slot}`).scl === trial.writer.prevVolumeLsn),
         5,
       ),
@@ -29,29 +29,29 @@ describe('gossip', () => {
   });
 
   it('falls silent when all six have everything', () => {
-    const lossy = records({ lossPpm: 50_000, workload: { perSecond: 100 } });
-    const trial = new TestCluster(lossy, [at(200, off)]).to(2_000);
+    const lossy = rawLogConfig({ lossPpm: 50_000, workload: { perSecond: 100 } });
+    const trial = new TestCluster(lossy, [actAt(200, off)]).runTo(2_000);
     const asked = trial.notesOf('gossip-asked').length;
     expect(asked).toBeGreaterThan(0);
-    trial.to(10_000);
+    trial.runTo(10_000);
     expect(trial.notesOf('gossip-asked').length).toBe(asked);
   });
 });
 
 describe('a storage node that comes back', () => {
   it('is restarting, then up; its segments catch up and are complete', () => {
-    const trial = new TestCluster(records({ workload: { perSecond: 200 } }), [
-      at(100, { op: 'crash', target: 'C1' }),
-      at(300, { op: 'restore', target: 'C1' }),
+    const trial = new TestCluster(rawLogConfig({ workload: { perSecond: 200 } }), [
+      actAt(100, { op: 'crash', target: 'C1' }),
+      actAt(300, { op: 'restore', target: 'C1' }),
     ]);
-    trial.to(299);
+    trial.runTo(299);
     expect([trial.stateOf('C1'), trial.stateOf('0/e')]).toEqual(['down', 'down']);
     const { scl } = trial.segment('0/e');
     expect(scl).toBeLessThan(trial.writer.volume.vdl);
-    trial.to(320);
+    trial.runTo(320);
     expect(trial.stateOf('C1')).toBe('restarting');
     expect(trial.segment('0/e').scl).toBe(scl);
-    trial.to(500);
+    trial.runTo(500);
     expect([trial.stateOf('C1'), trial.stateOf('0/e')]).toEqual([
       'up › normal · connected',
       'complete',
@@ -63,18 +63,18 @@ describe('a storage node that comes back', () => {
 
   it('after more than a minute is given base pages, because the log is gone', () => {
     // Nobody watches, so it is not replaced meanwhile.
-    const detection = { ...config().detection, on: false };
-    const trial = new TestCluster(records({ detection, workload: { perSecond: 8 } }), [
-      at(1_000, { op: 'crash', target: 'C1' }),
-      at(70_000, { op: 'restore', target: 'C1' }),
-      at(71_000, off),
+    const detection = { ...testConfig().detection, on: false };
+    const trial = new TestCluster(rawLogConfig({ detection, workload: { perSecond: 8 } }), [
+      actAt(1_000, { op: 'crash', target: 'C1' }),
+      actAt(70_000, { op: 'restore', target: 'C1' }),
+      actAt(71_000, off),
     ]);
     checked(trial);
-    trial.to(59_000);
+    trial.runTo(59_000);
     expect(trial.segment('0/a').floor).toBeLessThanOrEqual(trial.segment('0/e').scl);
-    trial.to(69_900);
+    trial.runTo(69_900);
     expect(trial.segment('0/a').floor).toBeGreaterThan(trial.segment('0/e').scl);
-    trial.to(73_000);
+    trial.runTo(73_000);
     const filled = trial.notesOf('gossip-filled').filter(({ segment }) => segment === '0/e');
     expect(filled.some(({ byBlocks }) => byBlocks)).toBe(true);
     expect(trial.segment('0/e').scl).toBe(trial.writer.prevVolumeLsn);

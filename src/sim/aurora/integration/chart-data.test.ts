@@ -7,30 +7,34 @@ import {
   flattenChartStates,
 } from '../../engine/charts/chart.ts';
 import { startMachine } from '../../engine/charts/driver.ts';
-import { birthOf } from '../aurora.ts';
+import { actorSpecFor } from '../aurora.ts';
 import { objectStoreMachine } from '../backup/object-store-chart.ts';
 import { restoredVolumeMachine } from '../backup/restored-chart.ts';
 import { clientMachine } from '../client/client.ts';
-import { loadMachine } from '../client/load.ts';
+import { loadGeneratorMachine } from '../client/load.ts';
 import { buildCluster } from '../cluster/cluster.ts';
 import { controlMachine } from '../control/control.ts';
-import { absentMachine, readerMachine, writerMachine } from '../instance/instance-chart.ts';
-import { laterSegmentMachine, segmentMachine } from '../storage/segment-chart.ts';
+import {
+  replicaMachine,
+  unlaunchedInstanceMachine,
+  writerMachine,
+} from '../instance/instance-chart.ts';
+import { addedSegmentMachine, segmentMachine } from '../storage/segment-chart.ts';
 import { storageNodeMachine } from '../storage/storage-node-chart.ts';
-import { config } from './trial.testkit.ts';
+import { testConfig } from './trial.testkit.ts';
 
 const MACHINES: readonly AnyStateMachine[] = [
   writerMachine,
-  readerMachine,
-  absentMachine,
+  replicaMachine,
+  unlaunchedInstanceMachine,
   storageNodeMachine,
   segmentMachine,
-  laterSegmentMachine,
+  addedSegmentMachine,
   clientMachine,
   controlMachine,
   objectStoreMachine,
   restoredVolumeMachine,
-  loadMachine,
+  loadGeneratorMachine,
 ];
 
 interface Written {
@@ -98,7 +102,7 @@ describe('a chart as data', () => {
   });
 
   it('is lit where an actor stands, in each of its regions', () => {
-    const { machine, input } = birthOf(buildCluster(config()), 'A1');
+    const { machine, input } = actorSpecFor(buildCluster(testConfig()), 'A1');
     expect(activeStatePaths(startMachine(machine, input).snapshot.value)).toEqual([
       'up',
       'up.speed',

@@ -1,21 +1,21 @@
 import type { AnyMachineSnapshot, AnyStateMachine } from 'xstate';
 import { startMachine as born, createCompiledDriver } from '../../engine/charts/driver.ts';
 import type { Message } from '../../engine/effect.ts';
-import { birthOf } from '../aurora.ts';
+import { actorSpecFor } from '../aurora.ts';
 import type { Client } from '../client/client-connection.ts';
 import { clientIn } from '../view/view-actors.ts';
-import { FIRST_EPOCHS } from '../volume/epochs.ts';
-import { begin, select, update } from './faults.testkit.ts';
-import { at, config, quiet, sql, TestCluster } from './trial.testkit.ts';
+import { INITIAL_EPOCHS } from '../volume/epochs.ts';
+import { begin, selectOrders, update } from './faults.testkit.ts';
+import { actAt, idleConfig, sqlAct, TestCluster, testConfig } from './trial.testkit.ts';
 
-const RUNNING = 'HEARTBEAT_DUE CRASH→down';
+const RUNNING_TRANSITIONS = 'HEARTBEAT_DUE CRASH→down';
 
 /** The chart of an instance: a state, the events it accepts, and where they lead. */
-export const INSTANCE: Readonly<Record<string, string>> = {
-  open: `${RUNNING} QUERY RUN RAW FLUSH ACK PAGE READ_REFUSED→fenced READ_REFUSED OVERDUE SEND_STREAM
+export const INSTANCE_TRANSITIONS: Readonly<Record<string, string>> = {
+  open: `${RUNNING_TRANSITIONS} QUERY RUN RAW FLUSH ACK PAGE READ_REFUSED→fenced READ_REFUSED OVERDUE SEND_STREAM
     PROBE FEEDBACK ATTACH FORWARD FORWARD_DUE PURGE RESEND TELL_POINTS GEOMETRY ASK_AGAIN_TO_GROW READY_AGAIN ENDPOINT→fenced ENDPOINT
     WATCH MEMBERSHIP ASK_MEMBERSHIP REFUSED→fenced REFUSED STREAM→fenced PATCH→restarting PATCH`,
-  recovering: `${RUNNING} QUERY REFUSED→fenced REFUSED MEMBERSHIP ASK_MEMBERSHIP
+  recovering: `${RUNNING_TRANSITIONS} QUERY REFUSED→fenced REFUSED MEMBERSHIP ASK_MEMBERSHIP
     VOLUME_REFUSED→restarting`,
   'recovering.claiming': 'VOLUME_OPENED→polling RECOVERY_AGAIN',
   'recovering.polling': 'RECOVERY_STATE RECOVERY_AGAIN GRACE_OVER→truncating',
@@ -23,20 +23,20 @@ export const INSTANCE: Readonly<Record<string, string>> = {
   'recovering.completing': 'ACK TRUNCATED RECOVERY_AGAIN COMPLETED→opening',
   'recovering.opening':
     'PAGE READ_REFUSED→#instance.fenced READ_REFUSED OVERDUE OPENED→#instance.open',
-  fenced: `${RUNNING} QUERY START_OVER→restarting`,
-  following: `${RUNNING} STREAM→attaching STREAM QUERY RUN PAGE READ_REFUSED→attaching READ_REFUSED OVERDUE FEEDBACK_DUE
+  fenced: `${RUNNING_TRANSITIONS} QUERY START_OVER→restarting`,
+  following: `${RUNNING_TRANSITIONS} STREAM→attaching STREAM QUERY RUN PAGE READ_REFUSED→attaching READ_REFUSED OVERDUE FEEDBACK_DUE
     FORWARDED FORWARD_DUE MEMBERSHIP ASK_MEMBERSHIP STREAM_GAP→attaching ENDPOINT→attaching TAKE_OVER→recovering`,
-  attaching: `${RUNNING} ATTACHED→following RESUMED→following FALLEN_BEHIND→restarting STREAM QUERY MEMBERSHIP ATTACH_AGAIN FORWARDED FORWARD_DUE ENDPOINT TAKE_OVER→recovering`,
+  attaching: `${RUNNING_TRANSITIONS} ATTACHED→following RESUMED→following FALLEN_BEHIND→restarting STREAM QUERY MEMBERSHIP ATTACH_AGAIN FORWARDED FORWARD_DUE ENDPOINT TAKE_OVER→recovering`,
   down: 'QUERY RESTORE→restarting',
-  restarting: `${RUNNING} QUERY REGISTER_DUE ROLE→recovering ROLE→attaching`,
+  restarting: `${RUNNING_TRANSITIONS} QUERY REGISTER_DUE ROLE→recovering ROLE→attaching`,
   absent: 'QUERY TAKE_OVER→restarting LAUNCH→restarting',
 };
 
 /** The control plane as far as writers are concerned. */
-export const CONTROL_ROWS =
+export const CONTROL_TRANSITIONS =
   'ASK_GEOMETRY HOSTED GROW GROW_AGAIN REGISTER OPEN_VOLUME RECORD_RANGE VOLUME_READY RESOLVE HEARTBEAT WATCH PROMOTE ASK_AGAIN RECONNECTED';
 
-export const CLIENT: Readonly<Record<string, string>> = {
+export const CLIENT_TRANSITIONS: Readonly<Record<string, string>> = {
   idle: 'SUBMIT→waiting REPLY PATIENCE_OVER SIMULATION',
   waiting:
     'SUBMIT REPLY REPLY REPLY→reconnecting REPLY REPLY→idle PATIENCE_OVER SIMULATION ENDPOINT READ_TIMEOUT',
@@ -44,7 +44,7 @@ export const CLIENT: Readonly<Record<string, string>> = {
 };
 
 /** Failures are noticed and clients are impatient: ten times as fast as by default. */
-export const FAST = {
+export const FAST_DETECTION = {
   on: true,
   heartbeatUs: 100_000,
   instanceUs: 500_000,
@@ -54,32 +54,32 @@ export const FAST = {
 
 type Script = readonly [ms: number, script: () => TestCluster];
 
-const small = { groups: 1, pagesPerGroup: 31, replicas: 0, connections: 1 } as const;
-const cluster = sql(101, [select(1_000)], 'cluster');
+const smallConfig = { groups: 1, pagesPerGroup: 31, replicas: 0, connections: 1 } as const;
+const clusterEndpointQuery = sqlAct(101, [selectOrders(1_000)], 'cluster');
 const hosts = ['A1', 'A2', 'A3', 'A4', 'B1', 'B2', 'B3', 'B4'];
 
 /** Runs in which writers crash, are replaced, cut off, and come back. */
-export const LIVES: readonly Script[] = [
+export const INSTANCE_LIFECYCLE_SCRIPTS: readonly Script[] = [
   // The only instance goes down with its zone, and the user adds another.
   [
     1_000,
     () =>
-      new TestCluster(quiet({ ...small, detection: FAST }), [
-        at(1, { op: 'crash-zone', az: 'A' }),
-        at(2, { op: 'add-instance', az: 'B' }),
-        at(500, { op: 'control', on: false }),
-        at(600, { op: 'restore-zone', az: 'A' }),
+      new TestCluster(idleConfig({ ...smallConfig, detection: FAST_DETECTION }), [
+        actAt(1, { op: 'crash-zone', az: 'A' }),
+        actAt(2, { op: 'add-instance', az: 'B' }),
+        actAt(500, { op: 'control', on: false }),
+        actAt(600, { op: 'restore-zone', az: 'A' }),
       ]),
   ],
   // A patch that waits for a transaction, and a statement that waits for the patch.
   [
     200,
     () =>
-      new TestCluster(quiet(small), [
-        at(1, sql(101, [begin])),
-        at(5, { op: 'patch', target: 'W' }),
-        at(10, sql(101, [{ kind: 'commit' }])),
-        at(50, cluster),
+      new TestCluster(idleConfig(smallConfig), [
+        actAt(1, sqlAct(101, [begin])),
+        actAt(5, { op: 'patch', target: 'W' }),
+        actAt(10, sqlAct(101, [{ kind: 'commit' }])),
+        actAt(50, clusterEndpointQuery),
       ]),
   ],
   // A writer that crashes and recovers in place, while much of storage and the control plane are away.
@@ -87,23 +87,23 @@ export const LIVES: readonly Script[] = [
     6_000,
     () =>
       new TestCluster(
-        config({ groups: 2, pagesPerGroup: 31, connections: 2, workload: { perSecond: 30 } }),
+        testConfig({ groups: 2, pagesPerGroup: 31, connections: 2, workload: { perSecond: 30 } }),
         [
-          at(200, { op: 'crash', target: 'W' }),
-          at(250, sql(101, [select(1_000)])),
-          at(300, { op: 'restore', target: 'W' }),
-          at(310, sql(102, [select(1_000)])),
-          at(390, { op: 'control', on: false }),
-          at(900, { op: 'control', on: true }),
-          ...hosts.map((target) => at(901, { op: 'crash', target })),
-          at(1_300, cluster),
-          ...hosts.map((target) => at(1_800, { op: 'restore', target })),
-          at(3_000, { op: 'crash', target: 'W' }),
-          at(3_010, { op: 'restore', target: 'W' }),
-          at(3_050, { op: 'crash', target: 'W' }),
-          at(3_060, { op: 'restore', target: 'W' }),
-          at(3_162, { op: 'crash', target: 'W' }),
-          at(3_200, { op: 'restore', target: 'W' }),
+          actAt(200, { op: 'crash', target: 'W' }),
+          actAt(250, sqlAct(101, [selectOrders(1_000)])),
+          actAt(300, { op: 'restore', target: 'W' }),
+          actAt(310, sqlAct(102, [selectOrders(1_000)])),
+          actAt(390, { op: 'control', on: false }),
+          actAt(900, { op: 'control', on: true }),
+          ...hosts.map((target) => actAt(901, { op: 'crash', target })),
+          actAt(1_300, clusterEndpointQuery),
+          ...hosts.map((target) => actAt(1_800, { op: 'restore', target })),
+          actAt(3_000, { op: 'crash', target: 'W' }),
+          actAt(3_010, { op: 'restore', target: 'W' }),
+          actAt(3_050, { op: 'crash', target: 'W' }),
+          actAt(3_060, { op: 'restore', target: 'W' }),
+          actAt(3_162, { op: 'crash', target: 'W' }),
+          actAt(3_200, { op: 'restore', target: 'W' }),
         ],
       ),
   ],
@@ -112,27 +112,27 @@ export const LIVES: readonly Script[] = [
     9_000,
     () =>
       new TestCluster(
-        config({
-          detection: FAST,
+        testConfig({
+          detection: FAST_DETECTION,
           groups: 2,
           pagesPerGroup: 31,
           connections: 2,
           workload: { perSecond: 20 },
         }),
         [
-          at(100, sql(101, [begin, update(1_000, 'anvil')], 'cluster')),
-          at(200, { op: 'isolate', target: 'W', on: true }),
-          at(400, sql(102, [update(1_040, 'anvil')], 'cluster')),
-          at(2_300, { op: 'isolate', target: 'W', on: false }),
-          at(2_350, sql(103, [select(1_000)])),
-          at(2_600, sql(101, [update(1_000, 'bell')], 'cluster')),
-          at(3_500, { op: 'promote', target: 'R2' }),
-          at(4_500, { op: 'control', on: false }),
-          at(5_000, { op: 'promote', target: 'W' }),
-          at(5_500, { op: 'control', on: true }),
-          at(6_000, { op: 'isolate', target: 'R1', on: true }),
-          at(6_050, { op: 'promote', target: 'R1' }),
-          at(7_000, { op: 'isolate', target: 'R1', on: false }),
+          actAt(100, sqlAct(101, [begin, update(1_000, 'anvil')], 'cluster')),
+          actAt(200, { op: 'isolate', target: 'W', on: true }),
+          actAt(400, sqlAct(102, [update(1_040, 'anvil')], 'cluster')),
+          actAt(2_300, { op: 'isolate', target: 'W', on: false }),
+          actAt(2_350, sqlAct(103, [selectOrders(1_000)])),
+          actAt(2_600, sqlAct(101, [update(1_000, 'bell')], 'cluster')),
+          actAt(3_500, { op: 'promote', target: 'R2' }),
+          actAt(4_500, { op: 'control', on: false }),
+          actAt(5_000, { op: 'promote', target: 'W' }),
+          actAt(5_500, { op: 'control', on: true }),
+          actAt(6_000, { op: 'isolate', target: 'R1', on: true }),
+          actAt(6_050, { op: 'promote', target: 'R1' }),
+          actAt(7_000, { op: 'isolate', target: 'R1', on: false }),
         ],
       ),
   ],
@@ -140,26 +140,26 @@ export const LIVES: readonly Script[] = [
   [
     20_000,
     () =>
-      new TestCluster(quiet({ ...small, detection: FAST }), [
-        at(100, { op: 'crash', target: 'W' }),
-        at(110, cluster),
-        at(15_000, cluster),
+      new TestCluster(idleConfig({ ...smallConfig, detection: FAST_DETECTION }), [
+        actAt(100, { op: 'crash', target: 'W' }),
+        actAt(110, clusterEndpointQuery),
+        actAt(15_000, clusterEndpointQuery),
       ]),
   ],
   // Nobody becomes the writer: a client gives up.
   [
     64_000,
     () =>
-      new TestCluster(quiet(small), [
-        at(100, { op: 'crash', target: 'W' }),
-        at(110, cluster),
-        at(120, cluster),
+      new TestCluster(idleConfig(smallConfig), [
+        actAt(100, { op: 'crash', target: 'W' }),
+        actAt(110, clusterEndpointQuery),
+        actAt(120, clusterEndpointQuery),
       ]),
   ],
 ];
 
 /** What is handed to an actor in a state, because it takes two rare things at once to happen by itself. */
-interface Hand {
+interface InjectedMessage {
   readonly row: string;
   readonly to: string;
   readonly message: Message;
@@ -167,9 +167,9 @@ interface Hand {
   readonly testCluster?: TestCluster;
 }
 
-const NEW = { ...FIRST_EPOCHS, volume: 9 };
-const old = { epochs: FIRST_EPOCHS, ranges: [] };
-const refused = message('REFUSED', { segment: '0/a', group: 0, epochs: NEW });
+const NEWER_EPOCHS = { ...INITIAL_EPOCHS, volume: 9 };
+const staleFields = { epochs: INITIAL_EPOCHS, ranges: [] };
+const refused = message('REFUSED', { segment: '0/a', group: 0, epochs: NEWER_EPOCHS });
 const readRefused = { request: 99, segment: '0/a', reason: 'behind' };
 const stream = message('STREAM', { epoch: 9, sequence: 1, records: [], vdl: 1, vdlAtUs: 0 });
 const endpoint = message('ENDPOINT', { writer: 'R2', epoch: 9 });
@@ -180,8 +180,12 @@ function message(type: string, fields: object = {}): Message {
   return { type, ...fields } as Message;
 }
 
-const AS_BORN: readonly Hand[] = [
-  ['open READ_REFUSED→fenced', 'W', message('READ_REFUSED', { ...readRefused, epochs: NEW })],
+const INSTANCE_INJECTIONS: readonly InjectedMessage[] = [
+  [
+    'open READ_REFUSED→fenced',
+    'W',
+    message('READ_REFUSED', { ...readRefused, epochs: NEWER_EPOCHS }),
+  ],
   ['open REFUSED→fenced', 'W', refused],
   ['open READY_AGAIN', 'W', message('READY_AGAIN')],
   ['fenced CRASH→down', 'W', message('CRASH')],
@@ -197,26 +201,26 @@ const AS_BORN: readonly Hand[] = [
     ['FORWARDED', 'FORWARD_DUE'].map((type) => [`${state} ${type}`, 'R1', message(type)]),
   ),
   ['absent QUERY', 'R1', query],
-].map(([row, to, message]) => ({ row: `instance: ${row}`, to, message }) as Hand);
+].map(([row, to, message]) => ({ row: `instance: ${row}`, to, message }) as InjectedMessage);
 
-const AT_SEGMENTS: readonly Hand[] = [
-  message('RECOVERY_READ', { group: 0, above: null, ...old }),
-  message('TRUNCATE', { group: 0, ...old }),
+const SEGMENT_INJECTIONS: readonly InjectedMessage[] = [
+  message('RECOVERY_READ', { group: 0, above: null, ...staleFields }),
+  message('TRUNCATE', { group: 0, ...staleFields }),
 ].map((each) => ({ row: `segment: catchingUp ${each.type}`, to: '0/a', message: each }));
 
 /** A recovery of the writer, stopped in a phase. */
-function recoveringIn(phase: string): TestCluster {
-  const testCluster = new TestCluster(config({ replicas: 0, groups: 2, pagesPerGroup: 31 }), [
-    at(100, { op: 'crash', target: 'W' }),
-    at(110, { op: 'restore', target: 'W' }),
+function runToRecoveryPhase(phase: string): TestCluster {
+  const testCluster = new TestCluster(testConfig({ replicas: 0, groups: 2, pagesPerGroup: 31 }), [
+    actAt(100, { op: 'crash', target: 'W' }),
+    actAt(110, { op: 'restore', target: 'W' }),
   ]);
-  if (!testCluster.until(() => testCluster.stateOf('W') === `recovering › ${phase}`, 2))
+  if (!testCluster.runUntil(() => testCluster.stateOf('W') === `recovering › ${phase}`, 2))
     throw new Error(`the writer never was ${phase}`);
   return testCluster;
 }
 
-function inRecovery(): readonly Hand[] {
-  const epochs = { ...FIRST_EPOCHS, volume: 2 };
+function recoveryInjections(): readonly InjectedMessage[] {
+  const epochs = { ...INITIAL_EPOCHS, volume: 2 };
   const replyFields = { segment: '0/a', group: 0, epochs, scl: 1 };
   return (
     [
@@ -231,7 +235,7 @@ function inRecovery(): readonly Hand[] {
       ['opening', message('READ_REFUSED', { ...readRefused, epochs }), ''],
       [
         'opening',
-        message('READ_REFUSED', { ...readRefused, epochs: NEW }),
+        message('READ_REFUSED', { ...readRefused, epochs: NEWER_EPOCHS }),
         '.opening READ_REFUSED→#instance.fenced',
       ],
       ['opening', message('OVERDUE', { request: 99 }), ''],
@@ -240,49 +244,53 @@ function inRecovery(): readonly Hand[] {
     row: `instance: recovering${outer === '' ? `.${phase} ${each.type}` : outer}`,
     to: 'W',
     message: each,
-    testCluster: recoveringIn(phase),
+    testCluster: runToRecoveryPhase(phase),
   }));
 }
 
 /** A connection whose read at a replica has timed out, and whose replica answers at last. */
-function afterReadTimeout(): readonly Hand[] {
+function readTimeoutInjections(): readonly InjectedMessage[] {
   const workload = { readPermille: 700, skewPermille: 0 };
-  const stopped = (holds: (client: Client, state: string) => boolean): TestCluster => {
-    const testCluster = new TestCluster(config({ connections: 1, cachePages: 16, workload }), [
-      at(1, { op: 'isolate', target: 'R2', on: true }),
-      at(300, { op: 'crash', target: 'W' }),
+  const runUntil = (predicate: (client: Client, state: string) => boolean): TestCluster => {
+    const testCluster = new TestCluster(testConfig({ connections: 1, cachePages: 16, workload }), [
+      actAt(1, { op: 'isolate', target: 'R2', on: true }),
+      actAt(300, { op: 'crash', target: 'W' }),
     ]);
     const isReached = (): boolean =>
-      holds(clientIn(testCluster.kernel, 'app1').context, testCluster.stateOf('app1'));
-    if (!testCluster.until(isReached, 2)) throw new Error('the read never timed out');
+      predicate(clientIn(testCluster.kernel, 'app1').context, testCluster.stateOf('app1'));
+    if (!testCluster.runUntil(isReached, 2)) throw new Error('the read never timed out');
     return testCluster;
   };
   const late = ['idle', 'reconnecting'].map((state) => ({
     row: `client: ${state} REPLY`,
     to: 'app1',
     message: message('REPLY'),
-    testCluster: stopped(({ unresponsive }, now) => unresponsive.includes('R2') && now === state),
+    testCluster: runUntil(({ unresponsive }, now) => unresponsive.includes('R2') && now === state),
   }));
-  const testCluster = stopped(({ hasReadTimer }) => hasReadTimer);
+  const testCluster = runUntil(({ hasReadTimer }) => hasReadTimer);
   const row = 'client: waiting READ_TIMEOUT';
   return [...late, { row, to: 'app1', message: message('READ_TIMEOUT'), testCluster }];
 }
 
 /** An actor as a run has it, or as it is born, in the state that a row names. */
-function placed({ row, to, testCluster }: Hand): readonly [AnyStateMachine, AnyMachineSnapshot] {
+function actorSnapshotFor({
+  row,
+  to,
+  testCluster,
+}: InjectedMessage): readonly [AnyStateMachine, AnyMachineSnapshot] {
   const actor = testCluster?.kernel.actor(to);
   if (actor !== undefined) {
     const { machine, snapshot, context } = actor;
     return [machine, { ...snapshot, context } as AnyMachineSnapshot];
   }
-  const { machine, input } = birthOf(new TestCluster(quiet()).kernel.network.cluster, to);
+  const { machine, input } = actorSpecFor(new TestCluster(idleConfig()).kernel.network.cluster, to);
   const value = row.split(' ')[1] ?? '';
   const { context } = born(machine, input);
   return [machine, machine.resolveState({ value, context })];
 }
 
 /** The rows that are taken when a message is handed to an actor in the state that the row names. */
-export function handed(): readonly string[] {
+export function injectRareInstanceMessages(): readonly string[] {
   const drive = createCompiledDriver();
   const raw = {
     row: 'application: ready RAW',
@@ -290,23 +298,28 @@ export function handed(): readonly string[] {
     message: message('RAW', { pages: [1] }),
   };
   const reply = { ...raw, row: 'application: ready REPLY', message: message('REPLY', {}) };
-  return [...AS_BORN, ...AT_SEGMENTS, ...inRecovery(), ...afterReadTimeout(), raw, reply].flatMap(
-    (hand) => {
-      const { row, to, message: injected } = hand;
-      const [machine, before] = placed(hand);
-      const event = {
-        type: injected.type,
-        message: injected,
-        from: 'R2',
-        to,
-        atUs: 0,
-        sentUs: 0,
-        luck: 0,
-      };
-      const { accepted, snapshot } = drive(machine, before, before.context, event);
-      const target = row.split('→')[1]?.replace('#instance.', '');
-      const reachedTarget = target === undefined || JSON.stringify(snapshot.value).includes(target);
-      return accepted && reachedTarget ? [row] : [];
-    },
-  );
+  return [
+    ...INSTANCE_INJECTIONS,
+    ...SEGMENT_INJECTIONS,
+    ...recoveryInjections(),
+    ...readTimeoutInjections(),
+    raw,
+    reply,
+  ].flatMap((injection) => {
+    const { row, to, message: injected } = injection;
+    const [machine, before] = actorSnapshotFor(injection);
+    const event = {
+      type: injected.type,
+      message: injected,
+      from: 'R2',
+      to,
+      atUs: 0,
+      sentUs: 0,
+      luck: 0,
+    };
+    const { accepted, snapshot } = drive(machine, before, before.context, event);
+    const target = row.split('→')[1]?.replace('#instance.', '');
+    const reachedTarget = target === undefined || JSON.stringify(snapshot.value).includes(target);
+    return accepted && reachedTarget ? [row] : [];
+  });
 }

@@ -5,20 +5,26 @@ import {
   createCompiledDriver,
   createInterpretedDriver,
 } from '../../engine/charts/driver.ts';
-import { birthOf } from '../aurora.ts';
+import { actorSpecFor } from '../aurora.ts';
 import type { AuroraEvent } from '../aurora-happening.ts';
 import { objectStoreMachine } from '../backup/object-store-chart.ts';
 import { restoredVolumeMachine } from '../backup/restored-chart.ts';
 import { clientMachine } from '../client/client.ts';
-import { loadMachine } from '../client/load.ts';
+import { loadGeneratorMachine } from '../client/load.ts';
 import { controlMachine } from '../control/control.ts';
 import { writerMachine } from '../instance/instance-chart.ts';
 import { segmentMachine } from '../storage/segment-chart.ts';
 import { storageNodeMachine } from '../storage/storage-node-chart.ts';
-import { CLIENT, CONTROL_ROWS, handed, INSTANCE, LIVES } from './charts-instances.testkit.ts';
-import { handedOver, MEMBERSHIP_SCRIPTS } from './charts-membership.testkit.ts';
-import { SCRIPTS } from './charts-scripts.testkit.ts';
-import { config, TestCluster } from './trial.testkit.ts';
+import {
+  CLIENT_TRANSITIONS,
+  CONTROL_TRANSITIONS,
+  INSTANCE_LIFECYCLE_SCRIPTS,
+  INSTANCE_TRANSITIONS,
+  injectRareInstanceMessages,
+} from './charts-instances.testkit.ts';
+import { injectRareMembershipMessages, MEMBERSHIP_SCRIPTS } from './charts-membership.testkit.ts';
+import { CHART_COVERAGE_SCRIPTS } from './charts-scripts.testkit.ts';
+import { TestCluster, testConfig } from './trial.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -62,11 +68,11 @@ const CHARTS: readonly (readonly [AnyStateMachine, Readonly<Record<string, strin
       lost: 'RESTORE→restarting',
     },
   ],
-  [writerMachine, INSTANCE],
+  [writerMachine, INSTANCE_TRANSITIONS],
   [
     controlMachine,
     {
-      available: `${CONTROL_ROWS} SUSPECT ANSWERS REPLACE JOINED RECORDED RETIRING ROUND EXTENDED_LOSS
+      available: `${CONTROL_TRANSITIONS} SUSPECT ANSWERS REPLACE JOINED RECORDED RETIRING ROUND EXTENDED_LOSS
         PATCH PATCHED PATCH_NEXT HOST_LOST HOST_MISSED ADD_INSTANCE ZONE_STATUS HEALTH_CHECK_DUE HEALTHY
         CONTROL_DOWN→unavailable`,
       unavailable: 'HOST_LOST ZONE_STATUS CONTROL_UP→available',
@@ -81,8 +87,8 @@ const CHARTS: readonly (readonly [AnyStateMachine, Readonly<Record<string, strin
       ready: 'QUERY RESTORE→assembling',
     },
   ],
-  [clientMachine, CLIENT],
-  [loadMachine, { ready: 'SET_WORKLOAD TICK BURST READ_ONCE ENDPOINT RAW REPLY' }],
+  [clientMachine, CLIENT_TRANSITIONS],
+  [loadGeneratorMachine, { ready: 'SET_WORKLOAD TICK BURST READ_ONCE ENDPOINT RAW REPLY' }],
 ];
 
 /** One transition: `segment: complete WRITE`, `segment: down HOST_UP→catchingUp`. */
@@ -152,7 +158,7 @@ class Coverage {
 }
 
 const firstValue = (trial: TestCluster, id: string): StateValue => {
-  const { machine, input } = birthOf(trial.kernel.network.cluster, id);
+  const { machine, input } = actorSpecFor(trial.kernel.network.cluster, id);
   return born(machine, input).snapshot.value as StateValue;
 };
 
@@ -178,8 +184,8 @@ function matching(
  * refusal can only be a late one. So it is handed to the writer here.
  */
 function refused(): readonly string[] {
-  const trial = new TestCluster(config({ cachePages: 16 }));
-  expect(trial.until(() => trial.writer.reads.length > 0)).toBe(true);
+  const trial = new TestCluster(testConfig({ cachePages: 16 }));
+  expect(trial.runUntil(() => trial.writer.reads.length > 0)).toBe(true);
   const { machine, snapshot, context } = trial.kernel.actor('W')!;
   const { request, attempts } = trial.writer.reads[0]!;
   const { segment } = attempts[0]!;
@@ -231,9 +237,18 @@ describe('the charts', () => {
 
   it('take every one of their transitions in some scripted run', () => {
     const coverage = new Coverage();
-    for (const [ms, script] of [...SCRIPTS, ...LIVES, ...MEMBERSHIP_SCRIPTS])
-      coverage.follow(script()).to(ms);
-    for (const row of [...refused(), ...handed(), ...handedOver()]) coverage.taken.add(row);
+    for (const [ms, script] of [
+      ...CHART_COVERAGE_SCRIPTS,
+      ...INSTANCE_LIFECYCLE_SCRIPTS,
+      ...MEMBERSHIP_SCRIPTS,
+    ])
+      coverage.follow(script()).runTo(ms);
+    for (const row of [
+      ...refused(),
+      ...injectRareInstanceMessages(),
+      ...injectRareMembershipMessages(),
+    ])
+      coverage.taken.add(row);
     expect(EXPECTED.filter((row) => !coverage.taken.has(row))).toEqual([]);
   });
 
@@ -245,7 +260,10 @@ describe('the charts', () => {
     const allowed = new Set(
       mine.filter((row) => active(value).includes(row.split(' ')[0]!)).map(eventOf),
     );
-    const { input } = birthOf(new TestCluster(config()).kernel.network.cluster, ACTORS[id]!);
+    const { input } = actorSpecFor(
+      new TestCluster(testConfig()).kernel.network.cluster,
+      ACTORS[id]!,
+    );
     const context = born(machine, input).context;
     const snapshot = machine.resolveState({ value, context });
     for (const type of new Set(mine.map(eventOf))) {

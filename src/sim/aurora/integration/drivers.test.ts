@@ -1,25 +1,25 @@
 import { describe, expect, it, vi } from 'vitest';
 import { createCompiledDriver, createInterpretedDriver } from '../../engine/charts/driver.ts';
 import type { Intervention } from '../intervention.ts';
-import { begin, commit, put, select, update } from './faults.testkit.ts';
-import { at, type Changes, config, sql, TestCluster } from './trial.testkit.ts';
+import { begin, commit, put, selectOrders, update } from './faults.testkit.ts';
+import { actAt, type ConfigOverrides, sqlAct, TestCluster, testConfig } from './trial.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
 const acts: readonly Intervention[] = [
-  at(10, sql(101, [begin, put(3, 'bell'), update(1_000, 'comb'), commit])),
-  at(15, sql(102, [select(1, 2_000)], 'R1')),
-  at(20, { op: 'crash', target: 'B1' }),
-  at(25, { op: 'slow', target: 'A2', on: true }),
-  at(30, { op: 'isolate', target: 'R2', on: true }),
-  at(45, { op: 'isolate', target: 'R2', on: false }),
-  at(50, { op: 'restore', target: 'B1' }),
-  at(60, { op: 'crash', target: 'R1' }),
-  at(80, { op: 'restore', target: 'R1' }),
-  at(140, { op: 'crash', target: 'W' }),
+  actAt(10, sqlAct(101, [begin, put(3, 'bell'), update(1_000, 'comb'), commit])),
+  actAt(15, sqlAct(102, [selectOrders(1, 2_000)], 'R1')),
+  actAt(20, { op: 'crash', target: 'B1' }),
+  actAt(25, { op: 'slow', target: 'A2', on: true }),
+  actAt(30, { op: 'isolate', target: 'R2', on: true }),
+  actAt(45, { op: 'isolate', target: 'R2', on: false }),
+  actAt(50, { op: 'restore', target: 'B1' }),
+  actAt(60, { op: 'crash', target: 'R1' }),
+  actAt(80, { op: 'restore', target: 'R1' }),
+  actAt(140, { op: 'crash', target: 'W' }),
 ];
 
-const troubled = (lossPpm: number): Changes => ({
+const troubled = (lossPpm: number): ConfigOverrides => ({
   cachePages: 16,
   lossPpm,
   tailPpm: 20_000,
@@ -45,9 +45,11 @@ const contextsOf = (trial: TestCluster): unknown =>
 
 describe('a run of the whole cluster', () => {
   it.each([1, 2])('with seed %i is the same whichever driver interprets its charts', (seed) => {
-    const changes = config(troubled(10_000));
-    const fast = new TestCluster(changes, acts, { seed, driver: createCompiledDriver() }).to(160);
-    const exact = new TestCluster(changes, acts, { seed, driver: createInterpretedDriver() }).to(
+    const changes = testConfig(troubled(10_000));
+    const fast = new TestCluster(changes, acts, { seed, driver: createCompiledDriver() }).runTo(
+      160,
+    );
+    const exact = new TestCluster(changes, acts, { seed, driver: createInterpretedDriver() }).runTo(
       160,
     );
     expect(fast.kernel.hash()).toBe(exact.kernel.hash());
@@ -56,13 +58,13 @@ describe('a run of the whole cluster', () => {
   });
 
   it('never changes a context, a message or a note once it has been handed out', () => {
-    const plain = new TestCluster(config(troubled(10_000)), acts).to(160);
-    const frozen = new TestCluster(config(troubled(10_000)), acts);
+    const plain = new TestCluster(testConfig(troubled(10_000)), acts).runTo(160);
+    const frozen = new TestCluster(testConfig(troubled(10_000)), acts);
     frozen.watch(({ envelope, notes, sent }) => {
       freeze(frozen.kernel.actor(envelope.to)?.context);
       for (const part of [...notes, ...sent]) freeze(part);
     });
-    frozen.to(160);
+    frozen.runTo(160);
     expect(frozen.kernel.hash()).toBe(plain.kernel.hash());
   });
 });

@@ -8,27 +8,27 @@ import {
 } from '../../database/statements/statements.testkit.ts';
 import type { Act } from '../intervention.ts';
 import type { ClusterConfig } from '../settings/config.ts';
-import { hostIds, replicaId, WRITER } from '../volume/topology.ts';
+import { hostIds, INITIAL_WRITER_ID, replicaId } from '../volume/topology.ts';
 
-export const replicasOf = ({ replicas }: ClusterConfig): readonly string[] =>
+export const replicaIdsOf = ({ replicas }: ClusterConfig): readonly string[] =>
   Array.from({ length: replicas }, (_, i) => replicaId(i));
 
 /** Everything that can be broken, the writer apart: for it there is no way back. */
-const hostsAndReplicas = (cluster: ClusterConfig): readonly string[] => [
+const hostAndReplicaIds = (cluster: ClusterConfig): readonly string[] => [
   ...hostIds(cluster.hostsPerZone),
-  ...replicasOf(cluster),
+  ...replicaIdsOf(cluster),
 ];
 
-export const hostsAndInstances = (cluster: ClusterConfig): readonly string[] => [
-  ...hostsAndReplicas(cluster),
-  WRITER,
+export const hostAndInstanceIds = (cluster: ClusterConfig): readonly string[] => [
+  ...hostAndReplicaIds(cluster),
+  INITIAL_WRITER_ID,
 ];
 
 const orders = { database: 'shop', table: 'orders' };
 
 export { begin, commit, rollback };
 export const { insert, upsert: put, update, remove } = ordersTableStatements('shop');
-export const select = (from: number, to: number = from): Statement => ({
+export const selectOrders = (from: number, to: number = from): Statement => ({
   kind: 'select',
   table: orders,
   columns: 'all',
@@ -40,49 +40,66 @@ export const select = (from: number, to: number = from): Statement => ({
 });
 
 /** Few keys, so that sessions meet; some below 1,000, where the workload never goes. */
-const key = fc.oneof(
+const arbitraryKey = fc.oneof(
   fc.integer({ min: 1, max: 40 }),
   fc.nat(15).map((n) => 1_000 + n * 80),
 );
-const item = fc.constantFrom('anvil', 'bell', 'comb', 'drum');
+const arbitraryItem = fc.constantFrom('anvil', 'bell', 'comb', 'drum');
 
-const statement: fc.Arbitrary<Statement> = fc.oneof(
-  { weight: 4, arbitrary: fc.tuple(key, item).map(([id, name]) => put(id, name)) },
-  { weight: 2, arbitrary: fc.tuple(key, item).map(([id, name]) => update(id, name)) },
-  { weight: 2, arbitrary: fc.tuple(key, item).map(([id, name]) => insert([id, name])) },
-  { weight: 2, arbitrary: key.map(remove) },
+const arbitraryStatement: fc.Arbitrary<Statement> = fc.oneof(
+  {
+    weight: 4,
+    arbitrary: fc.tuple(arbitraryKey, arbitraryItem).map(([id, name]) => put(id, name)),
+  },
+  {
+    weight: 2,
+    arbitrary: fc.tuple(arbitraryKey, arbitraryItem).map(([id, name]) => update(id, name)),
+  },
+  {
+    weight: 2,
+    arbitrary: fc.tuple(arbitraryKey, arbitraryItem).map(([id, name]) => insert([id, name])),
+  },
+  { weight: 2, arbitrary: arbitraryKey.map(remove) },
   // Many new rows at once: pages split, and one mini-transaction reaches several groups.
   {
     weight: 2,
-    arbitrary: fc.tuple(fc.nat(900), item).map(([from, name]) => {
+    arbitrary: fc.tuple(fc.nat(900), arbitraryItem).map(([from, name]) => {
       const ids = Array.from({ length: 12 }, (_, i) => 2_200 + from + i);
       return insert(...ids.map((id) => [id, name]));
     }),
   },
-  { weight: 2, arbitrary: fc.tuple(key, fc.nat(600)).map(([id, n]) => select(id, id + n)) },
+  {
+    weight: 2,
+    arbitrary: fc.tuple(arbitraryKey, fc.nat(600)).map(([id, n]) => selectOrders(id, id + n)),
+  },
 );
 
 /** A transaction as a person would type it: its statements, and how it ends. */
-const transaction: fc.Arbitrary<readonly Statement[]> = fc
-  .tuple(fc.array(statement, { minLength: 1, maxLength: 4 }), fc.constantFrom(commit, rollback))
+const arbitraryTransaction: fc.Arbitrary<readonly Statement[]> = fc
+  .tuple(
+    fc.array(arbitraryStatement, { minLength: 1, maxLength: 4 }),
+    fc.constantFrom(commit, rollback),
+  )
   .map(([statements, end]) => [begin, ...statements, end]);
 
-const zone = fc.constantFrom('A' as const, 'B' as const, 'C' as const);
+const arbitraryZone = fc.constantFrom('A' as const, 'B' as const, 'C' as const);
 
 /** Anything that can go wrong and come back, on storage, replicas and links. */
-export function fault(cluster: ClusterConfig): fc.Arbitrary<Act> {
-  const target = fc.constantFrom(...hostsAndReplicas(cluster));
+export function arbitraryFault(cluster: ClusterConfig): fc.Arbitrary<Act> {
+  const target = fc.constantFrom(...hostAndReplicaIds(cluster));
   const host = fc.constantFrom(...hostIds(cluster.hostsPerZone));
-  const linked = fc.constantFrom(...hostsAndInstances(cluster));
+  const linked = fc.constantFrom(...hostAndInstanceIds(cluster));
   const on = fc.boolean();
   return fc.oneof(
     { weight: 4, arbitrary: target.map((target): Act => ({ op: 'crash', target })) },
     { weight: 4, arbitrary: target.map((target): Act => ({ op: 'restore', target })) },
     {
       weight: 2,
-      arbitrary: zone.filter((az) => az !== 'A').map((az): Act => ({ op: 'crash-zone', az })),
+      arbitrary: arbitraryZone
+        .filter((az) => az !== 'A')
+        .map((az): Act => ({ op: 'crash-zone', az })),
     },
-    { weight: 2, arbitrary: zone.map((az): Act => ({ op: 'restore-zone', az })) },
+    { weight: 2, arbitrary: arbitraryZone.map((az): Act => ({ op: 'restore-zone', az })) },
     { weight: 3, arbitrary: linked.map((target): Act => ({ op: 'drop-next', target })) },
     {
       weight: 2,
@@ -100,14 +117,14 @@ export function fault(cluster: ClusterConfig): fc.Arbitrary<Act> {
 }
 
 /** What people at the console do. */
-export function request(cluster: ClusterConfig): fc.Arbitrary<Act> {
+export function arbitraryUserRequest(cluster: ClusterConfig): fc.Arbitrary<Act> {
   const session = fc.integer({ min: 101, max: 104 });
   const statements = fc.oneof(
-    transaction,
-    statement.map((each) => [each]),
+    arbitraryTransaction,
+    arbitraryStatement.map((each) => [each]),
     fc.constantFrom([begin], [commit], [rollback]),
   );
-  const reader = fc.constantFrom(WRITER, ...replicasOf(cluster));
+  const instance = fc.constantFrom(INITIAL_WRITER_ID, ...replicaIdsOf(cluster));
   return fc.oneof(
     {
       weight: 5,
@@ -115,7 +132,7 @@ export function request(cluster: ClusterConfig): fc.Arbitrary<Act> {
         ([session, statements]): Act => ({
           op: 'sql',
           session,
-          endpoint: WRITER,
+          endpoint: INITIAL_WRITER_ID,
           statements,
           text: '',
         }),
@@ -123,12 +140,12 @@ export function request(cluster: ClusterConfig): fc.Arbitrary<Act> {
     },
     {
       weight: 2,
-      arbitrary: fc.tuple(fc.integer({ min: 105, max: 107 }), reader, key).map(
+      arbitrary: fc.tuple(fc.integer({ min: 105, max: 107 }), instance, arbitraryKey).map(
         ([session, endpoint, id]): Act => ({
           op: 'sql',
           session,
           endpoint,
-          statements: [select(id, id + 900)],
+          statements: [selectOrders(id, id + 900)],
           text: '',
         }),
       ),
@@ -137,6 +154,6 @@ export function request(cluster: ClusterConfig): fc.Arbitrary<Act> {
       weight: 1,
       arbitrary: fc.integer({ min: 1, max: 8 }).map((count): Act => ({ op: 'write', count })),
     },
-    { weight: 1, arbitrary: reader.map((target): Act => ({ op: 'read', target })) },
+    { weight: 1, arbitrary: instance.map((target): Act => ({ op: 'read', target })) },
   );
 }

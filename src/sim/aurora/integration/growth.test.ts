@@ -2,13 +2,13 @@ import { describe, expect, it, vi } from 'vitest';
 import { checked } from '../../../verify/checked.testkit.ts';
 import type { Statement } from '../../database/statements/statement.ts';
 import { DEFAULT_VOLUME, type VolumeSpec } from '../../database/volume.ts';
-import { membershipIn } from '../control/control-work.ts';
-import type { Reply } from '../messages/messages.ts';
-import { controlIn } from '../view/view-actors.ts';
+import { currentMembership } from '../control/control-work.ts';
+import type { QueryReply } from '../messages/messages.ts';
+import { getControlPlane } from '../view/view-actors.ts';
 import { membersOf } from '../volume/membership.ts';
-import { partsOf, zoneOfHost } from '../volume/topology.ts';
-import { refresh } from '../writer/writer-membership.ts';
-import { at, type Changes, quiet, sql, TestCluster } from './trial.testkit.ts';
+import { parseSegmentId, zoneOfHost } from '../volume/topology.ts';
+import { onWriteRefused } from '../writer/writer-membership.ts';
+import { actAt, type ConfigOverrides, idleConfig, sqlAct, TestCluster } from './trial.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -39,16 +39,16 @@ const count = (database: string): Statement => ({
 });
 
 /** Three consoles, each of which fills its own database until `statements` are through. */
-function filling(statements: number, changes: Changes = {}, more: readonly object[] = []) {
+function filling(statements: number, changes: ConfigOverrides = {}, more: readonly object[] = []) {
   const acts = NAMES.map((name, i) => {
     const all = Array.from({ length: statements }, (_, n) => insert(name, n * 6));
-    return at(10, sql(101 + i, all));
+    return actAt(10, sqlAct(101 + i, all));
   });
   const trial = new TestCluster(
-    quiet({ groups: 1, maxGroups: 12, volume: THREE, cachePages: 60, ...changes }),
+    idleConfig({ groups: 1, maxGroups: 12, volume: THREE, cachePages: 60, ...changes }),
     [...acts, ...(more as typeof acts)],
   );
-  const replies: Reply[] = [];
+  const replies: QueryReply[] = [];
   trial.watch(({ sent }) => {
     for (const { type, message } of sent) if (type === 'REPLY') replies.push(message);
   });
@@ -57,7 +57,7 @@ function filling(statements: number, changes: Changes = {}, more: readonly objec
 
 describe('a volume that is filled by three databases', () => {
   const { trial, replies } = filling(30);
-  trial.to(4_000);
+  trial.runTo(4_000);
 
   it('grows group by group, and every statement gets through', () => {
     expect(replies.filter(({ problem }) => problem !== null)).toEqual([]);
@@ -95,18 +95,18 @@ describe('a volume that is filled by three databases', () => {
     const reading = filling(
       30,
       {},
-      NAMES.map((name, i) => at(4_000, sql(111 + i, [count(name)]))),
+      NAMES.map((name, i) => actAt(4_000, sqlAct(111 + i, [count(name)]))),
     );
-    reading.trial.to(4_100);
+    reading.trial.runTo(4_100);
     const rows = reading.replies.slice(-3).map(({ result }) => result);
     expect(rows).toMatchObject(NAMES.map(() => ({ kind: 'rows', rows: [[180]] })));
   });
 
   it('is known to replicas from the stream, which read the new groups as well', () => {
     const reading = filling(30, { replicas: 1, cachePages: 60 }, [
-      at(4_000, sql(111, [count('blog')], 'R1')),
+      actAt(4_000, sqlAct(111, [count('blog')], 'R1')),
     ]);
-    reading.trial.to(4_200);
+    reading.trial.runTo(4_200);
     const { groups } = reading.trial.replica('R1');
     expect(groups.length).toBe(reading.trial.writer.groups.length);
     expect(groups.at(1)?.epochs.geometry).toBe(groups.length);
@@ -117,7 +117,7 @@ describe('a volume that is filled by three databases', () => {
 describe('growth', () => {
   it('ends at the limit with a sentence', () => {
     const { trial, replies } = filling(60, { maxGroups: 2 });
-    trial.to(6_000);
+    trial.runTo(6_000);
     const problems = replies.flatMap(({ problem }) => problem ?? []);
     expect(problems.length).toBeGreaterThan(0);
     for (const problem of problems)
@@ -126,23 +126,23 @@ describe('growth', () => {
 
   it('waits while the control plane is away, and with it the statement', () => {
     const { trial, replies } = filling(30, {}, [
-      at(5, { op: 'control', on: false }),
-      at(3_000, { op: 'control', on: true }),
+      actAt(5, { op: 'control', on: false }),
+      actAt(3_000, { op: 'control', on: true }),
     ]);
-    trial.to(2_900);
+    trial.runTo(2_900);
     expect(trial.writer.groups.length).toBe(1);
     const early = replies.length;
     expect(early).toBeLessThan(60);
-    trial.to(7_000);
+    trial.runTo(7_000);
     expect(trial.writer.groups.length).toBeGreaterThan(1);
     expect(replies).toHaveLength(90);
   });
 
   it('goes round hosts that do not answer', () => {
-    const { trial } = filling(30, {}, [at(5, { op: 'crash', target: 'B3' })]);
-    trial.to(6_000);
+    const { trial } = filling(30, {}, [actAt(5, { op: 'crash', target: 'B3' })]);
+    trial.runTo(6_000);
     const members = trial.writer.groups.at(1)?.members ?? [];
-    expect(members.map((id) => partsOf(id).host)).not.toContain('B3');
+    expect(members.map((id) => parseSegmentId(id).host)).not.toContain('B3');
     expect(trial.notesOf('growth-placed').length).toBeGreaterThan(0);
   });
 
@@ -150,15 +150,15 @@ describe('growth', () => {
     'grows while an AZ is down, and fills its %d nodes when it returns',
     (hostsPerZone) => {
       const outage = [
-        at(5, { op: 'crash-zone', az: 'C' }),
-        at(2_000, { op: 'restore-zone', az: 'C' }),
+        actAt(5, { op: 'crash-zone', az: 'C' }),
+        actAt(2_000, { op: 'restore-zone', az: 'C' }),
       ];
       const { trial, replies } = filling(30, { hostsPerZone }, outage);
       checked(trial);
-      trial.to(1_999);
+      trial.runTo(1_999);
       expect(replies.filter(({ problem }) => problem === null)).toHaveLength(90);
       expect(trial.notesOf('group-founded')[0]).toMatchObject({ segments: 4 });
-      trial.to(6_000);
+      trial.runTo(6_000);
       for (const { members, points } of trial.writer.groups)
         expect(members.map((id) => trial.segment(id).scl)).toEqual(members.map(() => points.tail));
     },
@@ -166,53 +166,55 @@ describe('growth', () => {
 
   it('grows past a dead node that has no spare, and never founds a segment on a lost disk', () => {
     const { trial } = filling(30, { hostsPerZone: 2 }, [
-      at(5, { op: 'crash', target: 'C1' }),
-      at(1_000, { op: 'lose', target: 'C1' }),
-      at(1_100, { op: 'restore', target: 'C1' }),
+      actAt(5, { op: 'crash', target: 'C1' }),
+      actAt(1_000, { op: 'lose', target: 'C1' }),
+      actAt(1_100, { op: 'restore', target: 'C1' }),
     ]);
-    expect(trial.to(999).notesOf('group-founded')[0]).toMatchObject({ segments: 5 });
-    const late = trial.writer.groups.at(1)?.members.find((id) => partsOf(id).host === 'C1');
-    expect(trial.to(4_000).stateOf(late ?? '')).toBe('absent');
+    expect(trial.runTo(999).notesOf('group-founded')[0]).toMatchObject({ segments: 5 });
+    const late = trial.writer.groups.at(1)?.members.find((id) => parseSegmentId(id).host === 'C1');
+    expect(trial.runTo(4_000).stateOf(late ?? '')).toBe('absent');
   });
 
   it('takes another host when one that had answered is lost before the others have', () => {
-    const detection = { ...quiet().detection, on: true, segmentUs: 50_000 };
-    const trial = new TestCluster(quiet({ groups: 1, pagesPerGroup: 31, detection }), [
-      at(10, { op: 'isolate', target: 'C3', on: true }),
-      at(20, { op: 'grow' }),
-      at(30, { op: 'lose', target: 'B3' }),
-    ]).to(3_000);
+    const detection = { ...idleConfig().detection, on: true, segmentUs: 50_000 };
+    const trial = new TestCluster(idleConfig({ groups: 1, pagesPerGroup: 31, detection }), [
+      actAt(10, { op: 'isolate', target: 'C3', on: true }),
+      actAt(20, { op: 'grow' }),
+      actAt(30, { op: 'lose', target: 'B3' }),
+    ]).runTo(3_000);
     const asked = trial.notesOf('growth-placed').map(({ hosts }) => hosts);
     expect(asked[0]).toEqual(expect.arrayContaining(['B3', 'C3']));
     expect(trial.notesOf('group-founded')).toHaveLength(1);
     const { members = [] } = trial.writer.groups.at(1) ?? {};
-    expect(members.map((id) => partsOf(id).host)).not.toContain('B3');
+    expect(members.map((id) => parseSegmentId(id).host)).not.toContain('B3');
     expect(members.map((id) => trial.stateOf(id))).toEqual(members.map(() => 'complete'));
   });
 
   it('can be asked for by hand, and the new hosts carry the new segments through a crash', () => {
-    const trial = new TestCluster(quiet({ maxGroups: 6 }), [at(10, { op: 'grow' })]).to(500);
+    const trial = new TestCluster(idleConfig({ maxGroups: 6 }), [actAt(10, { op: 'grow' })]).runTo(
+      500,
+    );
     expect(trial.notesOf('growth-asked')).toMatchObject([{ group: 4, by: null }]);
     const [member] = trial.writer.groups.at(4)?.members ?? [];
     expect(trial.stateOf(member!)).toBe('complete');
-    const host = partsOf(member!).host!;
-    const crashed = new TestCluster(quiet({ maxGroups: 6 }), [
-      at(10, { op: 'grow' }),
-      at(600, { op: 'crash', target: host }),
-    ]).to(700);
+    const host = parseSegmentId(member!).host!;
+    const crashed = new TestCluster(idleConfig({ maxGroups: 6 }), [
+      actAt(10, { op: 'grow' }),
+      actAt(600, { op: 'crash', target: host }),
+    ]).runTo(700);
     expect(crashed.stateOf(member!)).toBe('down');
   });
 
   it('is found again by the writer that recovers the volume', () => {
     const { trial, replies } = filling(30, { replicas: 0 }, [
-      at(4_000, { op: 'crash', target: 'W' }),
-      at(4_100, { op: 'restore', target: 'W' }),
-      at(9_000, sql(111, [count('bank')])),
+      actAt(4_000, { op: 'crash', target: 'W' }),
+      actAt(4_100, { op: 'restore', target: 'W' }),
+      actAt(9_000, sqlAct(111, [count('bank')])),
     ]);
-    trial.to(3_900);
+    trial.runTo(3_900);
     const groups = trial.writer.groups.length;
     expect(groups).toBeGreaterThan(1);
-    trial.to(10_000);
+    trial.runTo(10_000);
     expect(trial.writer.groups.length).toBe(groups);
     expect(replies.at(-1)?.result).toMatchObject({ rows: [[180]] });
   });
@@ -222,14 +224,14 @@ describe('a group that is founded while another claims the volume', () => {
   const steps = Array.from({ length: 14 }, (_, i) => i / 20);
 
   it.each(steps)('refuses the writer of before, asked for after %d ms', (ms) => {
-    const trial = new TestCluster(quiet({ groups: 1, pagesPerGroup: 31, replicas: 1 }), [
-      at(10, { op: 'promote', target: 'R1' }),
-      at(10 + ms, { op: 'grow' }),
+    const trial = new TestCluster(idleConfig({ groups: 1, pagesPerGroup: 31, replicas: 1 }), [
+      actAt(10, { op: 'promote', target: 'R1' }),
+      actAt(10 + ms, { op: 'grow' }),
     ]);
     const isFounded = (): boolean => trial.notesOf('group-founded').length > 0;
-    expect(trial.until(isFounded, 1)).toBe(true);
-    const { volumeEpoch, repair } = controlIn(trial.kernel).context;
-    const members = membersOf(membershipIn(repair, 1));
+    expect(trial.runUntil(isFounded, 1)).toBe(true);
+    const { volumeEpoch, repair } = getControlPlane(trial.kernel).context;
+    const members = membersOf(currentMembership(repair, 1));
     const behind = members.filter((id) => trial.segment(id).epochs.volume < volumeEpoch);
     expect(behind).toEqual([]);
   });
@@ -237,7 +239,7 @@ describe('a group that is founded while another claims the volume', () => {
 
 describe('a writer that is refused for an old map', () => {
   it('asks the control plane for the new one, and only then', () => {
-    const { writer } = new TestCluster(quiet()).to(50);
+    const { writer } = new TestCluster(idleConfig()).runTo(50);
     const refused = (geometry: number) => ({
       type: 'REFUSED',
       segment: '0/a',
@@ -246,7 +248,7 @@ describe('a writer that is refused for an old map', () => {
       epochs: { volume: 1, membership: 1, geometry },
     });
     const asked = (geometry: number) => {
-      const [, effects] = refresh(writer, { message: refused(geometry) } as never);
+      const [, effects] = onWriteRefused(writer, { message: refused(geometry) } as never);
       return effects.flatMap((each) => (each.kind === 'send' ? [each.message.type] : []));
     };
     expect(asked(1)).toEqual([]);

@@ -1,8 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { Kernel } from '../../engine/kernel/kernel.ts';
 import { type Micros, millis, seconds } from '../../engine/time.ts';
-import { auroraModel } from '../aurora.ts';
-import { at, type Changes, config, records, TestCluster } from './trial.testkit.ts';
+import { createAuroraModel } from '../aurora.ts';
+import {
+  actAt,
+  type ConfigOverrides,
+  rawLogConfig,
+  TestCluster,
+  testConfig,
+} from './trial.testkit.ts';
 
 const RUNS = 4;
 const COMMITS = 5_000;
@@ -14,10 +20,10 @@ const ENOUGH = seconds((COMMITS * 1.05) / PER_SECOND);
  * Waits of commits in one run: from the moment its first record arms the network's turn, so the
  * building of the batch counts, to the acknowledgement that makes it four of six.
  */
-function waits(changes: Changes, zoneDown: boolean, seed: number): readonly Micros[] {
-  const cluster = records({ ...changes, workload: { perSecond: PER_SECOND } });
-  const acts = zoneDown ? [at(0, { op: 'crash-zone', az: 'C' })] : [];
-  const kernel = new Kernel(auroraModel(cluster), seed, acts);
+function waits(changes: ConfigOverrides, zoneDown: boolean, seed: number): readonly Micros[] {
+  const cluster = rawLogConfig({ ...changes, workload: { perSecond: PER_SECOND } });
+  const acts = zoneDown ? [actAt(0, { op: 'crash-zone', az: 'C' })] : [];
+  const kernel = new Kernel(createAuroraModel(cluster), seed, acts);
   const found: Micros[] = [];
   while (found.length < COMMITS && (kernel.nextUs() ?? ENOUGH) < ENOUGH) {
     for (const note of kernel.step()?.notes ?? [])
@@ -48,18 +54,18 @@ describe('a commit’s latency over the whole write path, against an independent
 
 it.each(['W', 'R1'])('%s soon reads no more from a node that has become slow', (reader) => {
   const near = reader === 'W' ? 'A1' : 'B1';
-  const cluster = config({
+  const cluster = testConfig({
     cachePages: 16,
     workload: { perSecond: 1_000, readPermille: 700, skewPermille: 0 },
   });
-  const trial = new TestCluster(cluster, [at(200, { op: 'slow', target: near, on: true })]);
+  const trial = new TestCluster(cluster, [actAt(200, { op: 'slow', target: near, on: true })]);
   const askedFirst = (fromMs: number, toMs: number): number =>
     trial.notesOf('page-requested').filter(({ atUs, instance, hedged, segment }) => {
       const isThere = trial.segment(segment).host === near;
       const isThen = atUs >= millis(fromMs) && atUs < millis(toMs);
       return isThen && isThere && instance === reader && !hedged;
     }).length;
-  trial.to(800);
+  trial.runTo(800);
   expect(askedFirst(0, 200)).toBeGreaterThan(4);
   expect(askedFirst(400, 800)).toBeLessThan(4);
 });

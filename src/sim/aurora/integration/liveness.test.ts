@@ -2,8 +2,14 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checked } from '../../../verify/checked.testkit.ts';
 import type { Intervention } from '../intervention.ts';
-import { fault, replicasOf, request } from './faults.testkit.ts';
-import { at, type Changes, config, healing, TestCluster } from './trial.testkit.ts';
+import { arbitraryFault, arbitraryUserRequest, replicaIdsOf } from './faults.testkit.ts';
+import {
+  actAt,
+  type ConfigOverrides,
+  healAllAt,
+  TestCluster,
+  testConfig,
+} from './trial.testkit.ts';
 
 /** What is still open in a cluster that was left alone after everything came back. */
 function open(trial: TestCluster): readonly string[] {
@@ -26,7 +32,7 @@ function open(trial: TestCluster): readonly string[] {
       const state = trial.stateOf(id);
       say(state !== 'complete', `${id} is ${state}`);
     }
-  for (const id of replicasOf(trial.config)) {
+  for (const id of replicaIdsOf(trial.config)) {
     const { vdl } = trial.replica(id);
     say(vdl !== writer.volume.vdl, `${id} is at ${vdl} of ${writer.volume.vdl}`);
     say(trial.stateOf(id) !== 'following', `${id} is ${trial.stateOf(id)}`);
@@ -34,7 +40,7 @@ function open(trial: TestCluster): readonly string[] {
   return wrong;
 }
 
-const cluster: fc.Arbitrary<Changes> = fc
+const cluster: fc.Arbitrary<ConfigOverrides> = fc
   .record({
     groups: fc.integer({ min: 1, max: 3 }),
     replicas: fc.integer({ min: 0, max: 2 }),
@@ -47,10 +53,14 @@ const cluster: fc.Arbitrary<Changes> = fc
   .map((changes) => ({ ...changes, pagesPerGroup: changes.groups < 3 ? 31 : 16 }));
 
 const troubled = cluster.chain((changes) => {
-  const changed = config(changes);
+  const changed = testConfig(changes);
   const moment = fc.nat(150 * 20).map((n) => n / 20);
-  const faults = fc.tuple(moment, fault(changed)).map(([ms, act]): Intervention => at(ms, act));
-  const asked = fc.tuple(moment, request(changed)).map(([ms, act]): Intervention => at(ms, act));
+  const faults = fc
+    .tuple(moment, arbitraryFault(changed))
+    .map(([ms, act]): Intervention => actAt(ms, act));
+  const asked = fc
+    .tuple(moment, arbitraryUserRequest(changed))
+    .map(([ms, act]): Intervention => actAt(ms, act));
   return fc.record({
     changes: fc.constant(changes),
     seed: fc.nat(0xffff_ffff),
@@ -63,13 +73,13 @@ describe('once everything is back and the load has stopped', () => {
   it('all that was issued is durable everywhere, and every commit is answered', () => {
     fc.assert(
       fc.property(troubled, ({ changes, seed, faults, requests }) => {
-        const whole = config(changes);
-        const trial = new TestCluster(whole, [...faults, ...requests, ...healing(160, whole)], {
+        const whole = testConfig(changes);
+        const trial = new TestCluster(whole, [...faults, ...requests, ...healAllAt(160, whole)], {
           seed,
         });
         checked(trial);
-        trial.to(160);
-        trial.until(() => open(trial).length === 0, 20);
+        trial.runTo(160);
+        trial.runUntil(() => open(trial).length === 0, 20);
         expect(open(trial)).toEqual([]);
       }),
       { numRuns: 40, endOnFailure: true },

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import { Kernel } from '../../engine/kernel/kernel.ts';
 import { millis } from '../../engine/time.ts';
-import { auroraModel } from '../aurora.ts';
-import { quiet } from './trial.testkit.ts';
+import { createAuroraModel } from '../aurora.ts';
+import { idleConfig } from './trial.testkit.ts';
 
 it('chance takes no more memory the more pages are read', () => {
   const workload = { on: true, perSecond: 400, readPermille: 800, skewPermille: 0 };
-  const config = quiet({ cachePages: 16, replicas: 1 });
+  const config = idleConfig({ cachePages: 16, replicas: 1 });
   const run = new Kernel(
-    auroraModel({ ...config, workload: { ...config.workload, ...workload } }),
+    createAuroraModel({ ...config, workload: { ...config.workload, ...workload } }),
     1,
     [],
   );

@@ -1,19 +1,25 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { Act } from '../intervention.ts';
-import { at, config, quiet, TestCluster, type TimestampedNote } from './trial.testkit.ts';
+import {
+  actAt,
+  idleConfig,
+  TestCluster,
+  type TimestampedNote,
+  testConfig,
+} from './trial.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
 const all = (op: 'crash' | 'restore', ms: number, hosts: readonly string[]) =>
-  hosts.map((target) => at(ms, { op, target } as Act));
+  hosts.map((target) => actAt(ms, { op, target } as Act));
 
 const ZONE_C = ['C1', 'C2', 'C3', 'C4'];
 const FOUR_HOSTS = ['B1', 'B2', 'B3', 'B4', ...ZONE_C];
 
 /** Nobody notices failures but the writer, so that no member is replaced. */
-const cluster = config({
+const cluster = testConfig({
   replicas: 1,
-  detection: { ...config().detection, on: false },
+  detection: { ...testConfig().detection, on: false },
   workload: { perSecond: 300 },
 });
 
@@ -27,7 +33,7 @@ describe('a volume that loses a zone and one host more', () => {
   ]);
 
   it('waits with its writes, and says in which groups', () => {
-    trial.to(1_900);
+    trial.runTo(1_900);
     const lost = groupsOf(trial.notesOf('write-quorum-lost')).toSorted();
     expect(lost).toEqual([0, 2]);
     for (const { heard } of trial.notesOf('write-quorum-lost')) expect(heard).toHaveLength(3);
@@ -37,13 +43,13 @@ describe('a volume that loses a zone and one host more', () => {
   });
 
   it('goes on when the copies are back', () => {
-    trial.to(4_000);
+    trial.runTo(4_000);
     expect(groupsOf(trial.notesOf('write-quorum-regained')).toSorted()).toEqual([0, 2]);
     for (const { waitedUs } of trial.notesOf('write-quorum-regained'))
       expect(waitedUs).toBeGreaterThan(1_000_000);
     const late = trial.notesOf('commit-returned').filter(({ atUs }) => atUs > 3_000_000);
     expect(late.length).toBeGreaterThan(100);
-    expect(trial.writer.stuck).toEqual([]);
+    expect(trial.writer.stuckGroups).toEqual([]);
   });
 });
 
@@ -54,13 +60,13 @@ describe('a volume with two copies of each group left', () => {
       ...all('restore', 1_500, ['B1', 'B2', 'B3', 'B4']),
       ...all('restore', 3_000, ZONE_C),
     ]);
-    trial.to(1_450);
+    trial.runTo(1_450);
     const reads = new Set(groupsOf(trial.notesOf('read-quorum-lost')));
     expect(reads).toEqual(new Set(groupsOf(trial.notesOf('write-quorum-lost'))));
     expect(reads.size).toBeGreaterThan(1);
-    trial.to(2_900);
+    trial.runTo(2_900);
     expect(new Set(groupsOf(trial.notesOf('read-quorum-regained')))).toEqual(reads);
-    trial.to(4_500);
+    trial.runTo(4_500);
     expect(new Set(groupsOf(trial.notesOf('write-quorum-regained')))).toEqual(reads);
     const { volume, prevVolumeLsn } = trial.writer;
     expect(prevVolumeLsn - volume.vdl).toBeLessThan(100);
@@ -69,11 +75,11 @@ describe('a volume with two copies of each group left', () => {
 
 describe('a healthy volume', () => {
   it('says nothing of quorums, not even on a network that loses messages', () => {
-    const trial = new TestCluster(config({ lossPpm: 50_000, workload: { perSecond: 400 } })).to(
-      2_000,
-    );
+    const trial = new TestCluster(
+      testConfig({ lossPpm: 50_000, workload: { perSecond: 400 } }),
+    ).runTo(2_000);
     expect(trial.notesOf('write-quorum-lost')).toEqual([]);
-    const idle = new TestCluster(quiet(), all('crash', 10, FOUR_HOSTS)).to(2_000);
+    const idle = new TestCluster(idleConfig(), all('crash', 10, FOUR_HOSTS)).runTo(2_000);
     expect(idle.notesOf('write-quorum-lost')).toEqual([]);
   });
 });

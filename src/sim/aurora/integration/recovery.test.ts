@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { FAST } from './charts-instances.testkit.ts';
-import { at, config, TestCluster } from './trial.testkit.ts';
+import { FAST_DETECTION } from './charts-instances.testkit.ts';
+import { actAt, TestCluster, testConfig } from './trial.testkit.ts';
 
 describe('a writer that crashes and is restored', () => {
   it('opens the volume in the next epoch, above what it annulled, phase by phase', () => {
-    const trial = new TestCluster(config(), [
-      at(200, { op: 'crash', target: 'W' }),
-      at(300, { op: 'restore', target: 'W' }),
-    ]).to(1_000);
+    const trial = new TestCluster(testConfig(), [
+      actAt(200, { op: 'crash', target: 'W' }),
+      actAt(300, { op: 'restore', target: 'W' }),
+    ]).runTo(1_000);
     expect(trial.notesOf('recovery').map(({ phase }) => phase)).toEqual([
       'claiming',
       'polling',
@@ -30,10 +30,10 @@ describe('a writer that crashes and is restored', () => {
 
 describe('a writer that the control plane misses', () => {
   it('is replaced by the first replica, and is a reader when it comes back', () => {
-    const trial = new TestCluster(config({ detection: FAST }), [
-      at(200, { op: 'crash', target: 'W' }),
-      at(2_300, { op: 'restore', target: 'W' }),
-    ]).to(3_000);
+    const trial = new TestCluster(testConfig({ detection: FAST_DETECTION }), [
+      actAt(200, { op: 'crash', target: 'W' }),
+      actAt(2_300, { op: 'restore', target: 'W' }),
+    ]).runTo(3_000);
     expect(trial.notesOf('failover').map(({ step }) => step)).toEqual([
       'detecting',
       'electing',

@@ -3,10 +3,10 @@ import { checked } from '../../../verify/checked.testkit.ts';
 import { cachedPages } from '../../database/pages/page-cache.ts';
 import { millis, seconds } from '../../engine/time.ts';
 import type { Intervention } from '../intervention.ts';
-import { lowestReadPoint } from '../writer/read-floor.ts';
-import { begin, select } from './faults.testkit.ts';
-import { Snapshots } from './snapshots.testkit.ts';
-import { at, type Changes, config, sql, TestCluster } from './trial.testkit.ts';
+import { minReadPoint } from '../writer/read-floor.ts';
+import { begin, selectOrders } from './faults.testkit.ts';
+import { SnapshotReadChecker } from './snapshots.testkit.ts';
+import { actAt, type ConfigOverrides, sqlAct, TestCluster, testConfig } from './trial.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -17,13 +17,13 @@ function cutOff(
   fromMs: number,
   toMs: number,
   more: readonly Intervention[] = [],
-  changes: Changes = {},
+  changes: ConfigOverrides = {},
 ): TestCluster {
   const cut = (on: boolean) => [
-    at(on ? fromMs : toMs, { op: 'partition', from: ['W'], to: ['R1'], on }),
-    at(on ? fromMs : toMs, { op: 'partition', from: ['R1'], to: ['W'], on }),
+    actAt(on ? fromMs : toMs, { op: 'partition', from: ['W'], to: ['R1'], on }),
+    actAt(on ? fromMs : toMs, { op: 'partition', from: ['R1'], to: ['W'], on }),
   ];
-  return new TestCluster(config({ replicas: 1, workload: LOAD, ...changes }), [
+  return new TestCluster(testConfig({ replicas: 1, workload: LOAD, ...changes }), [
     ...cut(true),
     ...cut(false),
     ...more,
@@ -38,10 +38,10 @@ describe('a replica that missed part of the stream', () => {
   it.each([20, 1_000, 10_000])('for %i ms is given it, and keeps its cache', (ms) => {
     const trial = cutOff(200, 200 + ms);
     checked(trial);
-    trial.to(199);
+    trial.runTo(199);
     const pages = cachedIn(trial);
     expect(pages).toBeGreaterThan(10);
-    trial.to(1_700 + ms);
+    trial.runTo(1_700 + ms);
     expect(trial.stateOf('R1')).toBe('following');
     expect(isCurrent(trial)).toBe(true);
     expect(trial.notesOf('stream-resumed')).toHaveLength(1);
@@ -52,39 +52,39 @@ describe('a replica that missed part of the stream', () => {
   it('for longer than the limit restarts, drops its outdated pages, and says so', () => {
     const trial = cutOff(200, 3_000, [], { replicaBehindUs: seconds(2) });
     checked(trial);
-    expect(trial.until(() => trial.notesOf('fallen-behind').length > 0)).toBe(true);
+    expect(trial.runUntil(() => trial.notesOf('fallen-behind').length > 0)).toBe(true);
     expect(trial.stateOf('R1')).toBe('restarting');
     const survived = cachedIn(trial);
     const { lagUs, limitUs, atUs } = trial.notesOf('fallen-behind')[0]!;
     expect(limitUs).toBe(seconds(2));
     expect(lagUs).toBeGreaterThan(limitUs);
     expect(atUs).toBeGreaterThan(millis(3_000));
-    expect(trial.until(() => trial.stateOf('R1') === 'following')).toBe(true);
+    expect(trial.runUntil(() => trial.stateOf('R1') === 'following')).toBe(true);
     expect(cachedIn(trial)).toBeLessThan(survived);
-    trial.to(6_000);
+    trial.runTo(6_000);
     expect(trial.stateOf('R1')).toBe('following');
     expect(isCurrent(trial)).toBe(true);
   });
 
   it('is not waited for longer than that: the writer keeps no stream for it', () => {
     const trial = cutOff(200, 20_000, [], { replicaBehindUs: seconds(2) });
-    trial.to(2_000);
-    expect(trial.writer.parts.length).toBeGreaterThan(100);
-    trial.to(4_000);
-    expect(trial.writer.parts.length).toBeLessThan(50);
+    trial.runTo(2_000);
+    expect(trial.writer.streamParts.length).toBeGreaterThan(100);
+    trial.runTo(4_000);
+    expect(trial.writer.streamParts.length).toBeLessThan(50);
   });
 
   it('keeps nothing back when all replicas have everything', () => {
-    const trial = new TestCluster(config({ replicas: 2, workload: LOAD }));
-    trial.to(5_000);
-    expect(trial.writer.parts.length).toBeLessThan(60);
+    const trial = new TestCluster(testConfig({ replicas: 2, workload: LOAD }));
+    trial.runTo(5_000);
+    expect(trial.writer.streamParts.length).toBeLessThan(60);
   });
 });
 
 describe('a transaction on a replica that was cut off', () => {
   const reading = [
-    at(100, sql(101, [begin, select(1_000, 1_200)], 'R1')),
-    at(8_000, sql(101, [select(1_000, 1_200)], 'R1')),
+    actAt(100, sqlAct(101, [begin, selectOrders(1_000, 1_200)], 'R1')),
+    actAt(8_000, sqlAct(101, [selectOrders(1_000, 1_200)], 'R1')),
   ];
 
   function answers(trial: TestCluster): readonly (string | null)[] {
@@ -99,18 +99,18 @@ describe('a transaction on a replica that was cut off', () => {
   it('for a moment goes on with the read view it had', () => {
     const trial = cutOff(200, 700, reading);
     const problems = answers(trial);
-    const snapshots = new Snapshots(trial);
-    trial.to(9_000);
+    const snapshots = new SnapshotReadChecker(trial);
+    trial.runTo(9_000);
     expect(problems).toEqual([null, null, null]);
-    expect(snapshots.held).toBe(1);
+    expect(snapshots.checkedInReusedView).toBe(1);
   });
 
   it('for so long that its read point counts no more is over, and is told so', () => {
     const trial = cutOff(200, 6_000, reading);
     const problems = answers(trial);
-    trial.to(5_000);
-    expect(lowestReadPoint(trial.writer)).toBeGreaterThan(trial.replica('R1').vdl);
-    trial.to(9_000);
+    trial.runTo(5_000);
+    expect(minReadPoint(trial.writer)).toBeGreaterThan(trial.replica('R1').vdl);
+    trial.runTo(9_000);
     expect(problems.slice(0, 2)).toEqual([null, null]);
     expect(problems[2]).toMatch(/lost this transaction’s snapshot\. Start the transaction again/);
   });
@@ -118,33 +118,33 @@ describe('a transaction on a replica that was cut off', () => {
 
 it('a replica that storage refuses an old page asks the writer where to go on', () => {
   const reads = Array.from({ length: 200 }, (_, i) =>
-    at(3_000 + i * 20, { op: 'read', target: 'R1' }),
+    actAt(3_000 + i * 20, { op: 'read', target: 'R1' }),
   );
   const trial = cutOff(200, 9_000, reads, { cachePages: 16, backupEveryUs: 200_000 });
   checked(trial);
   const refused = (): boolean =>
     trial.notesOf('page-refused').some(({ reason }) => reason === 'below-floor');
-  expect(trial.until(refused, 8)).toBe(true);
-  trial.to(trial.kernel.position.timeUs / 1_000 + 5);
+  expect(trial.runUntil(refused, 8)).toBe(true);
+  trial.runTo(trial.kernel.position.timeUs / 1_000 + 5);
   expect(trial.stateOf('R1')).toBe('attaching');
-  trial.to(12_000);
+  trial.runTo(12_000);
   expect(trial.stateOf('R1')).toBe('following');
   expect(isCurrent(trial)).toBe(true);
 });
 
 it('fifteen replicas attach, and come back after a crash, without a page being copied', () => {
   const names = Array.from({ length: 15 }, (_, i) => `R${i + 1}`);
-  const trial = new TestCluster(config({ replicas: 15, workload: LOAD }), [
-    ...names.map((target) => at(300, { op: 'crash', target })),
-    ...names.map((target) => at(600, { op: 'restore', target })),
+  const trial = new TestCluster(testConfig({ replicas: 15, workload: LOAD }), [
+    ...names.map((target) => actAt(300, { op: 'crash', target })),
+    ...names.map((target) => actAt(600, { op: 'restore', target })),
   ]);
   const attached: object[] = [];
   trial.watch(({ envelope }) => {
     if (envelope.type === 'ATTACHED') attached.push(envelope.message);
   });
-  trial.to(599);
+  trial.runTo(599);
   const asked = trial.notesOf('page-requested').length;
-  trial.to(1_500);
+  trial.runTo(1_500);
   expect(attached).toHaveLength(15);
   for (const message of attached) expect(message).not.toHaveProperty('pages');
   for (const name of names) {
@@ -158,15 +158,15 @@ it('fifteen replicas attach, and come back after a crash, without a page being c
 });
 
 it('replicas keep their caches when the writer restarts, as the recovered volume has them', () => {
-  const trial = new TestCluster(config(), [
-    at(100, { op: 'crash', target: 'W' }),
-    at(200, { op: 'restore', target: 'W' }),
+  const trial = new TestCluster(testConfig(), [
+    actAt(100, { op: 'crash', target: 'W' }),
+    actAt(200, { op: 'restore', target: 'W' }),
   ]);
   checked(trial);
-  trial.to(199);
+  trial.runTo(199);
   const pages = cachedIn(trial);
   expect(pages).toBeGreaterThan(10);
-  trial.to(800);
+  trial.runTo(800);
   expect(trial.replica('R1').epoch).toBe(2);
   expect(trial.notesOf('cache-kept')).toMatchObject([
     { pages, dropped: 0 },

@@ -5,14 +5,14 @@ import { emptyPage } from '../../database/pages/page.ts';
 import { cachedPages } from '../../database/pages/page-cache.ts';
 import { EMPTY_COMMIT_HISTORY } from '../../database/reads/commit-history.ts';
 import type { Delivery, Effect } from '../../engine/effect.ts';
-import { seatsOf } from '../access/seats.ts';
-import type { Attached, Stream } from '../messages/messages.ts';
+import { createGroupRouting } from '../access/seats.ts';
+import type { RedoStreamMessage, ReplicaAttachResponse } from '../messages/messages.ts';
 import { newReplica, type Replica } from '../replica/replica.ts';
-import { attached, receiveStream } from '../replica/replica-stream.ts';
-import { firstMembership } from '../volume/membership.ts';
+import { onAttachResponse, onRedoStream } from '../replica/replica-stream.ts';
+import { initialMembership } from '../volume/membership.ts';
 import type { LogRecord } from '../volume/record.ts';
-import { lowestReadPoint } from '../writer/read-floor.ts';
-import { at, config, settings, TestCluster } from './trial.testkit.ts';
+import { minReadPoint } from '../writer/read-floor.ts';
+import { actAt, TestCluster, testConfig, testInstanceSettings } from './trial.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -41,7 +41,7 @@ const log = [3, 4, 6].flatMap((end, i, ends) => {
     record(first + n, (first + n) % 2, first + n === end),
   );
 });
-const part = (sequence: number, first: number, last: number, vdl: number): Stream => ({
+const part = (sequence: number, first: number, last: number, vdl: number): RedoStreamMessage => ({
   type: 'STREAM',
   epoch: 1,
   sequence,
@@ -64,9 +64,11 @@ const fresh = (): Replica =>
     id: 'R1',
     writer: 'W',
     lsn: 0,
-    settings: settings({ cachePages: 16 }),
-    warm: [emptyPage(0)],
-    groups: [seatsOf(firstMembership({ quorumModel: '4/6', mutations: [] }, 0), 'R1', 4)],
+    settings: testInstanceSettings({ cachePages: 16 }),
+    warmPages: [emptyPage(0)],
+    groups: [
+      createGroupRouting(initialMembership({ quorumModel: '4/6', mutations: [] }, 0), 'R1', 4),
+    ],
   });
 
 const delivery = <M extends { readonly type: string }>(message: M): Delivery<M> =>
@@ -86,7 +88,7 @@ describe('the stream at a replica', () => {
   it('is applied in whole mini-transactions, and only up to the VDL it has been told', () => {
     let replica = fresh();
     const steps = parts.map((message) => {
-      [replica] = receiveStream(replica, delivery(message));
+      [replica] = onRedoStream(replica, delivery(message));
       return [replica.vdl, replica.applied, replica.skipped];
     });
     // VDL 2 and 5 lie within mini-transactions: nothing of them is applied.
@@ -101,17 +103,17 @@ describe('the stream at a replica', () => {
   });
 
   it('gives the same in whatever order its parts arrive, some of them twice', () => {
-    const inOrder = parts.reduce((replica, m) => receiveStream(replica, delivery(m))[0], fresh());
+    const inOrder = parts.reduce((replica, m) => onRedoStream(replica, delivery(m))[0], fresh());
     fc.assert(
       fc.property(fc.shuffledSubarray([...parts, ...parts], { minLength: 10 }), (shuffled) => {
-        const replica = shuffled.reduce((r, m) => receiveStream(r, delivery(m))[0], fresh());
+        const replica = shuffled.reduce((r, m) => onRedoStream(r, delivery(m))[0], fresh());
         expect(replica.cache).toEqual(inOrder.cache);
-        expect([replica.vdl, replica.sequence, replica.early]).toEqual([6, 5, []]);
+        expect([replica.vdl, replica.sequence, replica.outOfOrder]).toEqual([6, 5, []]);
       }),
     );
   });
 
-  const place: Attached = {
+  const place: ReplicaAttachResponse = {
     type: 'ATTACHED',
     epoch: 1,
     ranges: [],
@@ -125,51 +127,54 @@ describe('the stream at a replica', () => {
   };
 
   it('goes on with all of its parts that overtook the answer to attaching', () => {
-    const early = parts.slice(1, 4);
-    const [replica] = attached({ ...fresh(), early }, delivery(place));
-    expect([replica.sequence, replica.vdl, replica.early]).toEqual([4, 4, []]);
+    const outOfOrder = parts.slice(1, 4);
+    const [replica] = onAttachResponse({ ...fresh(), outOfOrder }, delivery(place));
+    expect([replica.sequence, replica.vdl, replica.outOfOrder]).toEqual([4, 4, []]);
   });
 
   it('that has a hole already when the replica attaches is waited for, but not for ever', () => {
-    const [replica, effects] = attached({ ...fresh(), early: parts.slice(3) }, delivery(place));
-    expect([replica.sequence, replica.early.length]).toEqual([1, 2]);
+    const [replica, effects] = onAttachResponse(
+      { ...fresh(), outOfOrder: parts.slice(3) },
+      delivery(place),
+    );
+    expect([replica.sequence, replica.outOfOrder.length]).toEqual([1, 2]);
     expect(armed(effects)).toContain('gap');
   });
 });
 
 describe('a replica that was cut off', () => {
   it.each([50, 900, 4_000])('for %i ms attaches again and follows on', (ms) => {
-    const trial = new TestCluster(config({ replicas: 1, workload: { perSecond: 40 } }), [
-      at(100, { op: 'isolate', target: 'R1', on: true }),
-      at(100 + ms, { op: 'isolate', target: 'R1', on: false }),
+    const trial = new TestCluster(testConfig({ replicas: 1, workload: { perSecond: 40 } }), [
+      actAt(100, { op: 'isolate', target: 'R1', on: true }),
+      actAt(100 + ms, { op: 'isolate', target: 'R1', on: false }),
     ]);
     checked(trial);
-    trial.to(100 + ms);
+    trial.runTo(100 + ms);
     expect(trial.writer.volume.vdl).toBeGreaterThan(trial.replica('R1').vdl);
-    trial.to(1_600 + ms);
+    trial.runTo(1_600 + ms);
     expect(trial.stateOf('R1')).toBe('following');
     expect(trial.writer.volume.vdl - trial.replica('R1').vdl).toBeLessThan(20);
   });
 
   it('finds out what it missed although the writer has nothing more to say', () => {
-    const trial = new TestCluster(config({ replicas: 1, workload: { perSecond: 40 } }), [
-      at(100, { op: 'isolate', target: 'R1', on: true }),
-      at(200, { op: 'workload', workload: { ...config().workload, on: false } }),
-      at(5_000, { op: 'isolate', target: 'R1', on: false }),
+    const trial = new TestCluster(testConfig({ replicas: 1, workload: { perSecond: 40 } }), [
+      actAt(100, { op: 'isolate', target: 'R1', on: true }),
+      actAt(200, { op: 'workload', workload: { ...testConfig().workload, on: false } }),
+      actAt(5_000, { op: 'isolate', target: 'R1', on: false }),
     ]);
-    trial.to(8_000);
+    trial.runTo(8_000);
     expect(trial.replica('R1').vdl).toBe(trial.writer.volume.vdl);
   });
 
   it('holds back collection for two seconds and no longer', () => {
-    const trial = new TestCluster(config({ replicas: 2, workload: { perSecond: 40 } }), [
-      at(100, { op: 'isolate', target: 'R1', on: true }),
+    const trial = new TestCluster(testConfig({ replicas: 2, workload: { perSecond: 40 } }), [
+      actAt(100, { op: 'isolate', target: 'R1', on: true }),
     ]);
     checked(trial);
-    trial.to(1_500);
-    const held = lowestReadPoint(trial.writer);
+    trial.runTo(1_500);
+    const held = minReadPoint(trial.writer);
     expect(held).toBeLessThanOrEqual(trial.replica('R1').vdl);
-    trial.to(4_000);
-    expect(lowestReadPoint(trial.writer)).toBeGreaterThan(held);
+    trial.runTo(4_000);
+    expect(minReadPoint(trial.writer)).toBeGreaterThan(held);
   });
 });

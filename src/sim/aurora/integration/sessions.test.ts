@@ -3,8 +3,17 @@ import { checked } from '../../../verify/checked.testkit.ts';
 import type { Value } from '../../database/ids.ts';
 import type { Statement } from '../../database/statements/statement.ts';
 import type { Intervention } from '../intervention.ts';
-import { begin, commit, insert, put, remove, rollback, select, update } from './faults.testkit.ts';
-import { at, type Changes, quiet, sql, TestCluster } from './trial.testkit.ts';
+import {
+  begin,
+  commit,
+  insert,
+  put,
+  remove,
+  rollback,
+  selectOrders,
+  update,
+} from './faults.testkit.ts';
+import { actAt, type ConfigOverrides, idleConfig, sqlAct, TestCluster } from './trial.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -20,11 +29,15 @@ class Told {
   readonly trial: TestCluster;
   readonly #answers = new Map<number, (readonly (readonly Value[])[] | string)[]>();
 
-  constructor(asked: readonly Asked[], acts: readonly Intervention[] = [], changes: Changes = {}) {
+  constructor(
+    asked: readonly Asked[],
+    acts: readonly Intervention[] = [],
+    changes: ConfigOverrides = {},
+  ) {
     const requests = asked.map(([ms, session, statements, endpoint]) =>
-      at(ms, sql(session, statements, endpoint)),
+      actAt(ms, sqlAct(session, statements, endpoint)),
     );
-    this.trial = new TestCluster(quiet(changes), [...requests, ...acts]);
+    this.trial = new TestCluster(idleConfig(changes), [...requests, ...acts]);
     checked(this.trial);
     this.trial.watch(({ envelope, accepted }) => {
       if (envelope.type !== 'REPLY' || !accepted) return;
@@ -41,18 +54,18 @@ class Told {
 
   /** Everything a session was told by a moment. */
   by(ms: number, session: number) {
-    this.trial.to(ms);
+    this.trial.runTo(ms);
     return this.of(session);
   }
 }
 
-const told = (asked: readonly Asked[], acts?: readonly Intervention[], changes?: Changes) =>
+const told = (asked: readonly Asked[], acts?: readonly Intervention[], changes?: ConfigOverrides) =>
   new Told(asked, acts, changes);
 
 describe('statements on console sessions', () => {
   it('insert a row whose missing value takes its default, and find it again', () => {
     const orders = insert([123]);
-    const answers = told([[1, 101, [orders, select(123)]]]).by(50, 101);
+    const answers = told([[1, 101, [orders, selectOrders(123)]]]).by(50, 101);
     expect(answers).toEqual(['1 row inserted.', [[123, null]]]);
   });
 
@@ -60,7 +73,7 @@ describe('statements on console sessions', () => {
     const run = told([
       [1, 101, [insert([7, 'bell'])]],
       [20, 102, [insert([7, 'drum'])]],
-      [40, 102, [select(7)]],
+      [40, 102, [selectOrders(7)]],
     ]);
     expect(run.by(60, 101)).toEqual(['1 row inserted.']);
     expect(run.of(102)).toEqual([expect.stringMatching(/7.*\.$/), [[7, 'bell']]]);
@@ -111,12 +124,12 @@ describe('statements on console sessions', () => {
       put(5, 'comb'),
       update(1_000, 'anvil'),
       remove(1_010),
-      select(5),
+      selectOrders(5),
       rollback,
     ];
     const run = told([
       [1, 101, body],
-      [60, 102, [select(1, 1_010)]],
+      [60, 102, [selectOrders(1, 1_010)]],
     ]);
     expect(run.by(90, 101).slice(4)).toEqual([[[5, 'comb']], 'Transaction rolled back.']);
     expect(run.of(102)).toEqual([
@@ -135,7 +148,7 @@ describe('row locks', () => {
       [1, 101, [begin, update(1_000, 'anvil')]],
       [20, 102, [update(1_000, 'bell')]],
       [100, 101, [commit]],
-      [150, 103, [select(1_000)]],
+      [150, 103, [selectOrders(1_000)]],
     ]);
     expect(run.by(99, 102)).toEqual([]);
     const [wait] = run.trial.notesOf('lock-wait');
@@ -153,9 +166,9 @@ describe('row locks', () => {
       [30, 101, [update(1_010, 'comb')]],
       [50, 102, [update(1_000, 'drum')]],
       [100, 101, [commit]],
-      [150, 103, [select(1_000, 1_010)]],
+      [150, 103, [selectOrders(1_000, 1_010)]],
     ]);
-    run.trial.to(200);
+    run.trial.runTo(200);
     expect(run.trial.notesOf('deadlock').map(({ victim }) => victim)).toEqual([102]);
     expect(run.of(102)[2]).toMatch(/deadlock.*\.$/i);
     expect(run.of(101)).toEqual([
@@ -179,16 +192,16 @@ describe('a writer that crashes', () => {
     [20, 102, [update(1_000, 'bell')]],
     [40, 103, [put(3, 'comb')]],
     [60, 101, [commit]],
-    [70, 104, [select(1_000)], 'R1'],
+    [70, 104, [selectOrders(1_000)], 'R1'],
   ];
   // 103's commit is in the log by then, but no acknowledgement can have come back.
-  const acts = [at(40.9, { op: 'crash', target: 'W' })];
+  const acts = [actAt(40.9, { op: 'crash', target: 'W' })];
 
   it('tells clients that wait, refuses later statements with a sentence, and does nothing more', () => {
     const run = told(asked, acts);
-    run.trial.to(40.8);
+    run.trial.runTo(40.8);
     expect([...run.trial.writer.commits].map(({ session }) => session)).toEqual([103]);
-    run.trial.to(55);
+    run.trial.runTo(55);
     const lost = expect.stringMatching(
       /^The connection to the writer was lost\. .*outcome is unknown\.$/,
     );
@@ -196,7 +209,7 @@ describe('a writer that crashes', () => {
     expect(run.of(103)).toEqual([lost]);
     const { vdl } = run.trial.writer.volume;
     const issued = run.trial.notesOf('mtr-closed').length;
-    run.trial.to(500);
+    run.trial.runTo(500);
     expect(run.of(101)[2]).toMatch(/^The writer is unavailable\./);
     expect(run.of(104)).toEqual([[[1_000, 'book']]]);
     expect(run.trial.writer.volume.vdl).toBe(vdl);
@@ -218,10 +231,10 @@ describe('a replica', () => {
     const both = [begin, put(3, 'bell'), put(2_185, 'comb'), commit];
     const looks = Array.from(
       { length: 40 },
-      (_, i): Asked => [2 + i / 4, 110 + i, [select(3, 3), select(2_185)], 'R1'],
+      (_, i): Asked => [2 + i / 4, 110 + i, [selectOrders(3, 3), selectOrders(2_185)], 'R1'],
     );
     const run = told([[1, 101, both], ...looks]);
-    run.trial.to(60);
+    run.trial.runTo(60);
     const seen = looks.map(([, session]) => run.of(session).flat().length);
     expect(new Set(seen).has(0) && new Set(seen).has(2)).toBe(true);
     const views = run.trial.notesOf('read-view');
@@ -232,10 +245,10 @@ describe('a replica', () => {
     const run = told(
       [
         [1, 101, [put(3, 'bell')]],
-        [60, 102, [select(3)], 'R1'],
-        [250, 102, [select(3)], 'R1'],
+        [60, 102, [selectOrders(3)], 'R1'],
+        [250, 102, [selectOrders(3)], 'R1'],
       ],
-      [at(50, { op: 'crash', target: 'R1' }), at(100, { op: 'restore', target: 'R1' })],
+      [actAt(50, { op: 'crash', target: 'R1' }), actAt(100, { op: 'restore', target: 'R1' })],
     );
     expect(run.by(90, 102)).toEqual([expect.stringMatching(/^This replica is unavailable\. /)]);
     expect(run.by(300, 102)[1]).toEqual([[3, 'bell']]);
@@ -244,10 +257,16 @@ describe('a replica', () => {
 });
 
 describe('bare records beside statements', () => {
-  const everyMs = Array.from({ length: 100 }, (_, i) => at(i / 2, { op: 'records', groups: [0] }));
+  const everyMs = Array.from({ length: 100 }, (_, i) =>
+    actAt(i / 2, { op: 'records', groups: [0] }),
+  );
 
   it('answer no connection that asked for something else', () => {
-    const asked: Asked = [2, 1, [begin, put(123, 'bell'), put(124, 'bell'), rollback, select(123)]];
+    const asked: Asked = [
+      2,
+      1,
+      [begin, put(123, 'bell'), put(124, 'bell'), rollback, selectOrders(123)],
+    ];
     const answers = told([asked], everyMs).by(60, 1);
     expect(answers).toHaveLength(5);
     expect(answers.at(-1)).toEqual([]);
@@ -255,14 +274,17 @@ describe('bare records beside statements', () => {
 
   it('are called by numbers that no transaction has', () => {
     // After a recovery transactions are numbered from the next LSN on.
-    const again = [at(1, { op: 'crash', target: 'W' }), at(5, { op: 'restore', target: 'W' })];
+    const again = [
+      actAt(1, { op: 'crash', target: 'W' }),
+      actAt(5, { op: 'restore', target: 'W' }),
+    ];
     const later = Array.from({ length: 100 }, (_, i) =>
-      at(400 + i / 2, { op: 'records', groups: [0] }),
+      actAt(400 + i / 2, { op: 'records', groups: [0] }),
     );
     const puts = Array.from({ length: 30 }, (_, i) => put(123 + i, 'bell'));
     const { trial } = told([[401, 101, puts]], [...again, ...later]);
     const txns = trial
-      .to(500)
+      .runTo(500)
       .notesOf('commit-returned')
       .map(({ txn }) => txn);
     expect(txns.length).toBeGreaterThan(60);
@@ -271,7 +293,7 @@ describe('bare records beside statements', () => {
 
   it('leave the old versions that a rollback needs', () => {
     const changed: Asked = [1, 101, [begin, put(123, 'bell'), put(125, 'comb')]];
-    const takenBack: Asked = [30, 101, [rollback, select(123)]];
+    const takenBack: Asked = [30, 101, [rollback, selectOrders(123)]];
     const answers = told([changed, takenBack], everyMs, { groups: 1, pagesPerGroup: 31 });
     expect(answers.by(90, 101).at(-1)).toEqual([]);
   });

@@ -3,10 +3,16 @@ import { describe, expect, it, vi } from 'vitest';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Act, Intervention } from '../intervention.ts';
 import { segmentId } from '../volume/topology.ts';
-import { lowestReadPoint } from '../writer/read-floor.ts';
-import { begin, commit, fault, request, select } from './faults.testkit.ts';
-import { Snapshots } from './snapshots.testkit.ts';
-import { at, config, quiet, sql, TestCluster } from './trial.testkit.ts';
+import { minReadPoint } from '../writer/read-floor.ts';
+import {
+  arbitraryFault,
+  arbitraryUserRequest,
+  begin,
+  commit,
+  selectOrders,
+} from './faults.testkit.ts';
+import { SnapshotReadChecker } from './snapshots.testkit.ts';
+import { actAt, idleConfig, sqlAct, TestCluster, testConfig } from './trial.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -20,12 +26,15 @@ const changes = {
 
 const run = fc.record({
   seed: fc.nat(0xffff_ffff),
-  faults: fc.array(timed(fault(config(changes))), { maxLength: 5 }),
-  requests: fc.array(timed(request(config(changes))), { minLength: 10, maxLength: 40 }),
+  faults: fc.array(timed(arbitraryFault(testConfig(changes))), { maxLength: 5 }),
+  requests: fc.array(timed(arbitraryUserRequest(testConfig(changes))), {
+    minLength: 10,
+    maxLength: 40,
+  }),
 });
 
 function timed(act: fc.Arbitrary<Act>): fc.Arbitrary<Intervention> {
-  return fc.tuple(fc.nat(LENGTH_MS * 20), act).map(([n, each]) => at(n / 20, each));
+  return fc.tuple(fc.nat(LENGTH_MS * 20), act).map(([n, each]) => actAt(n / 20, each));
 }
 
 describe('a SELECT', () => {
@@ -33,9 +42,9 @@ describe('a SELECT', () => {
     let checked = 0;
     fc.assert(
       fc.property(run, ({ seed, faults, requests }) => {
-        const trial = new TestCluster(config(changes), [...faults, ...requests], { seed });
-        const snapshots = new Snapshots(trial);
-        trial.to(LENGTH_MS + 50);
+        const trial = new TestCluster(testConfig(changes), [...faults, ...requests], { seed });
+        const snapshots = new SnapshotReadChecker(trial);
+        trial.runTo(LENGTH_MS + 50);
         checked += snapshots.checked;
       }),
       { numRuns: 25, endOnFailure: true },
@@ -49,13 +58,17 @@ describe('a long statement on a replica', () => {
     // All storage is cut off from the replica, so the statement cannot end before it is back.
     const hosts = ['A', 'B', 'C'].flatMap((zone) => [1, 2, 3, 4].map((n) => `${zone}${n}`));
     const slow = (ms: number, on: boolean) =>
-      hosts.map((target) => at(ms, { op: 'slow', target, on }));
+      hosts.map((target) => actAt(ms, { op: 'slow', target, on }));
     const trial = new TestCluster(
-      config({ replicas: 1, cachePages: 16, workload: { perSecond: 300, skewPermille: 900 } }),
-      [...slow(100, true), at(110, sql(101, [select(1, 3_000)], 'R1')), ...slow(400, false)],
+      testConfig({ replicas: 1, cachePages: 16, workload: { perSecond: 300, skewPermille: 900 } }),
+      [
+        ...slow(100, true),
+        actAt(110, sqlAct(101, [selectOrders(1, 3_000)], 'R1')),
+        ...slow(400, false),
+      ],
     );
-    const snapshots = new Snapshots(trial);
-    trial.to(115);
+    const snapshots = new SnapshotReadChecker(trial);
+    trial.runTo(115);
     const { view } = trial.replica('R1').sessions.find(({ id }) => id === 101)!;
     const busy = (): boolean =>
       trial.replica('R1').sessions.some(({ id, work }) => id === 101 && work !== null);
@@ -63,24 +76,24 @@ describe('a long statement on a replica', () => {
     expect(busy()).toBe(true);
     const highest: number[] = [];
     trial.watch(() => {
-      if (busy()) highest.push(lowestReadPoint(trial.writer));
+      if (busy()) highest.push(minReadPoint(trial.writer));
     });
-    expect(trial.until(() => !busy(), 10)).toBe(true);
+    expect(trial.runUntil(() => !busy(), 10)).toBe(true);
     expect(Math.max(...highest)).toBeLessThanOrEqual(view);
     expect(trial.replica('R1').vdl).toBeGreaterThan(view + 10);
     expect(snapshots.checked).toBeGreaterThan(0);
-    trial.to(4_500);
-    expect(lowestReadPoint(trial.writer)).toBeGreaterThan(view);
+    trial.runTo(4_500);
+    expect(minReadPoint(trial.writer)).toBeGreaterThan(view);
     expect(trial.segment('0/a').floor).toBeGreaterThan(floor);
   });
 });
 
 /** Every group is written to while a read view is open, and never again. */
 const readWhileWritten = (reader: ActorId): TestCluster =>
-  new TestCluster(quiet(), [
-    at(10, sql(101, [begin, select(1, 1)], reader)),
-    at(50, { op: 'write', count: 40 }),
-    at(3_000, sql(101, [commit], reader)),
+  new TestCluster(idleConfig(), [
+    actAt(10, sqlAct(101, [begin, selectOrders(1, 1)], reader)),
+    actAt(50, { op: 'write', count: 40 }),
+    actAt(3_000, sqlAct(101, [commit], reader)),
   ]);
 
 const logsOf = (trial: TestCluster): readonly number[] =>
@@ -91,12 +104,12 @@ const logsOf = (trial: TestCluster): readonly number[] =>
 it.each(['R1', 'W'])(
   'what was written while a read view at %s was open is collected everywhere once it has ended',
   (reader) => {
-    const trial = readWhileWritten(reader).to(2_900);
+    const trial = readWhileWritten(reader).runTo(2_900);
     const { db, groups } = trial.writer;
     expect(db.waiting).toEqual([]);
     expect([...groups].filter(({ durableTail }) => durableTail > 1_000).length).toBeGreaterThan(1);
     expect(Math.max(...logsOf(trial))).toBeGreaterThan(5);
-    trial.to(6_000);
+    trial.runTo(6_000);
     expect(Math.max(...logsOf(trial))).toBe(0);
   },
 );

@@ -3,9 +3,9 @@ import type { Key, Lsn, TxnId, Value } from '../../database/ids.ts';
 import { get } from '../../database/sorted-map.ts';
 import type { Statement } from '../../database/statements/statement.ts';
 import type { AuroraEvent } from '../aurora-happening.ts';
-import type { Query, Reply } from '../messages/messages.ts';
+import type { QueryMessage, QueryReply } from '../messages/messages.ts';
 import type { LogRecord } from '../volume/record.ts';
-import { WRITER } from '../volume/topology.ts';
+import { INITIAL_WRITER_ID } from '../volume/topology.ts';
 import type { TestCluster } from './trial.testkit.ts';
 
 type Values = readonly Value[];
@@ -15,21 +15,21 @@ type Select = Extract<Statement, { readonly kind: 'select' }>;
 interface PendingSelect {
   readonly select: Select;
   readonly view: Lsn;
-  readonly held: boolean;
+  readonly checkedInReusedView: boolean;
 }
 
 /**
  * What a reader of `orders` must see at a point: the rows of exactly the transactions that committed
  * at or below it. Kept from what transactions wrote, without pages, undo or read views.
  */
-export class Snapshots {
+export class SnapshotReadChecker {
   readonly testCluster: TestCluster;
   checked = 0;
   /** Of these, answers to SELECTs inside a transaction that had a read view before. */
-  held = 0;
+  checkedInReusedView = 0;
   /** Committed versions of each row by commit LSN; null where the row was deleted. */
   readonly #rows = new Map<Key, { readonly lsn: Lsn; readonly values: Values | null }[]>();
-  readonly #open = new Map<TxnId, Map<Key, Values | null>>();
+  readonly #uncommitted = new Map<TxnId, Map<Key, Values | null>>();
   readonly #pending = new Map<number, PendingSelect>();
   /** The read view of each session's last SELECT. */
   readonly #views = new Map<number, Lsn>();
@@ -40,27 +40,27 @@ export class Snapshots {
       const [key] = values;
       if (key !== null && key !== undefined) this.#rows.set(key, [{ lsn: 0, values }]);
     }
-    testCluster.watch((event) => this.#see(event));
+    testCluster.watch((event) => this.#onEvent(event));
   }
 
-  #see({ envelope, accepted, notes, sent }: AuroraEvent): void {
+  #onEvent({ envelope, accepted, notes, sent }: AuroraEvent): void {
     for (const note of notes)
-      if (note.type === 'mtr-closed') for (const record of note.records) this.#wrote(record);
+      if (note.type === 'mtr-closed') for (const record of note.records) this.#onRecord(record);
     if (envelope.type === 'QUERY' && accepted) this.#onQuery(envelope.to, envelope.message);
     for (const { type, message } of sent) if (type === 'REPLY') this.#onReply(message);
   }
 
-  #wrote({ lsn, txn, kind, delta }: LogRecord): void {
+  #onRecord({ lsn, txn, kind, delta }: LogRecord): void {
     if (txn === 0) return;
-    const changes = this.#open.get(txn) ?? new Map<Key, Values | null>();
-    this.#open.set(txn, changes);
+    const changes = this.#uncommitted.get(txn) ?? new Map<Key, Values | null>();
+    this.#uncommitted.set(txn, changes);
     if (delta.kind === 'put-row') {
       const { key, deleted, values } = delta.row;
       changes.set(key, deleted ? null : values);
     } else if (delta.kind === 'remove-row') changes.set(delta.key, null);
     if (kind === 'commit')
       for (const [key, values] of changes) this.#versions(key).push({ lsn, values });
-    if (delta.kind === 'end') this.#open.delete(txn);
+    if (delta.kind === 'end') this.#uncommitted.delete(txn);
   }
 
   #versions(key: Key) {
@@ -69,13 +69,15 @@ export class Snapshots {
     return versions;
   }
 
-  #onQuery(instance: string, { session, statement }: Query): void {
+  #onQuery(instance: string, { session, statement }: QueryMessage): void {
     if (statement.kind !== 'select') return;
     const view =
-      instance === WRITER ? this.#viewAtWriter(session) : this.#viewAtReplica(instance, session);
-    const held = view !== null && this.#views.get(session) === view;
+      instance === INITIAL_WRITER_ID
+        ? this.#viewAtWriter(session)
+        : this.#viewAtReplica(instance, session);
+    const checkedInReusedView = view !== null && this.#views.get(session) === view;
     if (view === null) return;
-    this.#pending.set(session, { select: statement, view, held });
+    this.#pending.set(session, { select: statement, view, checkedInReusedView });
     this.#views.set(session, view);
   }
 
@@ -91,20 +93,20 @@ export class Snapshots {
     return this.testCluster.replica(instance).sessions.find((each) => each.id === id)?.view ?? null;
   }
 
-  #onReply({ session, result }: Reply): void {
+  #onReply({ session, result }: QueryReply): void {
     if (session === null) return;
     const pending = this.#pending.get(session);
     this.#pending.delete(session);
     if (pending === undefined || result?.kind !== 'rows') return;
-    const expected = this.#expected(pending);
+    const expected = this.#expectedRows(pending);
     this.checked++;
-    if (pending.held) this.held++;
+    if (pending.checkedInReusedView) this.checkedInReusedView++;
     if (isDeepStrictEqual(result.rows, expected)) return;
     const text = `${JSON.stringify(result.rows)}, not ${JSON.stringify(expected)}`;
     throw new Error(`I21: session ${session} at ${pending.view} sees ${text}`);
   }
 
-  #expected({ select, view }: PendingSelect): readonly Values[] {
+  #expectedRows({ select, view }: PendingSelect): readonly Values[] {
     const inOrder = [...this.#rows].toSorted(([a], [b]) => Number(a) - Number(b));
     return inOrder.flatMap(([key, versions]) => {
       const values = versions.findLast(({ lsn }) => lsn <= view)?.values ?? null;

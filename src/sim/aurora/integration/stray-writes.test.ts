@@ -3,33 +3,44 @@ import type { Lsn } from '../../database/ids.ts';
 import { emptyPage } from '../../database/pages/page.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
 import type { Delivery, Effect, RuleResult } from '../../engine/effect.ts';
-import type { Ack, GossipFill, Refused, Write } from '../messages/messages.ts';
-import type { RecoveryState } from '../messages/recovery-messages.ts';
+import type {
+  GossipFillMessage,
+  StaleEpochRefusal,
+  WriteAckMessage,
+  WriteBatchMessage,
+} from '../messages/messages.ts';
+import type { RecoveryReadResponse } from '../messages/recovery-messages.ts';
 import { ENGINE_VERSION } from '../settings/engine-version.ts';
 import { newSegment, type Segment } from '../storage/segment.ts';
-import { onGossipRequest, receiveFill } from '../storage/segment-gossip.ts';
-import { hold } from '../storage/segment-hold.ts';
-import { onRecoveryReadRequest, truncate } from '../storage/segment-recovery.ts';
-import { persist, receive } from '../storage/segment-write.ts';
-import { FIRST_EPOCHS, type TruncationRange } from '../volume/epochs.ts';
-import { FIRST, HELD, members, recordOf, threeOf } from '../volume/figure-three.testkit.ts';
-import { firstMembership, writeSetByIndex } from '../volume/membership.ts';
+import { onGossipFill, onGossipRequest } from '../storage/segment-gossip.ts';
+import { storeRecords } from '../storage/segment-hold.ts';
+import { onRecoveryReadRequest, onTruncateRequest } from '../storage/segment-recovery.ts';
+import { onWriteBatch, onWritePersisted } from '../storage/segment-write.ts';
+import { INITIAL_EPOCHS, type TruncationRange } from '../volume/epochs.ts';
 import {
-  acknowledged,
-  advanced,
+  BASE_LSN,
+  combinationsOfThree,
+  figureRecord,
+  groupMembers,
+  LSNS_BY_MEMBER,
+} from '../volume/figure-three.testkit.ts';
+import { initialMembership, writeQuorumByIndex } from '../volume/membership.ts';
+import {
+  advanceVolumePoints,
+  applyAck,
   type GroupPoints,
-  issued,
   newGroupPoints,
   newVolumePoints,
+  trackIssuedRecord,
 } from '../volume/points.ts';
-import { rangeAfter, recoverPoints } from '../volume/recovery-points.ts';
+import { nextTruncationRange, recoverPoints } from '../volume/recovery-points.ts';
 import { SLOTS, segmentId } from '../volume/topology.ts';
 
 const LIMIT = 20;
-const OLD = FIRST_EPOCHS;
-const NEW = { ...FIRST_EPOCHS, volume: 2 };
+const OLD = INITIAL_EPOCHS;
+const NEW = { ...INITIAL_EPOCHS, volume: 2 };
 const ALL = [100, 101, 102, 103, 104, 105, 106, 107];
-const WRITE_SET = writeSetByIndex(firstMembership({ quorumModel: '4/6', mutations: [] }, 0));
+const WRITE_SET = writeQuorumByIndex(initialMembership({ quorumModel: '4/6', mutations: [] }, 0));
 
 const groupOf = (member: string): number => Number(member[1]) - 1;
 const slotOf = (member: string): number => 'ABCDEF'.indexOf(member[0] ?? '');
@@ -47,37 +58,40 @@ const sent = <T>(effects: readonly Effect[], type: string): T | undefined =>
 class Figure {
   readonly #segments = new Map<string, Segment>();
   #groups: readonly GroupPoints[];
-  #volume = { ...newVolumePoints(FIRST), pending: AppendLog.of(ALL.map((lsn) => recordOf(lsn))) };
+  #volume = {
+    ...newVolumePoints(BASE_LSN),
+    pending: AppendLog.of(ALL.map((lsn) => figureRecord(lsn))),
+  };
 
   constructor() {
     this.#groups = [0, 1].map((group) =>
-      ALL.filter((lsn) => recordOf(lsn).group === group).reduce(
-        (points, lsn) => issued(points, lsn, 'perRecord'),
-        newGroupPoints(FIRST, SLOTS.length),
+      ALL.filter((lsn) => figureRecord(lsn).group === group).reduce(
+        (points, lsn) => trackIssuedRecord(points, lsn, 'perRecord'),
+        newGroupPoints(BASE_LSN, SLOTS.length),
       ),
     );
-    for (const member of [...members(1), ...members(2)]) {
-      const got = HELD[member] ?? [];
+    for (const member of [...groupMembers(1), ...groupMembers(2)]) {
+      const got = LSNS_BY_MEMBER[member] ?? [];
       const empty = newSegment({
         id: idOf(member),
         host: 'A1',
-        membership: firstMembership({ quorumModel: '4/6', mutations: [] }, groupOf(member)),
+        membership: initialMembership({ quorumModel: '4/6', mutations: [] }, groupOf(member)),
         writer: 'W',
         firstPage: 0,
         pages: [emptyPage(0)],
-        lsn: FIRST,
-        builtLimit: 4,
+        lsn: BASE_LSN,
+        pageCacheSize: 4,
         mutations: [],
-        upkeep: {
+        maintenance: {
           engine: ENGINE_VERSION,
           backupEveryUs: 0,
           scrubEveryUs: 0,
           repairRoundUs: 200_000,
         },
       });
-      const segment = hold(
+      const segment = storeRecords(
         empty,
-        got.map((lsn) => recordOf(lsn)),
+        got.map((lsn) => figureRecord(lsn)),
       );
       this.#segments.set(member, segment);
       this.#heard(member, { scl: segment.scl, got });
@@ -85,12 +99,12 @@ class Figure {
   }
 
   /** The old writer counts an acknowledgement. */
-  #heard(member: string, ack: Pick<Ack, 'scl' | 'got'>): void {
+  #heard(member: string, ack: Pick<WriteAckMessage, 'scl' | 'got'>): void {
     const group = groupOf(member);
-    const points = this.#groups[group] ?? newGroupPoints(FIRST, SLOTS.length);
-    const next = acknowledged(points, WRITE_SET, 'perRecord', slotOf(member), ack);
+    const points = this.#groups[group] ?? newGroupPoints(BASE_LSN, SLOTS.length);
+    const next = applyAck(points, WRITE_SET, 'perRecord', slotOf(member), ack);
     this.#groups = this.#groups.with(group, next);
-    this.#volume = advanced(this.#volume, (id) => this.#groups[id]?.pgcl ?? FIRST);
+    this.#volume = advanceVolumePoints(this.#volume, (id) => this.#groups[id]?.pgcl ?? BASE_LSN);
   }
 
   /** The VDL of the old writer: what it answers commits by. */
@@ -103,8 +117,8 @@ class Figure {
   }
 
   held(member: string): readonly Lsn[] {
-    const { log, ahead } = this.segment(member);
-    return [...log, ...ahead].map(({ lsn }) => lsn);
+    const { log, aboveGap } = this.segment(member);
+    return [...log, ...aboveGap].map(({ lsn }) => lsn);
   }
 
   #after(member: string, [segment, effects]: RuleResult<Segment>): readonly Effect[] {
@@ -123,12 +137,12 @@ class Figure {
         above: null,
       } as const;
       const outcome = onRecoveryReadRequest(this.segment(member), delivery(asked, 'R1'));
-      const state = sent<RecoveryState>(this.#after(member, outcome), 'RECOVERY_STATE');
+      const state = sent<RecoveryReadResponse>(this.#after(member, outcome), 'RECOVERY_STATE');
       if (state === undefined) throw new Error(`${member} does not answer.`);
       return [groupOf(member), state] as const;
     });
     const perGroup = [0, 1].map((id) => answers.flatMap(([g, state]) => (g === id ? [state] : [])));
-    return rangeAfter(2, recoverPoints(perGroup, 'union').vdl, [], LIMIT);
+    return nextTruncationRange(2, recoverPoints(perGroup, 'union').vdl, [], LIMIT);
   }
 
   annul(member: string, range: TruncationRange): void {
@@ -138,46 +152,49 @@ class Figure {
       epochs: NEW,
       ranges: [range],
     } as const;
-    this.#after(member, truncate(this.segment(member), delivery(message, 'R1')));
+    this.#after(member, onTruncateRequest(this.segment(member), delivery(message, 'R1')));
   }
 
   /** A batch that the old writer sent long ago arrives. Why it is refused; null when it is stored. */
-  stray(member: string, lsn: Lsn): Refused['reason'] | null {
-    const write: Write = {
+  stray(member: string, lsn: Lsn): StaleEpochRefusal['reason'] | null {
+    const write: WriteBatchMessage = {
       type: 'WRITE',
       group: groupOf(member),
       batch: 1,
-      records: [recordOf(lsn)],
+      records: [figureRecord(lsn)],
       epochs: OLD,
       ranges: [],
-      vdl: FIRST,
+      vdl: BASE_LSN,
       vdlAtUs: 0,
-      pgmrpl: FIRST,
+      pgmrpl: BASE_LSN,
       allCompleteTo: 0,
     };
-    const effects = this.#after(member, receive(this.segment(member), delivery(write, 'W')));
-    const refused = sent<Refused>(effects, 'REFUSED');
+    const effects = this.#after(member, onWriteBatch(this.segment(member), delivery(write, 'W')));
+    const refused = sent<StaleEpochRefusal>(effects, 'REFUSED');
     if (refused !== undefined) return refused.reason;
     const job = { kind: 'write', write, from: 'W' } as const;
     const done = { type: 'DISK_DONE', job, tookUs: 0 } as const;
-    const stored = this.#after(member, persist(this.segment(member), delivery(done, 'A1')));
-    const ack = sent<Ack>(stored, 'ACK');
+    const stored = this.#after(
+      member,
+      onWritePersisted(this.segment(member), delivery(done, 'A1')),
+    );
+    const ack = sent<WriteAckMessage>(stored, 'ACK');
     if (ack === undefined) throw new Error(`${member} does not acknowledge ${lsn}.`);
     this.#heard(member, ack);
     return null;
   }
 
   /** A member asks another how far it is; what it says to whoever knows less teaches it. */
-  gossip(asking: string, asked: string): Refused['reason'] | 'taught' | null {
+  gossip(asking: string, asked: string): StaleEpochRefusal['reason'] | 'taught' | null {
     const { id, scl, epochs, ranges } = this.segment(asking);
     const message = { type: 'GOSSIP', segment: id, scl, epochs, ranges } as const;
     const answered = this.#after(
       asked,
       onGossipRequest(this.segment(asked), delivery(message, id)),
     );
-    const fill = sent<GossipFill>(answered, 'GOSSIP_FILL');
-    if (fill === undefined) return sent<Refused>(answered, 'REFUSED')?.reason ?? null;
-    this.#after(asking, receiveFill(this.segment(asking), delivery(fill, idOf(asked))));
+    const fill = sent<GossipFillMessage>(answered, 'GOSSIP_FILL');
+    if (fill === undefined) return sent<StaleEpochRefusal>(answered, 'REFUSED')?.reason ?? null;
+    this.#after(asking, onGossipFill(this.segment(asking), delivery(fill, idOf(asked))));
     return 'taught';
   }
 }
@@ -235,16 +252,17 @@ describe('a batch of the old writer that arrives after the recovery of Figure 3'
 });
 
 describe('whatever else arrives of the old writer', () => {
-  const PAIRS = threeOf(members(1)).flatMap((one) =>
-    threeOf(members(2)).map((two) => [...one, ...two]),
+  const PAIRS = combinationsOfThree(groupMembers(1)).flatMap((one) =>
+    combinationsOfThree(groupMembers(2)).map((two) => [...one, ...two]),
   );
 
   /** Everything that was issued reaches everybody, once the recovery has its answers. */
   function flooded(answering: readonly string[]) {
     const figure = new Figure();
     const { above } = figure.recover(answering);
-    for (const member of [...members(1), ...members(2)])
-      for (const lsn of ALL) if (recordOf(lsn).group === groupOf(member)) figure.stray(member, lsn);
+    for (const member of [...groupMembers(1), ...groupMembers(2)])
+      for (const lsn of ALL)
+        if (figureRecord(lsn).group === groupOf(member)) figure.stray(member, lsn);
     return { above, vdl: figure.vdl };
   }
 

@@ -5,19 +5,19 @@ import { type ChartDriver, createCompiledDriver } from '../../engine/charts/driv
 import type { ActorId } from '../../engine/effect.ts';
 import { Kernel } from '../../engine/kernel/kernel.ts';
 import { type Micros, millis, seconds } from '../../engine/time.ts';
-import { auroraModel } from '../aurora.ts';
-import type { Aurora, AuroraEvent } from '../aurora-happening.ts';
+import { createAuroraModel } from '../aurora.ts';
+import type { AuroraEvent, AuroraSystem } from '../aurora-happening.ts';
 import type { Act, Intervention } from '../intervention.ts';
 import type { AuroraNote, NoteOf, NoteType } from '../notes/notes.ts';
 import type { Replica } from '../replica/replica.ts';
-import { type ClusterConfig, HARDINESS } from '../settings/config.ts';
+import { type ClusterConfig, DEFAULT_CLUSTER_TUNING } from '../settings/config.ts';
 import { ENGINE_VERSION } from '../settings/engine-version.ts';
 import type { InstanceSettings } from '../settings/instance-settings.ts';
 import type { Segment } from '../storage/segment.ts';
-import { nodeIn, replicaIn, segmentIn, writerIn } from '../view/view-actors.ts';
+import { getCurrentWriter, getReplica, getSegment, getStorageNode } from '../view/view-actors.ts';
 import type { SegmentId } from '../volume/topology.ts';
 import type { Writer } from '../writer/writer.ts';
-import { hostsAndInstances } from './faults.testkit.ts';
+import { hostAndInstanceIds } from './faults.testkit.ts';
 
 const WORKLOAD: WorkloadConfig = {
   on: true,
@@ -27,12 +27,12 @@ const WORKLOAD: WorkloadConfig = {
   statementsPerTransaction: 1,
 };
 
-export type Changes = Partial<Omit<ClusterConfig, 'workload'>> & {
+export type ConfigOverrides = Partial<Omit<ClusterConfig, 'workload'>> & {
   readonly workload?: Partial<WorkloadConfig>;
 };
 
 /** A small cluster that writes 400 transactions a second, changed as asked. */
-export function config({ workload, ...changes }: Changes = {}): ClusterConfig {
+export function testConfig({ workload, ...overrides }: ConfigOverrides = {}): ClusterConfig {
   return {
     engine: ENGINE_VERSION,
     source: 'sql',
@@ -44,58 +44,58 @@ export function config({ workload, ...changes }: Changes = {}): ClusterConfig {
     cachePages: 24,
     builtPages: 8,
     allocationLimit: 1_000,
-    ...HARDINESS,
-    detection: { ...HARDINESS.detection, on: false },
+    ...DEFAULT_CLUSTER_TUNING,
+    detection: { ...DEFAULT_CLUSTER_TUNING.detection, on: false },
     pgclRule: 'scl',
     lossPpm: 0,
     tailPpm: 0,
     tailUs: 0,
     volume: DEFAULT_VOLUME,
-    ...changes,
+    ...overrides,
     workload: { ...WORKLOAD, ...workload },
   };
 }
 
 /** What the instances of such a cluster are started with. */
-export const settings = (changes: Changes = {}): InstanceSettings => ({
-  ...config(changes),
-  firstDatabase: null,
-  firstGroups: config(changes).groups,
-  firstLsn: 1_000,
+export const testInstanceSettings = (overrides: ConfigOverrides = {}): InstanceSettings => ({
+  ...testConfig(overrides),
+  defaultDatabase: null,
+  initialGroups: testConfig(overrides).groups,
+  initialLsn: 1_000,
   instances: ['W', 'R1', 'R2'],
 });
 
 /** Nothing but the log: one record a transaction, one group, no replicas. */
-export const records = (changes: Changes = {}): ClusterConfig =>
-  config({
+export const rawLogConfig = (overrides: ConfigOverrides = {}): ClusterConfig =>
+  testConfig({
     source: 'records',
     groups: 1,
     pagesPerGroup: 31,
     replicas: 0,
     connections: 1,
-    ...changes,
+    ...overrides,
   });
 
 /** A cluster that does nothing unless asked. */
-export const quiet = (changes: Changes = {}): ClusterConfig =>
-  config({ ...changes, workload: { ...changes.workload, on: false } });
+export const idleConfig = (overrides: ConfigOverrides = {}): ClusterConfig =>
+  testConfig({ ...overrides, workload: { ...overrides.workload, on: false } });
 
 /** An intervention at a moment, before whatever else happens then. */
-export const at = (ms: number, act: Act): Intervention => ({
+export const actAt = (ms: number, act: Act): Intervention => ({
   at: { timeUs: millis(ms), n: 0 },
   act,
 });
 
 /** Statements of one console session, handed to its client together. */
-export const sql = (
+export const sqlAct = (
   session: number,
   statements: readonly Statement[],
   endpoint: ActorId = 'W',
 ): Act => ({ op: 'sql', session, endpoint, statements, text: '' });
 
 /** Everything broken is whole again, and the load stops. */
-export function healing(ms: number, cluster: ClusterConfig): readonly Intervention[] {
-  const targets = hostsAndInstances(cluster);
+export function healAllAt(ms: number, cluster: ClusterConfig): readonly Intervention[] {
+  const targets = hostAndInstanceIds(cluster);
   const acts: Act[] = [
     { op: 'workload', workload: { ...cluster.workload, on: false } },
     { op: 'loss', ppm: 0 },
@@ -106,20 +106,20 @@ export function healing(ms: number, cluster: ClusterConfig): readonly Interventi
       { op: 'slow', target, on: false },
       { op: 'isolate', target, on: false },
     );
-  return acts.map((act) => at(ms, act));
+  return acts.map((act) => actAt(ms, act));
 }
 
 /** A note with the moment it was told. */
 export type TimestampedNote<T extends NoteType = NoteType> = NoteOf<T> & { readonly atUs: Micros };
 
-type See = (event: AuroraEvent, testCluster: TestCluster) => void;
+type SimEventListener = (event: AuroraEvent, testCluster: TestCluster) => void;
 
 /** A run of a cluster that remembers what was told, and may be watched. */
 export class TestCluster {
-  readonly kernel: Kernel<Aurora>;
+  readonly kernel: Kernel<AuroraSystem>;
   readonly config: ClusterConfig;
   readonly #notes = new Map<NoteType, (AuroraNote & { atUs: Micros })[]>();
-  readonly #sees: See[] = [];
+  readonly #listeners: SimEventListener[] = [];
 
   constructor(
     cluster: ClusterConfig,
@@ -128,12 +128,12 @@ export class TestCluster {
   ) {
     this.config = cluster;
     const inOrder = interventions.toSorted((a, b) => a.at.timeUs - b.at.timeUs);
-    this.kernel = new Kernel(auroraModel(cluster), seed, inOrder, driver);
+    this.kernel = new Kernel(createAuroraModel(cluster), seed, inOrder, driver);
   }
 
-  /** Calls `see` after every event from here on. */
-  watch(see: See): this {
-    this.#sees.push(see);
+  /** Calls `listener` after every event from here on. */
+  watch(listener: SimEventListener): this {
+    this.#listeners.push(listener);
     return this;
   }
 
@@ -141,13 +141,13 @@ export class TestCluster {
   step(): AuroraEvent | null {
     const event = this.kernel.step();
     if (event === null) return null;
-    for (const note of event.notes) this.#keep(note, event.timeUs);
-    for (const see of this.#sees) see(event, this);
+    for (const note of event.notes) this.#recordNote(note, event.timeUs);
+    for (const listener of this.#listeners) listener(event, this);
     return event;
   }
 
   /** Carries out every event up to a moment, in milliseconds from the beginning. */
-  to(ms: number): this {
+  runTo(ms: number): this {
     const until = millis(ms);
     for (let next = this.kernel.nextUs(); next !== null && next <= until; ) {
       this.step();
@@ -158,23 +158,23 @@ export class TestCluster {
   }
 
   /** So many events, or until nothing is under way. */
-  events(count: number): this {
+  runEvents(count: number): this {
     for (let i = 0; i < count && this.step() !== null; i++);
     return this;
   }
 
   /** Runs until a condition holds; false when it has not within so many simulated seconds. */
-  until(holds: () => boolean, withinSeconds = 60): boolean {
+  runUntil(predicate: () => boolean, withinSeconds = 60): boolean {
     const end = this.kernel.position.timeUs + seconds(withinSeconds);
     for (;;) {
-      if (holds()) return true;
+      if (predicate()) return true;
       const next = this.kernel.nextUs();
       if (next === null || next > end) return false;
       this.step();
     }
   }
 
-  #keep(note: AuroraNote, atUs: Micros): void {
+  #recordNote(note: AuroraNote, atUs: Micros): void {
     let list = this.#notes.get(note.type);
     if (list === undefined) {
       list = [];
@@ -189,16 +189,16 @@ export class TestCluster {
   }
 
   get writer(): Writer {
-    return writerIn(this.kernel).context;
+    return getCurrentWriter(this.kernel).context;
   }
   replica(id: ActorId): Replica {
-    return replicaIn(this.kernel, id).context;
+    return getReplica(this.kernel, id).context;
   }
   segment(id: SegmentId): Segment {
-    return segmentIn(this.kernel, id).context;
+    return getSegment(this.kernel, id).context;
   }
   /** An actor's chart state, as `up › normal · connected`. */
   stateOf(id: ActorId): string {
-    return nodeIn(this.kernel, id).chart;
+    return getStorageNode(this.kernel, id).chart;
   }
 }

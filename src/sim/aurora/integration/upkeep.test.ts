@@ -4,15 +4,22 @@ import { applyDelta } from '../../database/pages/delta.ts';
 import { emptyPage, type Page } from '../../database/pages/page.ts';
 import { millis } from '../../engine/time.ts';
 import type { AuroraEvent } from '../aurora-happening.ts';
-import { latest, upToOf } from '../backup/object-store.ts';
-import { pageIn, type RestoredVolume } from '../backup/restored-volume.ts';
-import type { ReadPageResponse, Reply } from '../messages/messages.ts';
-import { storeIn } from '../view/view-actors.ts';
-import { storeView } from '../view/view-backup.ts';
+import { backedUpLsn, latestRestorePoint } from '../backup/object-store.ts';
+import { getRestoredPage, type RestoredVolume } from '../backup/restored-volume.ts';
+import type { QueryReply, ReadPageResponse } from '../messages/messages.ts';
+import { getObjectStore } from '../view/view-actors.ts';
+import { objectStoreView } from '../view/view-backup.ts';
 import type { LogRecord } from '../volume/record.ts';
-import { partsOf } from '../volume/topology.ts';
-import { select, update } from './faults.testkit.ts';
-import { at, config, quiet, records, sql, TestCluster } from './trial.testkit.ts';
+import { parseSegmentId } from '../volume/topology.ts';
+import { selectOrders, update } from './faults.testkit.ts';
+import {
+  actAt,
+  idleConfig,
+  rawLogConfig,
+  sqlAct,
+  TestCluster,
+  testConfig,
+} from './trial.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -20,7 +27,7 @@ vi.setConfig({ testTimeout: 60_000 });
 class Book {
   readonly issued: LogRecord[] = [];
   readonly answers: ReadPageResponse[] = [];
-  readonly replies: Reply[] = [];
+  readonly replies: QueryReply[] = [];
   readonly trial: TestCluster;
 
   constructor(trial: TestCluster) {
@@ -72,12 +79,12 @@ const restoredIn = (trial: TestCluster): RestoredVolume =>
 describe('a restore', () => {
   const small = { segmentBytes: 1_000_000, backupEveryUs: 50_000 };
   const restored = (toMs: number, atMs: number) => {
-    const trial = new TestCluster(config({ ...small, workload: { perSecond: 500 } }), [
-      at(atMs, { op: 'restore-volume', toUs: millis(toMs) }),
-      at(atMs + 20, sql(101, [select(0, 99_999)], 'restored')),
+    const trial = new TestCluster(testConfig({ ...small, workload: { perSecond: 500 } }), [
+      actAt(atMs, { op: 'restore-volume', toUs: millis(toMs) }),
+      actAt(atMs + 20, sqlAct(101, [selectOrders(0, 99_999)], 'restored')),
     ]);
     const book = new Book(trial);
-    trial.to(atMs + 60);
+    trial.runTo(atMs + 60);
     expect(trial.stateOf('restored')).toBe('ready');
     return { trial, book, volume: restoredIn(trial) };
   };
@@ -91,7 +98,8 @@ describe('a restore', () => {
     const { vdl, atUs } = volume.mark!;
     expect(atUs).toBeLessThanOrEqual(millis(toMs));
     expect(trial.notesOf('vdl').find(({ to }) => to === vdl)?.atUs ?? 0).toBe(atUs);
-    for (let no = 0; no < 64; no++) expect(pageIn(volume, no)).toEqual(book.pageAt(no, vdl));
+    for (let no = 0; no < 64; no++)
+      expect(getRestoredPage(volume, no)).toEqual(book.pageAt(no, vdl));
   });
 
   it('answers what was committed at its point, and hides what was open there', () => {
@@ -110,46 +118,46 @@ describe('a restore', () => {
   });
 
   it('reaches the last commit once the volume has been quiet for a while', () => {
-    const trial = new TestCluster(quiet(small), [
-      at(10, { op: 'write', count: 3 }),
-      at(600, { op: 'restore-volume', toUs: millis(600) }),
-    ]).to(700);
+    const trial = new TestCluster(idleConfig(small), [
+      actAt(10, { op: 'write', count: 3 }),
+      actAt(600, { op: 'restore-volume', toUs: millis(600) }),
+    ]).runTo(700);
     expect(trial.writer.volume.vdl).toBeGreaterThan(1_000);
     expect(restoredIn(trial).mark?.vdl).toBe(trial.writer.volume.vdl);
-    expect(storeView(trial.kernel, trial.writer.volume.vdl)?.behind).toBe(0);
+    expect(objectStoreView(trial.kernel, trial.writer.volume.vdl)?.behind).toBe(0);
   });
 
   it('takes the time that 10 GB take', () => {
-    const trial = new TestCluster(quiet(), [
-      at(10, { op: 'write', count: 1 }),
-      at(3_000, { op: 'restore-volume', toUs: millis(3_000) }),
+    const trial = new TestCluster(idleConfig(), [
+      actAt(10, { op: 'write', count: 1 }),
+      actAt(3_000, { op: 'restore-volume', toUs: millis(3_000) }),
     ]);
-    trial.to(10_900);
+    trial.runTo(10_900);
     expect(trial.stateOf('restored')).toBe('assembling');
-    trial.to(11_100);
+    trial.runTo(11_100);
     expect(trial.stateOf('restored')).toBe('ready');
   });
 
   it('refuses to change anything', () => {
-    const trial = new TestCluster(quiet(small), [
-      at(10, { op: 'restore-volume', toUs: 0 }),
-      at(30, sql(102, [update(1_000, 'anvil')], 'restored')),
+    const trial = new TestCluster(idleConfig(small), [
+      actAt(10, { op: 'restore-volume', toUs: 0 }),
+      actAt(30, sqlAct(102, [update(1_000, 'anvil')], 'restored')),
     ]);
     const book = new Book(trial);
-    trial.to(50);
+    trial.runTo(50);
     expect(book.replies).toMatchObject([{ session: 102, result: null, commit: null }]);
     expect(book.replies[0]?.problem).toContain('restored volume is read-only');
-    expect(pageIn(restoredIn(trial), 4)).toEqual(book.pageAt(4, 9_999));
+    expect(getRestoredPage(restoredIn(trial), 4)).toEqual(book.pageAt(4, 9_999));
   });
 
   it('before there is one, and while it is put together, answers nothing', () => {
-    const trial = new TestCluster(quiet({ ...small, segmentBytes: 100_000_000 }), [
-      at(10, sql(101, [select(1_000)], 'restored')),
-      at(20, { op: 'restore-volume', toUs: 0 }),
-      at(40, sql(101, [select(1_000)], 'restored')),
+    const trial = new TestCluster(idleConfig({ ...small, segmentBytes: 100_000_000 }), [
+      actAt(10, sqlAct(101, [selectOrders(1_000)], 'restored')),
+      actAt(20, { op: 'restore-volume', toUs: 0 }),
+      actAt(40, sqlAct(101, [selectOrders(1_000)], 'restored')),
     ]);
     const book = new Book(trial);
-    trial.to(50);
+    trial.runTo(50);
     expect(book.replies.map(({ problem }) => problem)).toEqual([
       'Cannot connect: no volume has been restored yet.',
       'The volume is still being restored. Try again later.',
@@ -159,10 +167,10 @@ describe('a restore', () => {
 
 describe('the object store', () => {
   it('keeps the newest log, and snapshots that lie the further apart the older they are', () => {
-    const trial = new TestCluster(records({ workload: { perSecond: 200 } })).to(60_000);
-    const { context: store } = storeIn(trial.kernel);
+    const trial = new TestCluster(rawLogConfig({ workload: { perSecond: 200 } })).runTo(60_000);
+    const { context: store } = getObjectStore(trial.kernel);
     expect(store.records).toBeLessThan(512 + 256 + 300);
-    const times = store.older.map(({ mark }) => mark.atUs);
+    const times = store.olderSnapshots.map(({ mark }) => mark.atUs);
     expect(times[0]).toBe(0);
     expect(times.length).toBeLessThan(25);
     for (const [i, atUs] of times.slice(1, -1).entries()) {
@@ -170,54 +178,59 @@ describe('the object store', () => {
       expect(atUs - times[i]!).toBeGreaterThan(Math.min(1e6, age / 5));
       expect(atUs - times[i]!).toBeLessThan(6e6 + age);
     }
-    const { vdl } = latest(store);
+    const { vdl } = latestRestorePoint(store);
     expect(trial.writer.volume.vdl - vdl).toBeLessThan(400);
   });
 
   it('restores older moments from the snapshots, page by page as they were', () => {
     const trial = new TestCluster(
-      config({ segmentBytes: 1_000_000, workload: { perSecond: 600 } }),
-      [at(6_000, { op: 'restore-volume', toUs: millis(4_000) })],
+      testConfig({ segmentBytes: 1_000_000, workload: { perSecond: 600 } }),
+      [actAt(6_000, { op: 'restore-volume', toUs: millis(4_000) })],
     );
     const book = new Book(trial);
-    trial.to(6_050);
+    trial.runTo(6_050);
     const volume = restoredIn(trial);
     const { vdl, atUs } = volume.mark!;
     expect(atUs).toBeGreaterThan(0);
     expect(atUs).toBeLessThanOrEqual(millis(4_000));
-    expect(storeIn(trial.kernel).context.snapshot.mark.atUs).toBeGreaterThan(millis(4_000));
-    for (let no = 0; no < 64; no++) expect(pageIn(volume, no)).toEqual(book.pageAt(no, vdl));
+    expect(getObjectStore(trial.kernel).context.snapshot.mark.atUs).toBeGreaterThan(millis(4_000));
+    for (let no = 0; no < 64; no++)
+      expect(getRestoredPage(volume, no)).toEqual(book.pageAt(no, vdl));
   });
 
   it('that nobody can reach keeps log from being collected, and nothing else', () => {
     const hosts = ['A', 'B', 'C'].flatMap((zone) => [1, 2].map((n) => `${zone}${n}`));
     const cut = (on: boolean) => ({ op: 'partition', from: hosts, to: ['S3'], on }) as const;
     const trial = new TestCluster(
-      records({ hostsPerZone: 2, backupEveryUs: 100_000, workload: { perSecond: 200 } }),
-      [at(5, cut(true)), at(6_000, cut(false))],
+      rawLogConfig({ hostsPerZone: 2, backupEveryUs: 100_000, workload: { perSecond: 200 } }),
+      [actAt(5, cut(true)), actAt(6_000, cut(false))],
     );
-    trial.to(5_900);
+    trial.runTo(5_900);
     const { floor, log, pgmrpl } = trial.segment('0/a');
     expect(floor).toBe(1_000);
     expect(log.length).toBeGreaterThan(900);
     expect(pgmrpl).toBeGreaterThan(1_900);
     expect(trial.writer.counters.commits).toBeGreaterThan(900);
-    trial.to(9_000);
+    trial.runTo(9_000);
     expect(trial.segment('0/a').floor).toBeGreaterThan(2_000);
   });
 
   it('has every record that a segment drops', () => {
-    const trial = new TestCluster(config({ backupEveryUs: 100_000, workload: { perSecond: 800 } }));
+    const trial = new TestCluster(
+      testConfig({ backupEveryUs: 100_000, workload: { perSecond: 800 } }),
+    );
     let looked = 0;
     trial.watch(({ notes }) => {
       for (const note of notes) {
         if (note.type !== 'collected') continue;
-        const { group } = partsOf(note.segment);
-        expect(upToOf(storeIn(trial.kernel).context, group)).toBeGreaterThanOrEqual(note.floor);
+        const { group } = parseSegmentId(note.segment);
+        expect(backedUpLsn(getObjectStore(trial.kernel).context, group)).toBeGreaterThanOrEqual(
+          note.floor,
+        );
         looked++;
       }
     });
-    trial.to(4_000);
+    trial.runTo(4_000);
     expect(looked).toBeGreaterThan(20);
   });
 });
@@ -226,16 +239,16 @@ describe('a block that goes bad', () => {
   it('is never returned, is noticed by the read, and comes back from a peer', () => {
     const page = 24;
     const trial = new TestCluster(
-      quiet({ groups: 4, cachePages: 16, builtPages: 1, replicas: 0, scrubEveryUs: 0 }),
+      idleConfig({ groups: 4, cachePages: 16, builtPages: 1, replicas: 0, scrubEveryUs: 0 }),
       [
         ...['a', 'b', 'c', 'd', 'e'].map((slot) =>
-          at(10, { op: 'corrupt', target: `1/${slot}`, page } as const),
+          actAt(10, { op: 'corrupt', target: `1/${slot}`, page } as const),
         ),
-        at(20, sql(101, [select(0, 9_999)])),
+        actAt(20, sqlAct(101, [selectOrders(0, 9_999)])),
       ],
     );
     const book = new Book(trial);
-    trial.to(2_000);
+    trial.runTo(2_000);
     expect(trial.notesOf('block-damaged')).toHaveLength(5);
     expect(trial.notesOf('block-bad').length).toBeGreaterThan(0);
     expect(trial.notesOf('page-refused').some(({ reason }) => reason === 'corrupt')).toBe(true);
@@ -245,17 +258,17 @@ describe('a block that goes bad', () => {
     const repaired = trial.notesOf('block-repaired');
     expect(repaired.length).toBe(trial.notesOf('block-bad').length);
     for (const { segment, lsn } of repaired) {
-      const { versions, written } = trial.segment(segment).pages[page - 16]!;
+      const { versions, originals } = trial.segment(segment).pages[page - 16]!;
       const index = versions.findIndex((version) => version.lsn === lsn);
       expect(versions[index]).toEqual(book.pageAt(page, lsn));
-      expect(written[index]).toBe(versions[index]);
+      expect(originals[index]).toBe(versions[index]);
     }
   });
 
   it('is found by scrubbing although nobody reads it', () => {
-    const trial = new TestCluster(quiet({ replicas: 0, scrubEveryUs: 500_000 }), [
-      at(10, { op: 'corrupt', target: '2/d', page: 35 }),
-    ]).to(2_000);
+    const trial = new TestCluster(idleConfig({ replicas: 0, scrubEveryUs: 500_000 }), [
+      actAt(10, { op: 'corrupt', target: '2/d', page: 35 }),
+    ]).runTo(2_000);
     expect(trial.notesOf('block-bad')).toMatchObject([
       { segment: '2/d', page: 35, found: 'scrub' },
     ]);
@@ -266,15 +279,15 @@ describe('a block that goes bad', () => {
   it('waits for a peer when all of them are away', () => {
     const others = ['A', 'B', 'C'].flatMap((zone) => [1, 2, 3, 4].map((n) => `${zone}${n}`));
     const hosts = others.filter((host) => host !== 'A1');
-    const trial = new TestCluster(quiet({ replicas: 0, scrubEveryUs: 100_000 }), [
-      ...hosts.map((target) => at(5, { op: 'crash', target } as const)),
-      at(10, { op: 'corrupt', target: '0/a', page: 4 }),
-      ...hosts.map((target) => at(1_000, { op: 'restore', target } as const)),
-    ]).to(900);
+    const trial = new TestCluster(idleConfig({ replicas: 0, scrubEveryUs: 100_000 }), [
+      ...hosts.map((target) => actAt(5, { op: 'crash', target } as const)),
+      actAt(10, { op: 'corrupt', target: '0/a', page: 4 }),
+      ...hosts.map((target) => actAt(1_000, { op: 'restore', target } as const)),
+    ]).runTo(900);
     expect(trial.segment('0/a').host).toBe('A1');
     expect(trial.notesOf('block-bad')).toHaveLength(1);
     expect(trial.notesOf('block-repaired')).toEqual([]);
-    trial.to(1_500);
+    trial.runTo(1_500);
     expect(trial.notesOf('block-repaired')).toMatchObject([{ segment: '0/a', page: 4 }]);
   });
 });
@@ -291,23 +304,23 @@ describe('background work', () => {
   } as const;
 
   it('is put off by a busy disk, and slows reads and writes down when it has waited too long', () => {
-    const slow = (ms: number, on: boolean) => at(ms, { op: 'slow', target: 'B1', on });
-    const trial = new TestCluster(config(busy), [slow(50, true), slow(1_500, false)]);
-    trial.to(1_500);
+    const slow = (ms: number, on: boolean) => actAt(ms, { op: 'slow', target: 'B1', on });
+    const trial = new TestCluster(testConfig(busy), [slow(50, true), slow(1_500, false)]);
+    trial.runTo(1_500);
     expect(trial.notesOf('background-deferred').some(({ host }) => host === 'B1')).toBe(true);
     const [first] = trial.notesOf('throttled');
     expect(first).toMatchObject({ host: 'B1', on: true });
-    trial.to(3_000);
+    trial.runTo(3_000);
     const throttled = trial.notesOf('throttled').filter(({ host }) => host === 'B1');
     expect(throttled.at(-1)?.on).toBe(false);
   });
 
   it('takes its turn on every host that keeps up, and every step is counted', () => {
-    const trial = new TestCluster(config({ ...busy, scrubEveryUs: 200_000 })).to(2_500);
+    const trial = new TestCluster(testConfig({ ...busy, scrubEveryUs: 200_000 })).runTo(2_500);
     expect(trial.notesOf('throttled')).toEqual([]);
     for (const slot of ['a', 'b', 'c', 'd', 'e', 'f'] as const)
       for (const step of [0, 1, 2, 4, 5, 6, 7])
-        expect(trial.segment(`0/${slot}`).steps[step]).toBeGreaterThan(0);
+        expect(trial.segment(`0/${slot}`).stepCounts[step]).toBeGreaterThan(0);
   });
 
   it('of one host that cannot keep up is not noticed by commits', () => {
@@ -315,9 +328,9 @@ describe('background work', () => {
       const waits = trial.notesOf('commit-returned').map(({ waitedUs }) => waitedUs);
       return waits.toSorted((a, b) => a - b)[Math.floor(waits.length / 2)] ?? 0;
     };
-    const healthy = wait(new TestCluster(config(busy)).to(1_500));
-    const slow = at(100, { op: 'slow', target: 'B1', on: true });
-    const throttled = wait(new TestCluster(config(busy), [slow]).to(1_500));
+    const healthy = wait(new TestCluster(testConfig(busy)).runTo(1_500));
+    const slow = actAt(100, { op: 'slow', target: 'B1', on: true });
+    const throttled = wait(new TestCluster(testConfig(busy), [slow]).runTo(1_500));
     expect(throttled).toBeLessThan(healthy * 1.3);
   });
 });

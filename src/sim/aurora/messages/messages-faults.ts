@@ -15,7 +15,7 @@ export interface SimulatedFault {
 }
 
 /** It begins, or its time is over. The client that asked keeps that time, since no fault can stop a client. */
-export interface Simulation {
+export interface FaultSimulationMessage {
   readonly type: 'SIMULATION';
   readonly fault: SimulatedFault;
   readonly untilUs: Micros;
@@ -23,7 +23,7 @@ export interface Simulation {
 }
 
 /** An instance crashes. */
-export interface Crash {
+export interface CrashMessage {
   readonly type: 'CRASH';
   /** Only the database engine crashes; the host and the buffer cache stay up. */
   readonly engineOnly?: true;

@@ -1,10 +1,10 @@
 import type { Lsn, SessionId, TxnId } from '../../database/ids.ts';
 import type { Statement } from '../../database/statements/statement.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { Reply } from './messages.ts';
+import type { QueryReply } from './messages.ts';
 
 /** What a replica asks of the writer for one of its sessions; repeated until it is answered. */
-export interface Forward {
+export interface ForwardRequest {
   readonly type: 'FORWARD';
   readonly session: SessionId;
   /** The volume epoch of the writer that is meant. */
@@ -30,21 +30,21 @@ export interface ForwardedTransaction {
 }
 
 /** What came of a statement at the writer. */
-export interface Ran {
+export interface ForwardedStatementResult {
   readonly kind: 'ran';
-  readonly reply: Reply;
+  readonly reply: QueryReply;
   readonly open: ForwardedTransaction | null;
   /** LAST_INSERT_ID() there. */
   readonly lastId: number;
 }
 
 /** The writer's answer to a request, or word that it is still at it. */
-export interface Forwarded {
+export interface ForwardResponse {
   readonly type: 'FORWARDED';
   readonly session: SessionId;
   readonly askedUs: Micros;
   readonly answer:
-    | Ran
+    | ForwardedStatementResult
     | { readonly kind: 'vdl'; readonly vdl: Lsn }
     | { readonly kind: 'working' }
     /** The transaction is over. What is refused was not run; of what is lost, nobody knows. */
@@ -52,7 +52,7 @@ export interface Forwarded {
 }
 
 /** Time to look at a session that forwards: at what it waits for on a replica, at its silence on the writer. */
-export interface ForwardDue {
+export interface ForwardTimerMessage {
   readonly type: 'FORWARD_DUE';
   readonly session: SessionId;
 }

@@ -15,40 +15,40 @@ export interface GeometryRequest {
 }
 
 /** The groups that were appended after those that the asker knows (SIGMOD'18 §4.1: volume geometry). */
-export interface GeometryIs {
+export interface GeometryMessage {
   readonly type: 'GEOMETRY';
   readonly epoch: number;
-  readonly groups: readonly NewGroup[];
+  readonly groups: readonly NewGroupSpec[];
 }
 
 /** A group as it begins: free pages, no log, complete to the LSN that the volume began at. */
-export interface NewGroup {
+export interface NewGroupSpec {
   readonly membership: Membership;
   readonly lsn: Lsn;
 }
 
 /** The control plane to a host: carry this segment of a new group. */
-export interface Host {
+export interface HostSegmentRequest {
   readonly type: 'HOST';
   readonly segment: SegmentId;
-  readonly founding: Founding;
+  readonly founding: InitialSegmentState;
 }
 
 /** What a segment of a new group begins with. */
-interface Founding extends NewGroup {
+interface InitialSegmentState extends NewGroupSpec {
   readonly epochs: Epochs;
   readonly ranges: readonly TruncationRange[];
   readonly pages: readonly Page[];
 }
 
 /** A host to the segment that it carries from now on. */
-export interface Found {
+export interface InitSegmentMessage {
   readonly type: 'FOUND';
-  readonly founding: Founding;
+  readonly founding: InitialSegmentState;
 }
 
 /** A segment of a new group to the control plane: it is there. */
-export interface Hosted {
+export interface SegmentHostedMessage {
   readonly type: 'HOSTED';
   readonly group: GroupId;
   readonly segment: SegmentId;

@@ -6,7 +6,7 @@ import type { GroupId } from '../volume/record.ts';
 import type { HostId, SegmentId } from '../volume/topology.ts';
 
 /** The writer to the control plane: a member leaves writes unanswered while others acknowledge. */
-export interface Suspect {
+export interface SuspectSegmentMessage {
   readonly type: 'SUSPECT';
   readonly segment: SegmentId;
 }
@@ -19,14 +19,14 @@ export interface SuspectRespondingMessage {
 }
 
 /** The control plane to a host: make room for a new member of a group and fill it. */
-export interface Carry {
+export interface HostReplacementRequest {
   readonly type: 'CARRY';
   readonly segment: SegmentId;
-  readonly order: CopyOrder;
+  readonly order: SegmentCopyPlan;
 }
 
 /** How a new member is to be filled. */
-export interface CopyOrder {
+export interface SegmentCopyPlan {
   /** Who keeps the group at present, without the new member. */
   readonly membership: Membership;
   readonly kind: 'full' | 'tail';
@@ -37,20 +37,20 @@ export interface CopyOrder {
 }
 
 /** A host to the segment it now carries. */
-export interface Join {
+export interface JoinGroupMessage {
   readonly type: 'JOIN';
-  readonly order: CopyOrder;
+  readonly order: SegmentCopyPlan;
 }
 
 /** A new member to the control plane: it has begun to copy, and can be written to. */
-export interface Joined {
+export interface MemberJoinedMessage {
   readonly type: 'JOINED';
   readonly segment: SegmentId;
   readonly group: GroupId;
 }
 
 /** A new member to a full peer: the next part of its pages, please. */
-export interface CopyPart {
+export interface CopyChunkRequest {
   readonly type: 'COPY';
   readonly segment: SegmentId;
   readonly part: number;
@@ -69,7 +69,7 @@ export interface CopyChunkResponse {
  * Who keeps a group. From the control plane to members it asks to be recorded; to anybody else it tells
  * what those have recorded.
  */
-export interface MembershipIs {
+export interface MembershipMessage {
   readonly type: 'MEMBERSHIP';
   readonly membership: Membership;
   readonly geometry: number;
@@ -78,7 +78,7 @@ export interface MembershipIs {
 }
 
 /** A member to the control plane: recorded, and this is how far it is complete. */
-export interface Recorded {
+export interface MembershipRecordedMessage {
   readonly type: 'RECORDED';
   readonly segment: SegmentId;
   readonly group: GroupId;
@@ -98,14 +98,14 @@ export interface MembershipRequest {
 }
 
 /** A replaced member to the control plane: may it give up what it holds? */
-export interface Retiring {
+export interface MemberRetiringMessage {
   readonly type: 'RETIRING';
   readonly segment: SegmentId;
   readonly group: GroupId;
 }
 
 /** The control plane to a replaced member: nobody needs what it holds any more. */
-export interface Erase {
+export interface EraseSegmentMessage {
   readonly type: 'ERASE';
   readonly group: GroupId;
 }
@@ -117,31 +117,31 @@ export interface SegmentErasedMessage {
 }
 
 /** A host to the control plane: it was patched, and its segments are complete again. */
-export interface Patched {
+export interface HostPatchedMessage {
   readonly type: 'PATCHED';
   readonly host: HostId;
 }
 
 /** A segment to its host: complete again. */
-export interface Ready {
+export interface SegmentReadyMessage {
   readonly type: 'READY';
   readonly segment: SegmentId;
 }
 
 /** The monitor of machines: this one will not come back (SIGMOD'18 §4.1: a monitoring agent). */
-export interface HostLost {
+export interface HostLostMessage {
   readonly type: 'HOST_LOST';
   readonly host: HostId;
 }
 
 /** The time that any suspicion takes has passed since a host was lost. */
-export interface HostMissed {
+export interface LostHostTimeoutMessage {
   readonly type: 'HOST_MISSED';
   readonly host: HostId;
 }
 
 /** The next look of the control plane at a group that changes. */
-export interface Round {
+export interface RepairRoundMessage {
   readonly type: 'ROUND';
   readonly group: GroupId;
 }

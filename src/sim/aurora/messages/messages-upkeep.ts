@@ -9,7 +9,7 @@ import type { SegmentId } from '../volume/topology.ts';
 export type BackgroundStep = 'coalesce' | 'back-up' | 'collect' | 'scrub';
 
 /** The writer's VDL at a moment: what a restore to a time goes by. */
-export interface Mark {
+export interface VdlTimestamp {
   readonly vdl: Lsn;
   readonly atUs: Micros;
 }
@@ -18,7 +18,7 @@ export interface Mark {
  * The writer's points without records, to members of a group that had the last of its records without
  * hearing that it became durable (protocol choice).
  */
-export interface Points {
+export interface ConsistencyPointsMessage {
   readonly type: 'POINTS';
   readonly group: GroupId;
   readonly vdl: Lsn;
@@ -30,7 +30,7 @@ export interface Points {
 }
 
 /** Log of a group, staged to the object store by one of its segments (SIGMOD'17 §3.3 step 6). */
-export interface Stage {
+export interface BackupUploadRequest {
   readonly type: 'STAGE';
   readonly segment: SegmentId;
   readonly group: GroupId;
@@ -41,18 +41,18 @@ export interface Stage {
   /** Page versions written since this segment staged the last ones. */
   readonly blocks: readonly Page[];
   /** When the VDL got where, in order. */
-  readonly marks: readonly Mark[];
+  readonly marks: readonly VdlTimestamp[];
 }
 
 /** "The group's log up to here is in the object store, whoever put it there." */
-export interface Staged {
+export interface BackupUploadAck {
   readonly type: 'STAGED';
   readonly group: GroupId;
   readonly upTo: Lsn;
 }
 
 /** A segment whose stored version of a page fails its check asks a peer for that version. */
-export interface FetchBlock {
+export interface FetchBlockRequest {
   readonly type: 'FETCH_BLOCK';
   readonly segment: SegmentId;
   readonly page: PageNo;
@@ -60,7 +60,7 @@ export interface FetchBlock {
 }
 
 /** The page as of the LSN asked for, or of the peer's floor above it; null when it cannot tell. */
-export interface Block {
+export interface FetchBlockResponse {
   readonly type: 'BLOCK';
   readonly segment: SegmentId;
   readonly page: PageNo;
@@ -70,12 +70,12 @@ export interface Block {
 }
 
 /** What a new volume is made from: snapshot pages, and the log above them up to the point chosen. */
-export interface Restore {
+export interface RestoreDataMessage {
   readonly type: 'RESTORE';
   /** The time that was asked for. */
   readonly wantedUs: Micros;
   /** The point chosen: the VDL, and when it got there. */
-  readonly mark: Mark;
+  readonly mark: VdlTimestamp;
   /** The backup does not reach so far: the point is the latest there is. */
   readonly isLatest: boolean;
   readonly groups: readonly RestoredGroup[];

@@ -9,11 +9,11 @@ import type { Epochs, TruncationRange } from '../volume/epochs.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 import type { Az, SegmentId } from '../volume/topology.ts';
 import type { SimulatedFault } from './messages-faults.ts';
-import type { GeometryIs } from './messages-growth.ts';
+import type { GeometryMessage } from './messages-growth.ts';
 import type { BackgroundStep } from './messages-upkeep.ts';
 
 /** A boxcar of redo for one segment, fully ordered by LSN (SIGMOD'17 §3.2). */
-export interface Write {
+export interface WriteBatchMessage {
   readonly type: 'WRITE';
   readonly group: GroupId;
   readonly batch: number;
@@ -32,7 +32,7 @@ export interface Write {
 }
 
 /** "I have persisted your batch, and am complete to `scl`." */
-export interface Ack {
+export interface WriteAckMessage {
   readonly type: 'ACK';
   readonly segment: SegmentId;
   readonly group: GroupId;
@@ -42,7 +42,7 @@ export interface Ack {
   readonly epochs: Epochs;
 }
 
-export interface ReadPage {
+export interface ReadPageRequest {
   readonly type: 'READ_PAGE';
   readonly request: number;
   readonly page: PageNo;
@@ -62,31 +62,31 @@ export interface ReadPageResponse {
   readonly applied: number;
 }
 
-export interface ReadRefused {
+export interface ReadRefusedMessage {
   readonly type: 'READ_REFUSED';
   readonly request: number;
   readonly segment: SegmentId;
-  readonly reason: 'behind' | 'below-floor' | 'corrupt' | 'hydrating' | 'tail' | RefusalReason;
+  readonly reason: 'behind' | 'below-floor' | 'corrupt' | 'hydrating' | 'tail' | StaleEpochReason;
   readonly epochs: Epochs;
 }
 
 /** In which way a sender is out of date. */
-export type RefusalReason =
+export type StaleEpochReason =
   | 'stale-volume-epoch'
   | 'stale-membership-epoch'
   | 'stale-geometry-epoch';
 
 /** "You are out of date": an answer to any request but a read, with what the segment knows. */
-export interface Refused {
+export interface StaleEpochRefusal {
   readonly type: 'REFUSED';
   readonly segment: SegmentId;
   readonly group: GroupId;
-  readonly reason: RefusalReason;
+  readonly reason: StaleEpochReason;
   readonly epochs: Epochs;
 }
 
 /** "I am complete to `scl`": the whole of what peers need to find each other's holes. */
-export interface Gossip {
+export interface GossipMessage {
   readonly type: 'GOSSIP';
   readonly segment: SegmentId;
   readonly scl: Lsn;
@@ -95,7 +95,7 @@ export interface Gossip {
 }
 
 /** The records, or base pages where the log is gone, that a peer lacks. Empty: nothing to give. */
-export interface GossipFill {
+export interface GossipFillMessage {
   readonly type: 'GOSSIP_FILL';
   readonly segment: SegmentId;
   readonly scl: Lsn;
@@ -114,18 +114,18 @@ export interface GossipFill {
 }
 
 /** One write or read for the disk that a host's segments share. */
-export interface Disk {
+export interface DiskRequest {
   readonly type: 'DISK';
   readonly segment: SegmentId;
   readonly job: DiskJob;
 }
 export type DiskJob =
-  | { readonly kind: 'write'; readonly write: Write; readonly from: ActorId }
-  | { readonly kind: 'fill'; readonly fill: GossipFill }
+  | { readonly kind: 'write'; readonly write: WriteBatchMessage; readonly from: ActorId }
+  | { readonly kind: 'fill'; readonly fill: GossipFillMessage }
   | { readonly kind: 'read'; readonly read: number }
   /** What can wait until the disk has nothing better to do. */
   | { readonly kind: 'background'; readonly step: BackgroundStep };
-export interface DiskDone {
+export interface DiskDoneMessage {
   readonly type: 'DISK_DONE';
   readonly job: DiskJob;
   /** Time in the disk's queue and on the disk. */
@@ -133,7 +133,7 @@ export interface DiskDone {
 }
 
 /** Redo for replicas, in whole mini-transactions, with the VDL as a control record (SIGMOD'18 §3.3). */
-export interface Stream {
+export interface RedoStreamMessage {
   readonly type: 'STREAM';
   /** The volume epoch of the writer it comes from. */
   readonly epoch: number;
@@ -143,12 +143,12 @@ export interface Stream {
   /** When the writer's VDL got there: what lag is measured from. */
   readonly vdlAtUs: Micros;
   /** Groups that the volume has got by growing; null when nothing is new about that. */
-  readonly geometry: GeometryIs | null;
+  readonly geometry: GeometryMessage | null;
   /** Feedback is wanted at once. */
   readonly asks?: true;
 }
 /** The oldest point that any read on the replica may still need, and how much of the stream it has. */
-export interface Feedback {
+export interface ReplicaFeedbackMessage {
   readonly type: 'FEEDBACK';
   readonly replica: ActorId;
   readonly sequence: number;
@@ -157,7 +157,7 @@ export interface Feedback {
   /** Requests a part of the stream at once, to check that the writer is reachable. */
   readonly asks?: true;
 }
-export interface Attach {
+export interface ReplicaAttachRequest {
   readonly type: 'ATTACH';
   readonly replica: ActorId;
   /** The last part of the stream that it has in order; null when its cache is empty. */
@@ -165,7 +165,7 @@ export interface Attach {
   /** Whose stream that is: every writer counts its parts from the beginning. */
   readonly epoch: number;
 }
-export interface Attached {
+export interface ReplicaAttachResponse {
   readonly type: 'ATTACHED';
   readonly epoch: number;
   readonly ranges: readonly TruncationRange[];
@@ -174,30 +174,30 @@ export interface Attached {
   readonly vdlAtUs: Micros;
   readonly tails: readonly Lsn[];
   /** Groups that the volume has got by growing. */
-  readonly geometry: GeometryIs;
+  readonly geometry: GeometryMessage;
   readonly history: CommitHistory;
   /** Up to VDL, what brings a cache up to date; above it, where the replica's stream starts. */
   readonly records: readonly LogRecord[];
 }
 
 /** What a replica lacks, so that it can go on with the cache it has. */
-export interface Resumed {
+export interface StreamResumedMessage {
   readonly type: 'RESUMED';
   readonly epoch: number;
-  readonly parts: readonly Stream[];
+  readonly parts: readonly RedoStreamMessage[];
   readonly vdl: Lsn;
   readonly vdlAtUs: Micros;
   /** Its read point counted all the time, so its read views are as good as ever. */
   readonly held: boolean;
 }
 /** A replica has been behind for too long to be given what it lacks: it has to restart. */
-export interface FallenBehind {
+export interface FallenBehindMessage {
   readonly type: 'FALLEN_BEHIND';
   readonly epoch: number;
   readonly lagUs: Micros;
 }
 
-export interface Query {
+export interface QueryMessage {
   readonly type: 'QUERY';
   readonly session: SessionId;
   /** It opens the connection: nothing can be open on it yet. */
@@ -207,7 +207,7 @@ export interface Query {
   readonly statement: Statement;
   readonly text: string;
 }
-export interface Reply {
+export interface QueryReply {
   readonly type: 'REPLY';
   /** Null when no connection asked: bare records. */
   readonly session: SessionId | null;
@@ -227,59 +227,59 @@ export interface Reply {
 }
 
 /** What a person, or the workload, asks a connection to do next. */
-export interface Submit {
+export interface SubmitStatementsMessage {
   readonly type: 'SUBMIT';
   readonly endpoint: ActorId;
   readonly statements: readonly Statement[];
   readonly text: string;
 }
 /** One mini-transaction of bare records, a transaction of its own: the log without a database. */
-export interface Raw {
+export interface RawWriteMessage {
   readonly type: 'RAW';
   /** One record for each, in order. */
   readonly pages: readonly PageNo[];
 }
-export interface SetWorkload {
+export interface SetWorkloadMessage {
   readonly type: 'SET_WORKLOAD';
   readonly workload: WorkloadConfig;
 }
-export interface Burst {
+export interface WriteBurstMessage {
   readonly type: 'BURST';
   readonly count: number;
 }
-export interface ReadOnce {
+export interface ReadOnceMessage {
   readonly type: 'READ_ONCE';
   readonly endpoint: ActorId;
 }
 
 /** What a person, or an operator, asks of the control plane. */
-export interface Promote {
+export interface PromoteRequest {
   readonly type: 'PROMOTE';
   /** Null: the control plane chooses. */
   readonly target: ActorId | null;
 }
-export interface Replace {
+export interface ReplaceSegmentsRequest {
   readonly type: 'REPLACE';
   /** A segment, or a host and all its segments. */
   readonly target: ActorId;
   readonly reason: 'suspected' | 'hot';
 }
-export interface Patch {
+export interface PatchRequest {
   readonly type: 'PATCH';
   /** A host, a zone whose hosts take turns, or the writer. */
   readonly target: ActorId;
 }
-export interface ExtendedLoss {
+export interface ExtendedZoneLossMessage {
   readonly type: 'EXTENDED_LOSS';
   readonly az: Az;
   readonly on: boolean;
 }
-export interface RestoreVolume {
+export interface RestoreVolumeRequest {
   readonly type: 'RESTORE_VOLUME';
   readonly toUs: Micros;
 }
 /** A stored page is damaged. */
-export interface Corrupt {
+export interface CorruptPageMessage {
   readonly type: 'CORRUPT';
   readonly page: PageNo;
 }

@@ -7,13 +7,13 @@ import type { GroupId, LogRecord } from '../volume/record.ts';
 import type { Az, SegmentId } from '../volume/topology.ts';
 
 /** "Which part do I play?", of an instance that has just started. `boot` counts its starts. */
-export interface Register {
+export interface RegisterInstanceRequest {
   readonly type: 'REGISTER';
   readonly instance: ActorId;
   readonly boot: number;
 }
 /** "This one is the writer, or is to become it, after volume epoch `epoch`." */
-export interface Role {
+export interface RoleAssignmentMessage {
   readonly type: 'ROLE';
   readonly boot: number;
   readonly writer: ActorId;
@@ -21,14 +21,14 @@ export interface Role {
 }
 
 /** "I want to open the volume for writing, in the epoch after `expected`": a compare-and-set. */
-export interface OpenVolume {
+export interface OpenVolumeRequest {
   readonly type: 'OPEN_VOLUME';
   readonly instance: ActorId;
   readonly boot: number;
   readonly expected: number;
 }
 /** The epoch is yours, and this is what the volume is made of. */
-export interface VolumeOpened {
+export interface VolumeOpenedMessage {
   readonly type: 'VOLUME_OPENED';
   readonly boot: number;
   readonly epoch: number;
@@ -39,13 +39,13 @@ export interface VolumeOpened {
   readonly instances: readonly ActorId[];
 }
 /** Somebody else has the volume, or is to have it. */
-export interface VolumeRefused {
+export interface VolumeRefusedMessage {
   readonly type: 'VOLUME_REFUSED';
   readonly boot: number;
 }
 
 /** The read of recovery: with it, a segment promises to listen to no older epoch (SIGMOD'18 §2.4). */
-export interface RecoveryRead {
+export interface RecoveryReadRequest {
   readonly type: 'RECOVERY_READ';
   readonly group: GroupId;
   readonly epochs: Epochs;
@@ -53,7 +53,7 @@ export interface RecoveryRead {
   /** Records above this are wanted even if durable: for a cache that is current up to there. */
   readonly above: Lsn | null;
 }
-export interface RecoveryState {
+export interface RecoveryReadResponse {
   readonly type: 'RECOVERY_STATE';
   readonly segment: SegmentId;
   readonly group: GroupId;
@@ -67,7 +67,7 @@ export interface RecoveryState {
 }
 
 /** The truncation range of a recovery, to be recorded before any segment hears of it. */
-export interface RecordRange {
+export interface RecordTruncationRequest {
   readonly type: 'RECORD_RANGE';
   readonly instance: ActorId;
   readonly boot: number;
@@ -75,18 +75,18 @@ export interface RecordRange {
   /** Where each group ends now, by its number. */
   readonly tails: readonly Lsn[];
 }
-export interface RangeRecorded {
+export interface RecordTruncationResponse {
   readonly type: 'RANGE_RECORDED';
   readonly epoch: number;
   readonly ranges: readonly TruncationRange[];
 }
-export interface Truncate {
+export interface TruncateRequest {
   readonly type: 'TRUNCATE';
   readonly group: GroupId;
   readonly epochs: Epochs;
   readonly ranges: readonly TruncationRange[];
 }
-export interface Truncated {
+export interface TruncateResponse {
   readonly type: 'TRUNCATED';
   readonly segment: SegmentId;
   readonly group: GroupId;
@@ -95,30 +95,30 @@ export interface Truncated {
 }
 
 /** "I have the volume open, in this epoch." */
-export interface VolumeReady {
+export interface VolumeReadyMessage {
   readonly type: 'VOLUME_READY';
   readonly instance: ActorId;
   readonly epoch: number;
 }
 /** "Where is the writer?" */
-export interface Resolve {
+export interface ResolveEndpointRequest {
   readonly type: 'RESOLVE';
 }
 /** Where the cluster endpoint leads. */
-export interface Endpoint {
+export interface EndpointMessage {
   readonly type: 'ENDPOINT';
   readonly writer: ActorId;
   readonly epoch: number;
 }
 /** "I live", now and then, of every instance. */
-export interface Heartbeat {
+export interface HeartbeatMessage {
   readonly type: 'HEARTBEAT';
   readonly instance: ActorId;
   readonly role: 'writer' | 'replica';
   readonly epoch: number;
 }
 /** "Become the writer, after volume epoch `epoch`." */
-export interface TakeOver {
+export interface TakeoverRequest {
   readonly type: 'TAKE_OVER';
   readonly epoch: number;
   /** For an instance that does not exist yet: how long it takes to start one. */
@@ -126,19 +126,19 @@ export interface TakeOver {
 }
 
 /** The user asks the control plane for another instance. */
-export interface AddInstance {
+export interface AddInstanceRequest {
   readonly type: 'ADD_INSTANCE';
   readonly az: Az;
 }
 
 /** The control plane starts an instance that does not exist yet. */
-export interface Launch {
+export interface LaunchInstanceMessage {
   readonly type: 'LAUNCH';
   readonly launchUs: Micros;
 }
 
 /** The region's monitoring reports which Availability Zones are down or partitioned. */
-export interface ZoneStatus {
+export interface ZoneStatusMessage {
   readonly type: 'ZONE_STATUS';
   readonly unavailable: readonly Az[];
 }

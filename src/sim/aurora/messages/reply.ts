@@ -2,10 +2,10 @@ import type { SessionId } from '../../database/ids.ts';
 import { clientOfSession } from '../../database/statements/connections.ts';
 import type { QueryResult } from '../../database/statements/statement.ts';
 import { type Effect, send } from '../../engine/effect.ts';
-import type { Reply } from './messages.ts';
+import type { QueryReply } from './messages.ts';
 
 /** A reply that says nothing yet. */
-export const NOTHING = {
+export const EMPTY_REPLY = {
   type: 'REPLY',
   result: null,
   problem: null,
@@ -15,7 +15,7 @@ export const NOTHING = {
 } as const;
 
 /** Adds the transaction status, which MySQL also reports with each reply. */
-export const withStatus = (reply: Reply, endsTransaction = false): Reply =>
+export const withTransactionStatus = (reply: QueryReply, endsTransaction = false): QueryReply =>
   endsTransaction ? { ...reply, endsTransaction } : reply;
 
 /** A statement's result, to the client's end of the connection. */
@@ -26,31 +26,41 @@ export function replyWithResult(
 ): Effect {
   return send(
     clientOfSession(session),
-    withStatus({ ...NOTHING, session, result }, endsTransaction),
+    withTransactionStatus({ ...EMPTY_REPLY, session, result }, endsTransaction),
   );
 }
 
 /** A sentence that says why a statement was not run: this is not the instance to ask. */
-export function refusedAt(
+export function replyWithRefusal(
   session: SessionId,
   problem: string,
-  refused: NonNullable<Reply['refused']>,
+  refused: NonNullable<QueryReply['refused']>,
   canForward = false,
 ): Effect {
-  const reply: Reply = { ...NOTHING, session, problem, refused, lost: refused !== 'read-only' };
+  const reply: QueryReply = {
+    ...EMPTY_REPLY,
+    session,
+    problem,
+    refused,
+    lost: refused !== 'read-only',
+  };
   return send(clientOfSession(session), canForward ? { ...reply, canForward } : reply);
 }
 
 /** The connection is gone, and with it the answer. */
-export function disconnected(session: SessionId, problem: string): Effect {
-  const reply: Reply = { ...NOTHING, session, problem, lost: true };
+export function replyWithDisconnect(session: SessionId, problem: string): Effect {
+  const reply: QueryReply = { ...EMPTY_REPLY, session, problem, lost: true };
   return send(clientOfSession(session), reply);
 }
 
 /** A sentence that says why there is no result. */
-export function unanswered(session: SessionId, problem: string, endsTransaction = false): Effect {
+export function replyWithError(
+  session: SessionId,
+  problem: string,
+  endsTransaction = false,
+): Effect {
   return send(
     clientOfSession(session),
-    withStatus({ ...NOTHING, session, problem }, endsTransaction),
+    withTransactionStatus({ ...EMPTY_REPLY, session, problem }, endsTransaction),
   );
 }

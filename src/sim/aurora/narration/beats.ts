@@ -2,13 +2,13 @@ import type { AuroraEvent } from '../aurora-happening.ts';
 import type { NoteType } from '../notes/notes.ts';
 
 /** How much somebody wants to hear: beats only, every event of the protocol, or every message too. */
-export type Level = 'beat' | 'event' | 'trace';
+export type NarrationLevel = 'beat' | 'event' | 'trace';
 
 /**
  * Which kinds of note are worth stopping at; null is told among the events, 'trace' only to those who
  * want everything. A table, so that a new kind of note has to decide.
  */
-const WEIGHT = {
+const KEY_EVENT_BY_NOTE = {
   statement: 'statement',
   'transaction-begun': 'txn-begun',
   'lock-wait': 'lock-wait',
@@ -117,32 +117,32 @@ const WEIGHT = {
 } as const satisfies { readonly [T in NoteType]: string | null };
 
 /** The moments worth stopping at: those of notes, and a message that is lost. */
-export type BeatKind = Exclude<(typeof WEIGHT)[NoteType], 'trace' | null> | 'lost';
+export type KeyEventKind = Exclude<(typeof KEY_EVENT_BY_NOTE)[NoteType], 'trace' | null> | 'lost';
 
 /** The beat a kind of note makes, if any. */
-export function beatOfNote(type: NoteType): BeatKind | null {
-  const weight = WEIGHT[type];
-  return weight === 'trace' ? null : weight;
+export function keyEventKindOfNote(type: NoteType): KeyEventKind | null {
+  const kind = KEY_EVENT_BY_NOTE[type];
+  return kind === 'trace' ? null : kind;
 }
 
-export function levelOfNote(type: NoteType): Level {
-  const weight = WEIGHT[type];
-  if (weight === null) return 'event';
-  return weight === 'trace' ? 'trace' : 'beat';
+export function narrationLevelOfNote(type: NoteType): NarrationLevel {
+  const kind = KEY_EVENT_BY_NOTE[type];
+  if (kind === null) return 'event';
+  return kind === 'trace' ? 'trace' : 'beat';
 }
 
 /**
  * The beat an event makes, or null: what the step grain "beat" stops at. Where one event makes several,
  * it is the furthest in the chain: an acknowledgement that returns a commit is that commit.
  */
-export function beatOf({ envelope, notes }: AuroraEvent): BeatKind | null {
-  let beat: BeatKind | null = envelope.lost === null ? null : 'lost';
-  for (const note of notes) beat = beatOfNote(note.type) ?? beat;
-  return beat;
+export function keyEventKindOf({ envelope, notes }: AuroraEvent): KeyEventKind | null {
+  let kind: KeyEventKind | null = envelope.lost === null ? null : 'lost';
+  for (const note of notes) kind = keyEventKindOfNote(note.type) ?? kind;
+  return kind;
 }
 
 /** Beats that say how the cluster stands, not what it does with its log: few of them, however long a run is. */
-const CLUSTER_STATUS_KINDS: readonly (BeatKind | null)[] = [
+const CLUSTER_STATUS_KINDS: readonly (KeyEventKind | null)[] = [
   'node',
   'instance',
   'zone',
@@ -155,9 +155,9 @@ const CLUSTER_STATUS_KINDS: readonly (BeatKind | null)[] = [
   'restore',
 ];
 
-export const changesCluster = ({ notes }: AuroraEvent): boolean =>
-  notes.some(({ type }) => CLUSTER_STATUS_KINDS.includes(beatOfNote(type)));
+export const changesClusterStatus = ({ notes }: AuroraEvent): boolean =>
+  notes.some(({ type }) => CLUSTER_STATUS_KINDS.includes(keyEventKindOfNote(type)));
 
 /** Whether a client had a commit answered in this event: what the step grain "commit" stops at. */
-export const isCommit = ({ notes }: AuroraEvent): boolean =>
+export const isCommitEvent = ({ notes }: AuroraEvent): boolean =>
   notes.some(({ type }) => type === 'commit-returned');

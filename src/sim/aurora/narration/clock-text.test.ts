@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { clockText, spokenClock } from './clock-text.ts';
+import { formatClockTime, formatSpokenClockTime } from './clock-text.ts';
 
 it.each([
   [0, '0.000 ms'],
@@ -12,10 +12,10 @@ it.each([
   [91_240_000, '01:31.2'],
   [3_600_000_000, '60:00.0'],
 ])('%d µs is shown as %s', (us, text) => {
-  expect(clockText(us)).toBe(text);
+  expect(formatClockTime(us)).toBe(text);
 });
 
 it('is read aloud with its unit in full', () => {
-  expect(spokenClock(12_850)).toBe('12.850 milliseconds');
-  expect(spokenClock(1_284_000)).toBe('1.284 seconds');
+  expect(formatSpokenClockTime(12_850)).toBe('12.850 milliseconds');
+  expect(formatSpokenClockTime(1_284_000)).toBe('1.284 seconds');
 });

@@ -1,16 +1,16 @@
 import { formatCount, formatList } from '../../../text/format.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import type { FaultNote } from '../notes/notes-faults.ts';
-import { type PublishedRule, RULES } from './rules.ts';
-import type { Glyph, NoteDescription, Setting, Tellers } from './told.ts';
-import { percent, span } from './words.ts';
-import { writerPatch } from './writer-patch.ts';
+import { PUBLISHED_RULES, type PublishedRule } from './rules.ts';
+import type { NarrationContext, NarrationGlyph, NoteDescription, NoteNarrators } from './told.ts';
+import { formatDuration, formatPpmAsPercent } from './words.ts';
+import { describeWriterPatch } from './writer-patch.ts';
 
 /** What was done to the cluster from outside, and what it is in consequence. */
-export const FAULTS: Tellers<FaultNote['type']> = {
-  node,
-  instance,
-  'writer-patch': writerPatch,
+export const FAULT_NARRATORS: NoteNarrators<FaultNote['type']> = {
+  node: describeNodeState,
+  instance: describeInstanceState,
+  'writer-patch': describeWriterPatch,
   zone: ({ az, state }) => ({
     glyph: state === 'restored' ? 'heal' : 'fail',
     sentence:
@@ -21,7 +21,7 @@ export const FAULTS: Tellers<FaultNote['type']> = {
       state === 'restored'
         ? 'Its storage nodes kept their data on disk. Gossip fills in the redo records that they missed.'
         : 'Writes continue if the other four segments are up, but every write now needs all four acks.',
-    rule: RULES.zoneFails,
+    rule: PUBLISHED_RULES.zoneFails,
     refs: {},
   }),
   'instance-not-started': ({ az, reason }) => ({
@@ -31,22 +31,24 @@ export const FAULTS: Tellers<FaultNote['type']> = {
       reason === 'limit'
         ? 'A cluster can have at most 15 replicas. The simulator allows five in each Availability Zone.'
         : 'The Availability Zone is unavailable. Restart or reconnect it, or use another one.',
-    rule: RULES.ownFault,
+    rule: PUBLISHED_RULES.ownFault,
     refs: {},
   }),
   'drop-armed': ({ target }, { nameOf }) => ({
     glyph: 'setting',
     sentence: `Next message to ${nameOf(target)} will be dropped`,
     why: 'This injected fault shows how a gap in the log is detected and filled.',
-    rule: RULES.ownFault,
+    rule: PUBLISHED_RULES.ownFault,
     refs: { hosts: [target] },
   }),
   'loss-rate': ({ ppm }) => ({
     glyph: 'setting',
     sentence:
-      ppm === 0 ? 'Network stops dropping messages' : `Network drops ${percent(ppm)} of messages`,
+      ppm === 0
+        ? 'Network stops dropping messages'
+        : `Network drops ${formatPpmAsPercent(ppm)} of messages`,
     why: 'The rate applies to every link. The seed determines which messages are dropped.',
-    rule: RULES.ownFault,
+    rule: PUBLISHED_RULES.ownFault,
     refs: {},
   }),
   'duplicate-rate': ({ ppm }) => ({
@@ -54,35 +56,38 @@ export const FAULTS: Tellers<FaultNote['type']> = {
     sentence:
       ppm === 0
         ? 'Network stops duplicating messages'
-        : `Network duplicates ${percent(ppm)} of messages`,
+        : `Network duplicates ${formatPpmAsPercent(ppm)} of messages`,
     why: 'A duplicate redo record is harmless: storage recognizes it by its LSN.',
-    rule: RULES.ownFault,
+    rule: PUBLISHED_RULES.ownFault,
     refs: {},
   }),
-  partition: ({ from, to, state }, setting) => ({
+  partition: ({ from, to, state }, context) => ({
     glyph: state === 'mended' ? 'heal' : 'fail',
     sentence:
       state === 'mended'
-        ? `${listed(from, setting)} can reach ${listed(to, setting)} again`
-        : `Partition: ${listed(from, setting)} cannot reach ${listed(to, setting)}`,
+        ? `${formatActorList(from, context)} can reach ${formatActorList(to, context)} again`
+        : `Partition: ${formatActorList(from, context)} cannot reach ${formatActorList(to, context)}`,
     why:
       state === 'mended'
         ? 'Messages dropped during the partition are gone. Retries and gossip make up for them.'
         : 'Both sides keep running. Messages in the other direction are not affected.',
-    rule: RULES.ownFault,
+    rule: PUBLISHED_RULES.ownFault,
     refs: { hosts: [...from, ...to] },
   }),
   'simulated-fault': ({ is, state, targets, forUs }) => {
-    const [what, why] = SIMULATED[is];
-    const whom = formatCount(targets.length, is === 'replica-failure' ? 'replica' : 'segment');
+    const [faultName, why] = SIMULATED_FAULT_TEXT[is];
+    const targetCount = formatCount(
+      targets.length,
+      is === 'replica-failure' ? 'replica' : 'segment',
+    );
     const isOver = state === 'over';
     return {
       glyph: isOver ? 'heal' : 'fail',
-      sentence: `Simulated ${what} of ${whom} ${isOver ? 'ends' : `begins and will last ${span(forUs)}`}`,
+      sentence: `Simulated ${faultName} of ${targetCount} ${isOver ? 'ends' : `begins and will last ${formatDuration(forUs)}`}`,
       why: isOver
         ? 'The fault has expired. Segments and replicas that missed redo records now catch up.'
         : why,
-      rule: RULES.ownFault,
+      rule: PUBLISHED_RULES.ownFault,
       refs: {},
     };
   },
@@ -93,7 +98,7 @@ export const FAULTS: Tellers<FaultNote['type']> = {
       state === 'up'
         ? 'Failover, repair and volume growth are possible again.'
         : 'Reads and writes continue. Only failover, repair and volume growth need the control plane.',
-    rule: RULES.ownFault,
+    rule: PUBLISHED_RULES.ownFault,
     refs: {},
   }),
   workload: ({ on, perSecond }) => ({
@@ -104,37 +109,38 @@ export const FAULTS: Tellers<FaultNote['type']> = {
     why: on
       ? 'The load is spread over all application sessions.'
       : 'Sessions finish the transactions that they have started.',
-    rule: RULES.ownFault,
+    rule: PUBLISHED_RULES.ownFault,
     refs: {},
   }),
 };
 
-const SIMULATED = {
+const SIMULATED_FAULT_TEXT = {
   'replica-failure': ['failure', 'A fault injection query blocks the redo stream from the writer.'],
   'disk-failure': ['disk failure', 'A fault injection query blocks requests to these segments.'],
   'disk-congestion': ['congestion', 'A fault injection query delays requests to these segments.'],
 } as const;
 
-const INSTANCE: Readonly<Record<NoteOf<'instance'>['state'], Omit<StateText, 'rule'>>> = {
-  down: {
-    glyph: 'fail',
-    phrase: 'crashed: its buffer cache and sessions are lost',
-    why: 'All durable data is in storage. Only the contents of its memory are lost.',
-  },
-  restarting: {
-    glyph: 'heal',
-    phrase: 'boots and asks the control plane for its role',
-    why: 'Only the control plane knows which instance is the writer now.',
-  },
-  up: {
-    glyph: 'heal',
-    phrase: 'is up, with an empty buffer cache',
-    why: 'It does not copy the database: it reads pages from the shared volume on demand.',
-  },
-};
+const INSTANCE_STATE_TEXT: Readonly<Record<NoteOf<'instance'>['state'], Omit<StateText, 'rule'>>> =
+  {
+    down: {
+      glyph: 'fail',
+      phrase: 'crashed: its buffer cache and sessions are lost',
+      why: 'All durable data is in storage. Only the contents of its memory are lost.',
+    },
+    restarting: {
+      glyph: 'heal',
+      phrase: 'boots and asks the control plane for its role',
+      why: 'Only the control plane knows which instance is the writer now.',
+    },
+    up: {
+      glyph: 'heal',
+      phrase: 'is up, with an empty buffer cache',
+      why: 'It does not copy the database: it reads pages from the shared volume on demand.',
+    },
+  };
 
 /** What differs when only the engine restarts, so that `pages` stay in the buffer cache. */
-const withSurvivingCache = (pages: string) => ({
+const survivingCacheText = (pages: string) => ({
   down: {
     phrase: 'crashed: its sessions are lost, but its buffer cache survives',
     why: `The cache runs in its own process. It keeps the ${pages} whose changes are all durable.`,
@@ -149,87 +155,90 @@ const withSurvivingCache = (pages: string) => ({
   },
 });
 
-function instance(note: NoteOf<'instance'>, { nameOf }: Setting): NoteDescription {
+function describeInstanceState(
+  note: NoteOf<'instance'>,
+  { nameOf }: NarrationContext,
+): NoteDescription {
   const { instance: id, state, cachedPages } = note;
   const survives = cachedPages !== undefined;
-  const { glyph } = INSTANCE[state];
+  const { glyph } = INSTANCE_STATE_TEXT[state];
   const { phrase, why } = (
-    survives ? withSurvivingCache(formatCount(cachedPages, 'page')) : INSTANCE
+    survives ? survivingCacheText(formatCount(cachedPages, 'page')) : INSTANCE_STATE_TEXT
   )[state];
-  const rule = survives ? RULES.survivableCache : RULES.instanceFails;
+  const rule = survives ? PUBLISHED_RULES.survivableCache : PUBLISHED_RULES.instanceFails;
   return { glyph, sentence: `${nameOf(id)} ${phrase}`, why, rule, refs: { instances: [id] } };
 }
 
 type NodeState = NoteOf<'node'>['state'];
 
 interface StateText {
-  readonly glyph: Glyph;
+  readonly glyph: NarrationGlyph;
   readonly phrase: string;
   readonly why: string;
   readonly rule: PublishedRule;
 }
 
-const NODE: Readonly<Record<NodeState, StateText>> = {
+const NODE_STATE_TEXT: Readonly<Record<NodeState, StateText>> = {
   down: {
     glyph: 'fail',
     phrase: 'is down',
     why: 'Its segments stop responding. Records on disk are kept, and records queued in memory are lost.',
-    rule: RULES.nodeFails,
+    rule: PUBLISHED_RULES.nodeFails,
   },
   restarting: {
     glyph: 'heal',
     phrase: 'is restarting',
     why: 'Its segments return with the data that is on disk.',
-    rule: RULES.restartedNode,
+    rule: PUBLISHED_RULES.restartedNode,
   },
   up: {
     glyph: 'heal',
     phrase: 'is up: its segments catch up from their peers',
     why: 'Gossip fills in the redo records that were sent while it was down.',
-    rule: RULES.restartedNode,
+    rule: PUBLISHED_RULES.restartedNode,
   },
   slow: {
     glyph: 'fail',
     phrase: 'is slow',
     why: 'Its segments still acknowledge writes, but later than the others.',
-    rule: RULES.slowNode,
+    rule: PUBLISHED_RULES.slowNode,
   },
   'normal speed': {
     glyph: 'heal',
     phrase: 'runs at normal speed again',
     why: 'Its acks are no longer delayed, so they can again help form the write quorum.',
-    rule: RULES.slowNode,
+    rule: PUBLISHED_RULES.slowNode,
   },
   isolated: {
     glyph: 'fail',
     phrase: 'is partitioned: it cannot send or receive messages',
     why: 'To the rest of the cluster, it looks the same as a node that is down.',
-    rule: RULES.nodeFails,
+    rule: PUBLISHED_RULES.nodeFails,
   },
   patching: {
     glyph: 'setting',
     phrase: 'restarts for a patch',
     why: 'It is down only briefly, and keeps all the data on its disk.',
-    rule: RULES.patching,
+    rule: PUBLISHED_RULES.patching,
   },
   lost: {
     glyph: 'fail',
     phrase: 'is destroyed, along with its disk',
     why: 'Each of its segments must be rebuilt from the remaining segments of its protection group.',
-    rule: RULES.nodeFails,
+    rule: PUBLISHED_RULES.nodeFails,
   },
   connected: {
     glyph: 'heal',
     phrase: 'is reconnected',
     why: 'Gossip fills in the redo records that it missed.',
-    rule: RULES.restartedNode,
+    rule: PUBLISHED_RULES.restartedNode,
   },
 };
 
-function node({ host, state }: NoteOf<'node'>): NoteDescription {
-  const { glyph, phrase, why, rule } = NODE[state];
+function describeNodeState({ host, state }: NoteOf<'node'>): NoteDescription {
+  const { glyph, phrase, why, rule } = NODE_STATE_TEXT[state];
   return { glyph, sentence: `${host} ${phrase}`, why, rule, refs: { hosts: [host] } };
 }
 
-const listed = (names: readonly string[], { nameOf }: Setting): string =>
+const formatActorList = (names: readonly string[], { nameOf }: NarrationContext): string =>
   formatList(names.map(nameOf));

@@ -1,47 +1,47 @@
 import { formatCount, formatList } from '../../../text/format.ts';
-import type { GrowthNote } from '../notes/notes-growth.ts';
-import { RULES } from './rules.ts';
-import type { Tellers } from './told.ts';
-import { pg } from './words.ts';
+import type { VolumeGrowthNote } from '../notes/notes-growth.ts';
+import { PUBLISHED_RULES } from './rules.ts';
+import type { NoteNarrators } from './told.ts';
+import { groupLabel } from './words.ts';
 
 /** How the volume gets one more protection group. */
-export const GROWTH: Tellers<GrowthNote['type']> = {
+export const GROWTH_NARRATORS: NoteNarrators<VolumeGrowthNote['type']> = {
   'growth-asked': ({ group, by }, { nameOf }) => ({
     glyph: 'wait',
-    sentence: `${by === null ? 'The user' : nameOf(by)} requests a new protection group, ${pg(group)}`,
+    sentence: `${by === null ? 'The user' : nameOf(by)} requests a new protection group, ${groupLabel(group)}`,
     why:
       by === null
         ? 'A volume can grow before it is full.'
         : 'A page split or a new table needs a free page, and none is left. The statement waits.',
-    rule: RULES.growth,
+    rule: PUBLISHED_RULES.growth,
     refs: { groups: [group] },
   }),
   'growth-placed': ({ group, hosts }) => ({
     glyph: 'node',
-    sentence: `Control plane places ${pg(group)} on ${formatList(hosts)}`,
+    sentence: `Control plane places ${groupLabel(group)} on ${formatList(hosts)}`,
     why: 'It picks two storage nodes in each AZ, preferring those with the fewest segments.',
-    rule: RULES.placement,
+    rule: PUBLISHED_RULES.placement,
     refs: { groups: [group], hosts },
   }),
   'growth-refused': ({ groups, limit }) => ({
     glyph: 'fail',
     sentence: `Control plane refuses to grow the volume beyond ${formatCount(limit, 'protection group')}`,
     why: `The volume has ${formatCount(groups, 'protection group')}, the maximum in this scenario.`,
-    rule: RULES.growth,
+    rule: PUBLISHED_RULES.growth,
     refs: {},
   }),
   'group-founded': ({ group, epoch, segments }) => ({
     glyph: 'heal',
-    sentence: `${pg(group)} is created with ${formatCount(segments, 'segment')}, in geometry epoch ${epoch}`,
+    sentence: `${groupLabel(group)} is created with ${formatCount(segments, 'segment')}, in geometry epoch ${epoch}`,
     why: 'The volume’s metadata now lists it. Other segments learn the new epoch from their next request.',
-    rule: RULES.geometry,
+    rule: PUBLISHED_RULES.geometry,
     refs: { groups: [group] },
   }),
   'geometry-learnt': ({ instance, epoch, groups }, { nameOf }) => ({
     glyph: 'heal',
     sentence: `${nameOf(instance)} adopts geometry epoch ${epoch}, with ${formatCount(groups, 'protection group')}`,
     why: 'Existing pages do not move. Statements that were waiting for a free page continue.',
-    rule: RULES.geometry,
+    rule: PUBLISHED_RULES.geometry,
     refs: { instances: [instance] },
   }),
 };

@@ -1,70 +1,75 @@
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import type { MembershipNote, MembershipStep } from '../notes/notes-membership.ts';
-import { CONTROL, partsOf, type SegmentId } from '../volume/topology.ts';
-import { RULES } from './rules.ts';
-import { type NoteDescription, only, type Setting, type Tellers } from './told.ts';
-import { groupOf, pg, span } from './words.ts';
+import { CONTROL_PLANE_ID, parseSegmentId, type SegmentId } from '../volume/topology.ts';
+import { PUBLISHED_RULES } from './rules.ts';
+import {
+  type NarrationContext,
+  type NoteDescription,
+  type NoteNarrators,
+  singleLsnRange,
+} from './told.ts';
+import { formatDuration, groupLabel, groupOfSegment } from './words.ts';
 
 /** A member by its letter, as the papers speak of F and G. */
-const letter = (segment: SegmentId): string => partsOf(segment).member.toUpperCase();
+const memberLetter = (segment: SegmentId): string => parseSegmentId(segment).member.toUpperCase();
 
 /** Who keeps a group, and how that changes: suspicion, repair, another quorum model. */
-export const MEMBERSHIP: Tellers<MembershipNote['type']> = {
+export const MEMBERSHIP_NARRATORS: NoteNarrators<MembershipNote['type']> = {
   suspected: ({ group, segment, by }, { hostOf, nameOf }) => ({
     glyph: 'fail',
-    sentence: `Segment ${letter(segment)} of ${pg(group)} on ${hostOf(segment)} is marked for replacement`,
+    sentence: `Segment ${memberLetter(segment)} of ${groupLabel(group)} on ${hostOf(segment)} is marked for replacement`,
     why:
       by === 'outside'
         ? 'The user requested this. A mistake does no harm, because the membership change is reversible.'
-        : `${by === CONTROL ? 'The control plane' : nameOf(by)} has had no response from this segment for a while, although others respond. A false alarm costs little.`,
-    rule: RULES.suspicion,
+        : `${by === CONTROL_PLANE_ID ? 'The control plane' : nameOf(by)} has had no response from this segment for a while, although others respond. A false alarm costs little.`,
+    rule: PUBLISHED_RULES.suspicion,
     refs: { segments: [segment], groups: [group] },
   }),
   'host-chosen': ({ group, segment, instead, reason }, { hostOf }) => ({
     glyph: 'heal',
-    sentence: `Control plane places new segment ${letter(segment)} of ${pg(group)} on ${hostOf(segment)}`,
-    why: `It replaces segment ${letter(instead)}${reason === 'hot' ? ', whose disk is overloaded' : ''}. Of the nodes in that AZ with no segment of ${pg(group)}, this one has the fewest segments.`,
-    rule: RULES.placement,
+    sentence: `Control plane places new segment ${memberLetter(segment)} of ${groupLabel(group)} on ${hostOf(segment)}`,
+    why: `It replaces segment ${memberLetter(instead)}${reason === 'hot' ? ', whose disk is overloaded' : ''}. Of the nodes in that AZ with no segment of ${groupLabel(group)}, this one has the fewest segments.`,
+    rule: PUBLISHED_RULES.placement,
     refs: { segments: [segment, instead], groups: [group] },
   }),
   'no-host': ({ group, segment, az }) => ({
     glyph: 'wait',
-    sentence: `No storage node in AZ ${az} can take a new segment of ${pg(group)}`,
-    why: `Every node there is unavailable or already has one. Segment ${letter(segment)} remains a member until a node is free.`,
-    rule: RULES.placement,
+    sentence: `No storage node in AZ ${az} can take a new segment of ${groupLabel(group)}`,
+    why: `Every node there is unavailable or already has one. Segment ${memberLetter(segment)} remains a member until a node is free.`,
+    rule: PUBLISHED_RULES.placement,
     refs: { segments: [segment], groups: [group] },
   }),
-  membership,
+  membership: describeMembershipStep,
   'membership-recorded': ({ group, epoch, segments, byWriteQuorum }) => ({
     glyph: 'durable',
-    sentence: `${formatCount(segments.length, 'segment')} of ${pg(group)} recorded membership epoch ${epoch}`,
+    sentence: `${formatCount(segments.length, 'segment')} of ${groupLabel(group)} recorded membership epoch ${epoch}`,
     why: byWriteQuorum
       ? `They form a write quorum, so a writer that still uses epoch ${epoch - 1} can no longer get enough acks.`
       : 'No write quorum is available, but a read quorum is enough: it overlaps every write quorum.',
-    rule: RULES.membershipEpoch,
+    rule: PUBLISHED_RULES.membershipEpoch,
     refs: { segments, groups: [group] },
   }),
   'membership-adopted': ({ actor, group, epoch }, { hostOf, nameOf }) => ({
     glyph: 'setting',
-    sentence: `${actor.includes('/') ? hostOf(actor as SegmentId) : nameOf(actor)} adopts membership epoch ${epoch} of ${pg(group)}`,
+    sentence: `${actor.includes('/') ? hostOf(actor as SegmentId) : nameOf(actor)} adopts membership epoch ${epoch} of ${groupLabel(group)}`,
     why: `Segments that have adopted epoch ${epoch} reject requests with an older one.`,
-    rule: RULES.membershipEpoch,
+    rule: PUBLISHED_RULES.membershipEpoch,
     refs: { groups: [group] },
   }),
   copied: ({ segment, source, part, parts }, { hostOf }) => ({
     glyph: 'page',
-    sentence: `${hostOf(segment)} has copied ${formatNumber(part)} of ${formatCount(parts, 'chunk')} of ${pg(groupOf(segment))} from ${hostOf(source)}`,
+    sentence: `${hostOf(segment)} has copied ${formatNumber(part)} of ${formatCount(parts, 'chunk')} of ${groupLabel(groupOfSegment(segment))} from ${hostOf(source)}`,
     why: `That is ${Math.floor((part * 100) / parts)}% of the segment. Meanwhile, it also receives new redo records.`,
-    rule: RULES.repairTime,
+    rule: PUBLISHED_RULES.repairTime,
     refs: { segments: [segment, source] },
   }),
   hydrated: ({ group, segment, scl, joinedAt }, { hostOf }) => ({
     glyph: 'heal',
-    sentence: `Segment ${letter(segment)} of ${pg(group)} on ${hostOf(segment)} now counts toward the read quorum`,
+    sentence: `Segment ${memberLetter(segment)} of ${groupLabel(group)} on ${hostOf(segment)} now counts toward the read quorum`,
     why: `It has all its pages, and its SCL is ${scl}. That covers what was durable when it joined, up to LSN ${joinedAt}.`,
-    rule: RULES.hydration,
-    refs: { segments: [segment], groups: [group], lsns: [only(scl)] },
+    rule: PUBLISHED_RULES.hydration,
+    refs: { segments: [segment], groups: [group], lsns: [singleLsnRange(scl)] },
   }),
   geometry: ({ epoch, az, state }) => ({
     glyph: 'setting',
@@ -76,7 +81,7 @@ export const MEMBERSHIP: Tellers<MembershipNote['type']> = {
       state === 'given up'
         ? 'In every protection group, the four remaining segments have all durable records, so the read quorum is 2 of 4.'
         : 'The segments in that AZ have caught up on all durable records.',
-    rule: RULES.extendedLoss,
+    rule: PUBLISHED_RULES.extendedLoss,
     refs: {},
   }),
   patch: ({ host, state, left, tookUs }) => ({
@@ -84,17 +89,19 @@ export const MEMBERSHIP: Tellers<MembershipNote['type']> = {
     sentence:
       state === 'begun'
         ? `${host} restarts for a patch, with ${formatCount(left, 'more node')} to go`
-        : `${host} is patched and up to date after ${span(tookUs)}`,
+        : `${host} is patched and up to date after ${formatDuration(tookUs)}`,
     why:
       state === 'begun'
         ? 'Nodes are patched one at a time, so patching never takes two segments from a protection group.'
         : 'Its segments have caught up, so the next node can be patched.',
-    rule: RULES.patching,
+    rule: PUBLISHED_RULES.patching,
     refs: { hosts: [host] },
   }),
 };
 
-const STEPS: Readonly<Record<MembershipStep, (subject: string, other: string) => string>> = {
+const MEMBERSHIP_STEP_TEXT: Readonly<
+  Record<MembershipStep, (subject: string, other: string) => string>
+> = {
   added: (subject, other) => `segment ${subject} joins alongside ${other}`,
   forward: (subject, other) => `segment ${subject} replaces ${other}`,
   back: (subject, other) => `segment ${subject} stays, and ${other} is removed`,
@@ -105,15 +112,15 @@ const STEPS: Readonly<Record<MembershipStep, (subject: string, other: string) =>
   'keeping the zone': () => 'the write quorum stays 4 of 6',
 };
 
-function membership(note: NoteOf<'membership'>, _: Setting): NoteDescription {
+function describeMembershipStep(note: NoteOf<'membership'>, _: NarrationContext): NoteDescription {
   const { group, epoch, step, subject, instead, write, read } = note;
-  const name = (id: SegmentId | null): string => (id === null ? '' : letter(id));
+  const name = (id: SegmentId | null): string => (id === null ? '' : memberLetter(id));
   const segments = [subject, instead].filter((id) => id !== null);
   return {
     glyph: step === 'added' ? 'setting' : 'heal',
-    sentence: `Membership epoch ${epoch} of ${pg(group)}: ${STEPS[step](name(subject), name(instead))}`,
+    sentence: `Membership epoch ${epoch} of ${groupLabel(group)}: ${MEMBERSHIP_STEP_TEXT[step](name(subject), name(instead))}`,
     why: `The write quorum is ${write}. The read quorum is ${read}.`,
-    rule: RULES.quorumSets,
+    rule: PUBLISHED_RULES.quorumSets,
     refs: { segments, groups: [group] },
   };
 }

@@ -2,14 +2,20 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { AuroraEvent } from '../aurora-happening.ts';
 import type { AuroraNote } from '../notes/notes.ts';
-import { beatOf, isCommit } from './beats.ts';
-import { narrate } from './narrate.ts';
-import { EXTREME, eventWithNotes, LOOKUPS, ORDINARY, record } from './notes.testkit.ts';
-import { RULES, UNPUBLISHED_SOURCE_LABEL } from './rules.ts';
-import { LONGEST, percent, span } from './words.ts';
+import { isCommitEvent, keyEventKindOf } from './beats.ts';
+import { narrateEvent } from './narrate.ts';
+import {
+  EXTREME_NOTES,
+  eventWithNotes,
+  sampleLogRecord,
+  TEST_LOOKUPS,
+  TYPICAL_NOTES,
+} from './notes.testkit.ts';
+import { PUBLISHED_RULES, UNPUBLISHED_SOURCE_LABEL } from './rules.ts';
+import { formatDuration, formatPpmAsPercent, MAX_SENTENCE_LENGTH } from './words.ts';
 
 const sentences = (event: AuroraEvent): readonly string[] =>
-  narrate(event, LOOKUPS).map(({ sentence }) => sentence);
+  narrateEvent(event, TEST_LOOKUPS).map(({ sentence }) => sentence);
 
 describe('narration', () => {
   it('does not tell an intervention as a message from outside to outside', () => {
@@ -25,7 +31,7 @@ describe('narration', () => {
   });
 
   it('tells an ordinary run in plain words', () => {
-    const lines = Object.values(ORDINARY).flatMap((note) => sentences(eventWithNotes([note])));
+    const lines = Object.values(TYPICAL_NOTES).flatMap((note) => sentences(eventWithNotes([note])));
     expect(lines).toMatchInlineSnapshot(`
       [
         "app3 to Writer: INSERT INTO orders VALUES (1, 'tea')",
@@ -137,28 +143,29 @@ describe('narration', () => {
     `);
   });
 
-  it.each(Object.entries(EXTREME))('keeps %s within one line', (_, note) => {
-    const longest = { ...LOOKUPS, writer: 'R15' };
+  it.each(Object.entries(EXTREME_NOTES))('keeps %s within one line', (_, note) => {
+    const longest = { ...TEST_LOOKUPS, writer: 'R15' };
     const told = [
-      ...narrate(eventWithNotes([note]), LOOKUPS),
-      ...narrate(eventWithNotes([note], { to: 'R15' }), longest),
+      ...narrateEvent(eventWithNotes([note]), TEST_LOOKUPS),
+      ...narrateEvent(eventWithNotes([note], { to: 'R15' }), longest),
     ];
-    for (const { sentence } of told) expect(sentence.length).toBeLessThanOrEqual(LONGEST);
+    for (const { sentence } of told)
+      expect(sentence.length).toBeLessThanOrEqual(MAX_SENTENCE_LENGTH);
   });
 
   it('calls the writer by its part, and nobody else: not the one that it followed', () => {
-    const after = { ...LOOKUPS, writer: 'R1' };
-    const closed = ORDINARY['mtr-closed'];
-    const crashed = { ...ORDINARY.instance, state: 'down' } as const;
-    const [now] = narrate(eventWithNotes([closed], { to: 'R1' }), after);
+    const after = { ...TEST_LOOKUPS, writer: 'R1' };
+    const closed = TYPICAL_NOTES['mtr-closed'];
+    const crashed = { ...TYPICAL_NOTES.instance, state: 'down' } as const;
+    const [now] = narrateEvent(eventWithNotes([closed], { to: 'R1' }), after);
     expect(now).toMatchObject({
       sentence: 'Writer R1 logs a mini-transaction: LSNs 1040–1042, page 7 in PG 0',
       refs: { instances: ['R1'] },
     });
-    const [old] = narrate(eventWithNotes([closed], { to: 'W' }), after);
+    const [old] = narrateEvent(eventWithNotes([closed], { to: 'W' }), after);
     expect(old?.sentence).toMatch(/^W logs/);
     const said = (instance: string) =>
-      narrate(eventWithNotes([{ ...crashed, instance }]), after)[0]?.sentence;
+      narrateEvent(eventWithNotes([{ ...crashed, instance }]), after)[0]?.sentence;
     expect([said('R1'), said('W')]).toEqual([
       'Writer R1 crashed: its buffer cache and sessions are lost',
       'W crashed: its buffer cache and sessions are lost',
@@ -166,20 +173,23 @@ describe('narration', () => {
   });
 
   it('says of compensating records what they take back', () => {
-    const closed = ORDINARY['mtr-closed'];
+    const closed = TYPICAL_NOTES['mtr-closed'];
     const records = closed.records.map((each) => ({ ...each, kind: 'clr' as const }));
-    const [told] = narrate(eventWithNotes([{ ...closed, records }]), LOOKUPS);
+    const [told] = narrateEvent(eventWithNotes([{ ...closed, records }]), TEST_LOOKUPS);
     expect(told).toMatchObject({
       sentence: 'Writer undoes txn 17: LSNs 1040–1042, page 7 in PG 0',
       glyph: 'undo',
     });
-    const far = EXTREME['mtr-closed'];
+    const far = EXTREME_NOTES['mtr-closed'];
     const back = {
       ...far,
       records: far.records.map((each) => ({ ...each, kind: 'clr' as const })),
     };
-    const [longest] = narrate(eventWithNotes([back], { to: 'R15' }), { ...LOOKUPS, writer: 'R15' });
-    expect(longest?.sentence.length).toBeLessThanOrEqual(LONGEST);
+    const [longest] = narrateEvent(eventWithNotes([back], { to: 'R15' }), {
+      ...TEST_LOOKUPS,
+      writer: 'R15',
+    });
+    expect(longest?.sentence.length).toBeLessThanOrEqual(MAX_SENTENCE_LENGTH);
   });
 
   it('knows a copy that joined later by its node, and a new writer as an instance', () => {
@@ -190,24 +200,27 @@ describe('narration', () => {
       to: 'W2',
       lost: 'lost on the network',
     });
-    const [told] = narrate(lost, { ...LOOKUPS, hostOf: () => 'B3' });
+    const [told] = narrateEvent(lost, { ...TEST_LOOKUPS, hostOf: () => 'B3' });
     expect(told).toMatchObject({
       sentence: 'Network drops the ack from B3 to W2',
       refs: { hosts: ['B3'], instances: ['W2'] },
     });
   });
 
-  it.each(Object.entries(ORDINARY))('says why of %s, by which rule, and who says so', (_, note) => {
-    for (const told of narrate(eventWithNotes([note]), LOOKUPS)) {
-      expect(told.why).toMatch(/^\S.*\.$/);
-      expect(told.rule).toMatch(/^[A-Z].*\.$/);
-      expect(sourcesListed()).toContain(told.source);
-    }
-  });
+  it.each(Object.entries(TYPICAL_NOTES))(
+    'says why of %s, by which rule, and who says so',
+    (_, note) => {
+      for (const told of narrateEvent(eventWithNotes([note]), TEST_LOOKUPS)) {
+        expect(told.why).toMatch(/^\S.*\.$/);
+        expect(told.rule).toMatch(/^[A-Z].*\.$/);
+        expect(sourcesListed()).toContain(told.source);
+      }
+    },
+  );
 
   it('cites a paper only for what the papers say', () => {
     const sourceOf = (type: string, notes: readonly AuroraNote[] = []) =>
-      narrate(eventWithNotes(notes, { type }), LOOKUPS)[0]?.source;
+      narrateEvent(eventWithNotes(notes, { type }), TEST_LOOKUPS)[0]?.source;
     for (const own of ['TICK', 'SUBMIT', 'QUERY', 'REPLY', 'DISK', 'DISK_READY', 'PURGE', 'PROBE'])
       expect([own, sourceOf(own)]).toEqual([own, UNPUBLISHED_SOURCE_LABEL]);
     expect(['READ_PAGE', 'GOSSIP', 'STREAM'].map((type) => sourceOf(type))).toEqual([
@@ -216,17 +229,21 @@ describe('narration', () => {
       "SIGMOD'17 §4.2.4",
     ]);
     const asked = ['workload', 'partition', 'loss-rate', 'duplicate-rate', 'drop-armed'] as const;
-    for (const type of asked) expect(sourceOf('', [ORDINARY[type]])).toBe(UNPUBLISHED_SOURCE_LABEL);
+    for (const type of asked)
+      expect(sourceOf('', [TYPICAL_NOTES[type]])).toBe(UNPUBLISHED_SOURCE_LABEL);
   });
 
   it('never repeats a popular mistake', () => {
-    const all = [...Object.values(ORDINARY), ...Object.values(EXTREME)];
-    const text = JSON.stringify([all.map((n) => narrate(eventWithNotes([n]), LOOKUPS)), RULES]);
+    const all = [...Object.values(TYPICAL_NOTES), ...Object.values(EXTREME_NOTES)];
+    const text = JSON.stringify([
+      all.map((n) => narrateEvent(eventWithNotes([n]), TEST_LOOKUPS)),
+      PUBLISHED_RULES,
+    ]);
     expect(text).not.toMatch(/no replication lag|broadcast|does not use WAL|all nodes/i);
   });
 
   it('tells the acknowledgement that completes the quorum from the others', () => {
-    const ack = ORDINARY.acked;
+    const ack = TYPICAL_NOTES.acked;
     const pgcl = { type: 'pgcl', group: 0, from: 1041, to: 1042 } as const;
     expect(sentences(eventWithNotes([{ ...ack, copies: 3 }]))).toEqual([
       'B2 acks LSN 1042: 3 of 6',
@@ -244,31 +261,34 @@ describe('narration', () => {
 
   it('does not call a record durable because another group moved', () => {
     const pgcl = { type: 'pgcl', group: 1, from: 1041, to: 1042 } as const;
-    expect(sentences(eventWithNotes([ORDINARY.acked, pgcl]))[0]).not.toMatch(
+    expect(sentences(eventWithNotes([TYPICAL_NOTES.acked, pgcl]))[0]).not.toMatch(
       /write quorum reached/,
     );
   });
 
   it('marks acknowledgements short of the quorum as minor beats', () => {
-    const [told] = narrate(eventWithNotes([{ ...ORDINARY.acked, copies: 2 }]), LOOKUPS);
+    const [told] = narrateEvent(
+      eventWithNotes([{ ...TYPICAL_NOTES.acked, copies: 2 }]),
+      TEST_LOOKUPS,
+    );
     expect(told).toMatchObject({ beat: 'ack', level: 'beat', minor: true });
   });
 
   it('says where records went, and which records a lost message carried', () => {
     const lost = eventWithNotes([], {
       type: 'WRITE',
-      message: { type: 'WRITE', records: [record(1040), record(1042)] } as never,
+      message: { type: 'WRITE', records: [sampleLogRecord(1040), sampleLogRecord(1042)] } as never,
       from: 'W',
       to: '0/c',
       lost: 'lost on the network',
     });
-    const [told] = narrate(lost, LOOKUPS);
+    const [told] = narrateEvent(lost, TEST_LOOKUPS);
     expect(told).toMatchObject({
       sentence: 'Network drops the redo batch (LSNs 1040–1042) from Writer to B2',
       beat: 'lost',
       refs: { hosts: ['B2'], segments: ['0/c'], instances: ['W'], groups: [0] },
     });
-    expect(beatOf(lost)).toBe('lost');
+    expect(keyEventKindOf(lost)).toBe('lost');
   });
 
   it('tells of a message that nobody would take', () => {
@@ -280,13 +300,15 @@ describe('narration', () => {
   });
 
   it('has a line for every event, if only for those who want everything', () => {
-    expect(narrate(eventWithNotes([]), LOOKUPS)).toMatchObject([{ level: 'trace', beat: null }]);
+    expect(narrateEvent(eventWithNotes([]), TEST_LOOKUPS)).toMatchObject([
+      { level: 'trace', beat: null },
+    ]);
     const timer = eventWithNotes([], { type: 'GOSSIP_NOW', timer: 'gossip', to: '0/c' });
     expect(sentences(timer)).toEqual(['Timer fires on B2: gossip now']);
   });
 
   it('names what each account is about, without repeating itself', () => {
-    const [told] = narrate(eventWithNotes([ORDINARY['gossip-filled']]), LOOKUPS);
+    const [told] = narrateEvent(eventWithNotes([TYPICAL_NOTES['gossip-filled']]), TEST_LOOKUPS);
     expect(told?.refs).toEqual({
       hosts: ['C1', 'B2'],
       segments: ['0/e', '0/c'],
@@ -301,31 +323,31 @@ describe('narration', () => {
 
 describe('beats', () => {
   it('are named by the furthest thing an event led to', () => {
-    const { acked, pgcl, vdl } = ORDINARY;
-    expect(beatOf(eventWithNotes([acked]))).toBe('ack');
-    expect(beatOf(eventWithNotes([acked, pgcl, vdl]))).toBe('volume-durable');
-    expect(beatOf(eventWithNotes([acked, pgcl, vdl, ORDINARY['commit-returned']]))).toBe(
-      'commit-returned',
-    );
-    expect(beatOf(eventWithNotes([ORDINARY['gossip-asked']]))).toBeNull();
+    const { acked, pgcl, vdl } = TYPICAL_NOTES;
+    expect(keyEventKindOf(eventWithNotes([acked]))).toBe('ack');
+    expect(keyEventKindOf(eventWithNotes([acked, pgcl, vdl]))).toBe('volume-durable');
+    expect(
+      keyEventKindOf(eventWithNotes([acked, pgcl, vdl, TYPICAL_NOTES['commit-returned']])),
+    ).toBe('commit-returned');
+    expect(keyEventKindOf(eventWithNotes([TYPICAL_NOTES['gossip-asked']]))).toBeNull();
   });
 
   it('count as a commit only when a client is answered', () => {
-    expect(isCommit(eventWithNotes([ORDINARY['commit-queued']]))).toBe(false);
-    expect(isCommit(eventWithNotes([ORDINARY['commit-returned']]))).toBe(true);
+    expect(isCommitEvent(eventWithNotes([TYPICAL_NOTES['commit-queued']]))).toBe(false);
+    expect(isCommitEvent(eventWithNotes([TYPICAL_NOTES['commit-returned']]))).toBe(true);
   });
 });
 
 describe('rules', () => {
   it('cite only what the list of sources has', () => {
-    const cited = Object.values(RULES).map(({ source }) => source);
+    const cited = Object.values(PUBLISHED_RULES).map(({ source }) => source);
     expect(cited.filter((source) => !sourcesListed().includes(source))).toEqual([]);
   });
 });
 
 describe('words', () => {
   it('give a span in the unit a person would choose', () => {
-    expect([120, 999, 3_400, 999_999, 1_284_000].map(span)).toEqual([
+    expect([120, 999, 3_400, 999_999, 1_284_000].map(formatDuration)).toEqual([
       '120 µs',
       '999 µs',
       '3.4 ms',
@@ -334,7 +356,7 @@ describe('words', () => {
     ]);
   });
   it('give a rate as a percentage', () => {
-    expect([0, 1, 100, 20_000, 1_000_000].map(percent)).toEqual([
+    expect([0, 1, 100, 20_000, 1_000_000].map(formatPpmAsPercent)).toEqual([
       '0%',
       '0.0001%',
       '0.01%',

@@ -1,61 +1,71 @@
 import type { AuroraEvent } from '../aurora-happening.ts';
 import type { AuroraNote, NoteType } from '../notes/notes.ts';
-import { beatOfNote, levelOfNote } from './beats.ts';
-import { FAULTS } from './faults.ts';
-import { FORWARDING } from './forwarding.ts';
-import { GROWTH } from './growth.ts';
-import { MEMBERSHIP } from './membership.ts';
+import { keyEventKindOfNote, narrationLevelOfNote } from './beats.ts';
+import { FAULT_NARRATORS } from './faults.ts';
+import { FORWARDING_NARRATORS } from './forwarding.ts';
+import { GROWTH_NARRATORS } from './growth.ts';
+import { MEMBERSHIP_NARRATORS } from './membership.ts';
 import { narrateMessage } from './messages.ts';
-import { nameIn } from './name-in.ts';
-import { PAGES } from './pages.ts';
-import { RECOVERY } from './recovery.ts';
-import { completeRefs } from './refs.ts';
-import { REPLICAS } from './replicas.ts';
-import { SQL } from './sql.ts';
-import { STORAGE } from './storage.ts';
-import type { Lookups, NarrationLine, NoteDescription, NoteMap, Setting, Tellers } from './told.ts';
-import { UPKEEP } from './upkeep.ts';
-import { WRITE_PATH } from './write-path.ts';
+import { actorDisplayName } from './name-in.ts';
+import { PAGE_NARRATORS } from './pages.ts';
+import { RECOVERY_NARRATORS } from './recovery.ts';
+import { expandNarrationRefs } from './refs.ts';
+import { REPLICA_NARRATORS } from './replicas.ts';
+import { SQL_NARRATORS } from './sql.ts';
+import { STORAGE_NARRATORS } from './storage.ts';
+import type {
+  NarrationContext,
+  NarrationLine,
+  NarrationLookups,
+  NoteDescription,
+  NoteMap,
+  NoteNarrators,
+} from './told.ts';
+import { MAINTENANCE_NARRATORS } from './upkeep.ts';
+import { WRITE_PATH_NARRATORS } from './write-path.ts';
 
 /** One teller for every type of note: leaving one out does not compile. */
-const TELLERS: Tellers<NoteType> = {
-  ...SQL,
-  ...WRITE_PATH,
-  ...STORAGE,
-  ...PAGES,
-  ...REPLICAS,
-  ...FORWARDING,
-  ...FAULTS,
-  ...RECOVERY,
-  ...UPKEEP,
-  ...GROWTH,
-  ...MEMBERSHIP,
+const NARRATORS: NoteNarrators<NoteType> = {
+  ...SQL_NARRATORS,
+  ...WRITE_PATH_NARRATORS,
+  ...STORAGE_NARRATORS,
+  ...PAGE_NARRATORS,
+  ...REPLICA_NARRATORS,
+  ...FORWARDING_NARRATORS,
+  ...FAULT_NARRATORS,
+  ...RECOVERY_NARRATORS,
+  ...MAINTENANCE_NARRATORS,
+  ...GROWTH_NARRATORS,
+  ...MEMBERSHIP_NARRATORS,
 };
 
 const describeNote = <T extends NoteType>(
   type: T,
   note: NoteMap[T],
-  setting: Setting,
-): NoteDescription => TELLERS[type](note, setting);
+  context: NarrationContext,
+): NoteDescription => NARRATORS[type](note, context);
 
 /**
  * The story of one event, in order: what became of the message if that needs saying, then each fact
  * that the rules reported. Never empty: an event with nothing to report is told at level 'trace'.
  */
-export function narrate(event: AuroraEvent, lookups: Lookups): readonly NarrationLine[] {
+export function narrateEvent(
+  event: AuroraEvent,
+  lookups: NarrationLookups,
+): readonly NarrationLine[] {
   const message = narrateMessage(event, lookups);
   const { notes } = event;
-  const setting: Setting = {
+  const context: NarrationContext = {
     ...lookups,
     notes,
-    at: event.envelope.to,
-    nameOf: (actor) => nameIn(actor, lookups.writer),
+    reporter: event.envelope.to,
+    nameOf: (actor) => actorDisplayName(actor, lookups.writer),
   };
-  const facts = notes.map((note) => narrateNote(note, setting));
-  return message === null ? facts : [message, ...facts];
+  const noteLines = notes.map((note) => narrateNote(note, context));
+  return message === null ? noteLines : [message, ...noteLines];
 }
 
-function narrateNote(note: AuroraNote, setting: Setting): NarrationLine {
+function narrateNote(note: AuroraNote, context: NarrationContext): NarrationLine {
   const {
     rule,
     refs,
@@ -63,16 +73,16 @@ function narrateNote(note: AuroraNote, setting: Setting): NarrationLine {
     glyph,
     sentence,
     why,
-  } = describeNote(note.type, note, setting);
+  } = describeNote(note.type, note, context);
   return {
-    beat: beatOfNote(note.type),
-    level: levelOfNote(note.type),
+    beat: keyEventKindOfNote(note.type),
+    level: narrationLevelOfNote(note.type),
     minor,
     glyph,
     sentence,
     why,
     rule: rule.text,
     source: rule.source,
-    refs: completeRefs(refs, setting),
+    refs: expandNarrationRefs(refs, context),
   };
 }

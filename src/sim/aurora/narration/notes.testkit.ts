@@ -3,10 +3,10 @@ import type { Envelope } from '../../engine/happening.ts';
 import type { AuroraEnvelope, AuroraEvent } from '../aurora-happening.ts';
 import type { AuroraNote, NoteOf, NoteType } from '../notes/notes.ts';
 import type { LogRecord } from '../volume/record.ts';
-import type { Lookups } from './told.ts';
+import type { NarrationLookups } from './told.ts';
 
 /** Where things are in the tests: slots a…f of every group on A1 A2 B2 B1 C1 C2, 16 pages a group. */
-export const LOOKUPS: Lookups = {
+export const TEST_LOOKUPS: NarrationLookups = {
   hostOf: (segment) =>
     ({ a: 'A1', b: 'A2', c: 'B2', d: 'B1', e: 'C1', f: 'C2' })[segment.slice(-1)] ?? '?',
   groupOf: (page) => Math.floor(page / 16),
@@ -14,10 +14,10 @@ export const LOOKUPS: Lookups = {
 };
 
 /** A record that changes page 7 of group 0, unless told otherwise. */
-export const record = (lsn: number, page = 7): LogRecord => ({
+export const sampleLogRecord = (lsn: number, page = 7): LogRecord => ({
   lsn,
   page,
-  group: LOOKUPS.groupOf(page),
+  group: TEST_LOOKUPS.groupOf(page),
   mtr: 1,
   cpl: true,
   prevVolumeLsn: lsn - 1,
@@ -55,13 +55,13 @@ export const eventWithNotes = (
   sent: [],
 });
 
-type Notes = { readonly [T in NoteType]: NoteOf<T> };
+type NotesByType = { readonly [T in NoteType]: NoteOf<T> };
 
 const note = <T extends NoteType>(type: T, fields: Omit<NoteOf<T>, 'type'>): NoteOf<T> =>
   ({ type, ...fields }) as NoteOf<T>;
 
 /** How large the numbers of a sample are. */
-interface Size {
+interface SampleValues {
   readonly lsn: number;
   readonly page: number;
   readonly group: number;
@@ -71,16 +71,19 @@ interface Size {
   readonly text: string;
 }
 
-function sample(size: Size): Notes {
-  const { lsn, page, group, txn, count, us, text } = size;
+function sampleNotes(values: SampleValues): NotesByType {
+  const { lsn, page, group, txn, count, us, text } = values;
   const segment = `${group}/c` as const;
   const peer = `${group}/e` as const;
-  const on = { segment, host: 'B2' };
-  const run = { first: lsn - count, last: lsn, count: count + 1 };
-  const records = [record(lsn - count, page), record(lsn, page + (count > 5 ? 99 : 0))];
+  const location = { segment, host: 'B2' };
+  const range = { first: lsn - count, last: lsn, count: count + 1 };
+  const records = [
+    sampleLogRecord(lsn - count, page),
+    sampleLogRecord(lsn, page + (count > 5 ? 99 : 0)),
+  ];
   const scl = { sclFrom: lsn - count - 1, sclTo: lsn };
   const moved = { from: lsn - 1, to: lsn };
-  const through = { replica: 'R1', session: 101 };
+  const forwarding = { replica: 'R1', session: 101 };
   const read = { segment, instance: 'R1', page };
   return {
     statement: note('statement', { instance: 'W', session: 3, text }),
@@ -93,8 +96,8 @@ function sample(size: Size): Notes {
     'mtr-closed': note('mtr-closed', { mtr: 1, txn, session: 3, records }),
     'allocation-stalled': note('allocation-stalled', { session: 3, wanted: lsn, limit: lsn - 1 }),
     'allocation-resumed': note('allocation-resumed', { limit: lsn }),
-    'batch-sent': note('batch-sent', { group, batch: 1, ...run, bytes: count * 100 }),
-    acked: note('acked', { ...on, lsn, scl: lsn, copies: 4, members: 6, needed: 4 }),
+    'batch-sent': note('batch-sent', { group, batch: 1, ...range, bytes: count * 100 }),
+    acked: note('acked', { ...location, lsn, scl: lsn, copies: 4, members: 6, needed: 4 }),
     pgcl: note('pgcl', { group, ...moved }),
     vcl: note('vcl', moved),
     vdl: note('vdl', moved),
@@ -109,8 +112,8 @@ function sample(size: Size): Notes {
     }),
     purged: note('purged', { group, page, records: count }),
     'pages-freed': note('pages-freed', { pages: [page] }),
-    received: note('received', { segment, ...run }),
-    persisted: note('persisted', { ...on, ...run, ...scl, diskUs: us }),
+    received: note('received', { segment, ...range }),
+    persisted: note('persisted', { ...location, ...range, ...scl, diskUs: us }),
     'gap-found': note('gap-found', { segment: peer, after: lsn - 3, before: lsn }),
     'gossip-asked': note('gossip-asked', { segment: peer, peer: segment, scl: lsn }),
     'gossip-filled': note('gossip-filled', {
@@ -168,12 +171,12 @@ function sample(size: Size): Notes {
     }),
     'cache-kept': note('cache-kept', { replica: 'R1', pages: 12, dropped: 2 }),
     'stream-resumed': note('stream-resumed', { replica: 'R1', parts: 3, records: 12 }),
-    forwarded: note('forwarded', { ...through, writer: 'W' }),
-    'forward-answered': note('forward-answered', { ...through, waitedUs: us }),
-    'forward-cancelled': note('forward-cancelled', { ...through, cause: 'idle' }),
-    'read-held': note('read-held', { ...through, vdl: lsn - 1, needs: lsn }),
+    forwarded: note('forwarded', { ...forwarding, writer: 'W' }),
+    'forward-answered': note('forward-answered', { ...forwarding, waitedUs: us }),
+    'forward-cancelled': note('forward-cancelled', { ...forwarding, cause: 'idle' }),
+    'read-held': note('read-held', { ...forwarding, vdl: lsn - 1, needs: lsn }),
     'read-admitted': note('read-admitted', {
-      ...through,
+      ...forwarding,
       level: 'session',
       vdl: lsn,
       written: lsn,
@@ -182,14 +185,14 @@ function sample(size: Size): Notes {
     'fallen-behind': note('fallen-behind', { replica: 'R1', lagUs: us, limitUs: us }),
     'commit-noticed': note('commit-noticed', { replica: 'R1', txn: 7, lsn: moved.to }),
     'read-view': note('read-view', { replica: 'R1', ...moved, lagUs: us }),
-    ...faults(size),
-    ...recoveries(size),
-    ...upkeep(size),
-    ...membership(size),
+    ...sampleFaultNotes(values),
+    ...sampleRecoveryNotes(values),
+    ...sampleMaintenanceNotes(values),
+    ...sampleMembershipNotes(values),
   };
 }
 
-const recoveries = ({ lsn, group, count, us }: Size) => {
+const sampleRecoveryNotes = ({ lsn, group, count, us }: SampleValues) => {
   const segment = `${group}/c` as const;
   const epoch = count;
   const instance = 'R1';
@@ -248,7 +251,7 @@ const recoveries = ({ lsn, group, count, us }: Size) => {
   };
 };
 
-const faults = ({ count }: Size) => ({
+const sampleFaultNotes = ({ count }: SampleValues) => ({
   node: note('node', { host: 'B2', state: 'down' }),
   instance: note('instance', { instance: 'R1', state: 'down' }),
   zone: note('zone', { az: 'C', state: 'down' }),
@@ -268,7 +271,7 @@ const faults = ({ count }: Size) => ({
   workload: note('workload', { on: true, perSecond: count * 1_000 }),
 });
 
-const membership = ({ lsn, group, count, us }: Size) => {
+const sampleMembershipNotes = ({ lsn, group, count, us }: SampleValues) => {
   const segment = `${group}/g@C4` as const;
   const instead = `${group}/f` as const;
   const write = '4/6 of abcdef AND 4/6 of abcdeg';
@@ -297,7 +300,7 @@ const membership = ({ lsn, group, count, us }: Size) => {
   };
 };
 
-const upkeep = ({ lsn, page, group, count, us }: Size) => {
+const sampleMaintenanceNotes = ({ lsn, page, group, count, us }: SampleValues) => {
   const segment = `${group}/c` as const;
   const block = { segment, page, lsn };
   const point = { volume: 'restored', lsn, atUs: us, wantedUs: 2 * us };
@@ -334,7 +337,7 @@ const upkeep = ({ lsn, page, group, count, us }: Size) => {
 };
 
 /** One note of every type, with the numbers of an ordinary run. */
-export const ORDINARY = sample({
+export const TYPICAL_NOTES = sampleNotes({
   lsn: 1042,
   page: 7,
   group: 0,
@@ -345,7 +348,7 @@ export const ORDINARY = sample({
 });
 
 /** The same with numbers larger than any run should reach, and text without end. */
-export const EXTREME = sample({
+export const EXTREME_NOTES = sampleNotes({
   lsn: 999_999_999_999,
   page: 1_258_368,
   group: 78_647,

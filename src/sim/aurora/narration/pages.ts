@@ -1,59 +1,72 @@
 import { formatCount } from '../../../text/format.ts';
 import type { NoteOf } from '../notes/notes.ts';
-import type { PageNote } from '../notes/notes-pages.ts';
-import { type PublishedRule, RULES } from './rules.ts';
-import { type NoteDescription, only, type Setting, type Tellers } from './told.ts';
-import { pg, span, withText } from './words.ts';
+import type { PageReadNote } from '../notes/notes-pages.ts';
+import { PUBLISHED_RULES, type PublishedRule } from './rules.ts';
+import {
+  type NarrationContext,
+  type NoteDescription,
+  type NoteNarrators,
+  singleLsnRange,
+} from './told.ts';
+import { appendTruncated, formatDuration, groupLabel } from './words.ts';
 
 /** A page on its way back from storage. */
-export const PAGES: Tellers<PageNote['type']> = {
-  'page-requested': requested,
-  'page-base': base,
+export const PAGE_NARRATORS: NoteNarrators<PageReadNote['type']> = {
+  'page-requested': describePageRequest,
+  'page-base': describeBasePage,
   'record-applied': ({ segment, page, lsn, what, left }, { hostOf }) => ({
     glyph: 'page',
-    sentence: withText(`${hostOf(segment)} applies LSN ${lsn} to page ${page}: `, what),
+    sentence: appendTruncated(`${hostOf(segment)} applies LSN ${lsn} to page ${page}: `, what),
     why:
       left === 0
         ? 'That was the last redo record that the page needed.'
         : `The page needs ${formatCount(left, 'more redo record')}.`,
-    rule: RULES.buildOnDemand,
-    refs: { segments: [segment], pages: [page], lsns: [only(lsn)] },
+    rule: PUBLISHED_RULES.buildOnDemand,
+    refs: { segments: [segment], pages: [page], lsns: [singleLsnRange(lsn)] },
   }),
   'page-answered': ({ segment, instance, page, lsn, readPoint, applied }, { hostOf, nameOf }) => ({
     glyph: 'page',
     sentence: `${hostOf(segment)} sends page ${page} (LSN ${lsn}) to ${nameOf(instance)}`,
     why: `As of read point ${readPoint}, the page last changed at LSN ${lsn}.${applied === 0 ? '' : ` The node applied ${formatCount(applied, 'redo record')} to reconstruct it.`}`,
-    rule: RULES.readPoint,
-    refs: { segments: [segment], pages: [page], lsns: [only(lsn)], instances: [instance] },
+    rule: PUBLISHED_RULES.readPoint,
+    refs: {
+      segments: [segment],
+      pages: [page],
+      lsns: [singleLsnRange(lsn)],
+      instances: [instance],
+    },
   }),
-  'page-refused': refused,
+  'page-refused': describePageRefusal,
   'page-admitted': ({ instance, page, lsn, waitedUs }, { nameOf }) => ({
     glyph: 'page',
-    sentence: `${nameOf(instance)} caches page ${page} (LSN ${lsn}) after waiting ${span(waitedUs)}`,
+    sentence: `${nameOf(instance)} caches page ${page} (LSN ${lsn}) after waiting ${formatDuration(waitedUs)}`,
     why: 'A cache miss is one of the few times that a statement waits for storage.',
-    rule: RULES.cacheFirst,
-    refs: { pages: [page], lsns: [only(lsn)], instances: [instance] },
+    rule: PUBLISHED_RULES.cacheFirst,
+    refs: { pages: [page], lsns: [singleLsnRange(lsn)], instances: [instance] },
   }),
   evicted: ({ instance, page, lsn, vdl }, { nameOf }) => ({
     glyph: 'collect',
     sentence: `${nameOf(instance)} evicts page ${page} from its cache: LSN ${lsn} is durable`,
     why: `The page LSN, ${lsn}, is at or below the VDL, ${vdl}, so storage can reconstruct the page.`,
-    rule: RULES.evict,
-    refs: { pages: [page], lsns: [only(lsn)], instances: [instance] },
+    rule: PUBLISHED_RULES.evict,
+    refs: { pages: [page], lsns: [singleLsnRange(lsn)], instances: [instance] },
   }),
 };
 
-function requested(note: NoteOf<'page-requested'>, setting: Setting): NoteDescription {
+function describePageRequest(
+  note: NoteOf<'page-requested'>,
+  context: NarrationContext,
+): NoteDescription {
   const { instance, page, group, readPoint, segment, hedged } = note;
-  const { hostOf, nameOf, writer } = setting;
-  const who = nameOf(instance);
+  const { hostOf, nameOf, writer } = context;
+  const instanceName = nameOf(instance);
   const host = hostOf(segment);
   return {
     glyph: 'page-request',
     sentence: hedged
-      ? `${who} also requests page ${page} from ${host}: the first reply wins`
-      : `${who} requests page ${page} from ${host}, as of LSN ${readPoint}`,
-    ...explainSegmentChoice(note, `${host}’s segment of ${pg(group)}`, writer),
+      ? `${instanceName} also requests page ${page} from ${host}: the first reply wins`
+      : `${instanceName} requests page ${page} from ${host}, as of LSN ${readPoint}`,
+    ...explainSegmentChoice(note, `${host}’s segment of ${groupLabel(group)}`, writer),
     refs: { segments: [segment], groups: [group], pages: [page], instances: [instance] },
   };
 }
@@ -65,17 +78,23 @@ function explainSegmentChoice(
   writer: string,
 ): Pick<NoteDescription, 'why' | 'rule'> {
   if (hedged) {
-    return { why: 'The first segment is taking longer than expected to reply.', rule: RULES.hedge };
+    return {
+      why: 'The first segment is taking longer than expected to reply.',
+      rule: PUBLISHED_RULES.hedge,
+    };
   }
   if (instance !== writer) {
     const why = `A replica receives no acks, so it does not know which segments are complete. It tries ${segmentLabel}, which refuses if its SCL is below ${readPoint}.`;
-    return { why, rule: RULES.acceptRead };
+    return { why, rule: PUBLISHED_RULES.acceptRead };
   }
   const why = `The writer knows from acks that ${segmentLabel} is complete up to the read point, LSN ${readPoint}.`;
-  return { why, rule: RULES.oneSegment };
+  return { why, rule: PUBLISHED_RULES.oneSegment };
 }
 
-function base(note: NoteOf<'page-base'>, { hostOf }: Setting): NoteDescription {
+function describeBasePage(
+  note: NoteOf<'page-base'>,
+  { hostOf }: NarrationContext,
+): NoteDescription {
   const { segment, instance, page, lsn, readPoint, records } = note;
   const host = hostOf(segment);
   const last = records[records.length - 1];
@@ -89,64 +108,67 @@ function base(note: NoteOf<'page-base'>, { hostOf }: Setting): NoteDescription {
       last === undefined
         ? `No redo record changed the page between LSN ${lsn} and the read point, ${readPoint}.`
         : `The stored version is at LSN ${lsn}. For read point ${readPoint}, the node applies redo up to LSN ${last}.`,
-    rule: RULES.buildOnDemand,
+    rule: PUBLISHED_RULES.buildOnDemand,
     refs: {
       segments: [segment],
       pages: [page],
-      lsns: [lsn, ...records].map(only),
+      lsns: [lsn, ...records].map(singleLsnRange),
       instances: [instance],
     },
   };
 }
 
-const REFUSALS: Readonly<
+const REFUSAL_TEXT: Readonly<
   Record<NoteOf<'page-refused'>['reason'], readonly [string, string, PublishedRule]>
 > = {
   behind: [
     'its SCL is below the read point',
     'The instance tries another segment, while this one catches up by gossip.',
-    RULES.acceptRead,
+    PUBLISHED_RULES.acceptRead,
   ],
   'below-floor': [
     'that version is no longer kept',
     'The read point is older than the garbage collection point of this segment.',
-    RULES.acceptRead,
+    PUBLISHED_RULES.acceptRead,
   ],
   corrupt: [
     'the stored page is corrupted',
     'A corrupted page is never returned. Another segment serves the read and repairs this copy.',
-    RULES.scrub,
+    PUBLISHED_RULES.scrub,
   ],
   hydrating: [
     'it has no pages yet',
     'It is a new segment that is still copying pages from a peer.',
-    RULES.hydration,
+    PUBLISHED_RULES.hydration,
   ],
   tail: [
     'it stores no pages',
     'A tail segment stores only redo records, so the instance asks a full segment instead.',
-    RULES.fullAndTail,
+    PUBLISHED_RULES.fullAndTail,
   ],
   'stale-volume-epoch': [
     'stale volume epoch',
     'The instance is following a writer that has been replaced. It must attach to the new writer.',
-    RULES.volumeEpoch,
+    PUBLISHED_RULES.volumeEpoch,
   ],
   'stale-membership-epoch': [
     'stale membership epoch',
     'The instance must first fetch the current membership of the protection group.',
-    RULES.membershipEpoch,
+    PUBLISHED_RULES.membershipEpoch,
   ],
   'stale-geometry-epoch': [
     'stale geometry epoch',
     'The instance must first fetch the volume’s current list of protection groups.',
-    RULES.geometry,
+    PUBLISHED_RULES.geometry,
   ],
 };
 
-function refused(note: NoteOf<'page-refused'>, { hostOf, nameOf }: Setting): NoteDescription {
+function describePageRefusal(
+  note: NoteOf<'page-refused'>,
+  { hostOf, nameOf }: NarrationContext,
+): NoteDescription {
   const { segment, instance, page, reason } = note;
-  const [phrase, why, rule] = REFUSALS[reason];
+  const [phrase, why, rule] = REFUSAL_TEXT[reason];
   return {
     glyph: 'fail',
     sentence: `${hostOf(segment)} rejects ${nameOf(instance)}’s read of page ${page}: ${phrase}`,

@@ -1,24 +1,27 @@
 import type { HostId } from '../volume/topology.ts';
-import type { Lookups, Refs } from './told.ts';
-import { groupOf } from './words.ts';
+import type { NarrationLookups, NarrationRefs } from './told.ts';
+import { groupOfSegment } from './words.ts';
 
 const unique = <T>(items: readonly T[]): readonly T[] => [...new Set(items)];
 
 /** Completes what a teller named: segments bring their hosts and groups, pages their groups. */
-export function completeRefs(named: Partial<Refs>, lookups: Lookups): Refs {
-  const segments = unique(named.segments ?? []);
-  const pages = unique(named.pages ?? []);
+export function expandNarrationRefs(
+  partial: Partial<NarrationRefs>,
+  lookups: NarrationLookups,
+): NarrationRefs {
+  const segments = unique(partial.segments ?? []);
+  const pages = unique(partial.pages ?? []);
   return {
     segments,
     pages,
-    hosts: unique<HostId>([...(named.hosts ?? []), ...segments.map(lookups.hostOf)]),
+    hosts: unique<HostId>([...(partial.hosts ?? []), ...segments.map(lookups.hostOf)]),
     groups: unique([
-      ...(named.groups ?? []),
-      ...segments.map(groupOf),
+      ...(partial.groups ?? []),
+      ...segments.map(groupOfSegment),
       ...pages.map(lookups.groupOf),
     ]),
-    lsns: named.lsns ?? [],
-    txns: unique(named.txns ?? []),
-    instances: unique(named.instances ?? []),
+    lsns: partial.lsns ?? [],
+    txns: unique(partial.txns ?? []),
+    instances: unique(partial.instances ?? []),
   };
 }

@@ -1,14 +1,19 @@
 import { formatCount } from '../../../text/format.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import type { ReplicaNote } from '../notes/notes-replicas.ts';
-import { RULES } from './rules.ts';
-import { sessionName, txnName } from './sql.ts';
-import { type NoteDescription, only, type Setting, type Tellers } from './told.ts';
-import { lsnRange, span } from './words.ts';
+import { PUBLISHED_RULES } from './rules.ts';
+import { sessionDisplayName, txnDisplayName } from './sql.ts';
+import {
+  type NarrationContext,
+  type NoteDescription,
+  type NoteNarrators,
+  singleLsnRange,
+} from './told.ts';
+import { formatDuration, formatLsnRange } from './words.ts';
 
 /** The log stream from the writer to its replicas. */
-export const REPLICAS: Tellers<ReplicaNote['type']> = {
-  'stream-sent': streamSent,
+export const REPLICA_NARRATORS: NoteNarrators<ReplicaNote['type']> = {
+  'stream-sent': describeStreamSent,
   'stream-received': ({ replica, records, last, vdl }, { nameOf }) => ({
     glyph: 'stream',
     sentence:
@@ -16,28 +21,28 @@ export const REPLICAS: Tellers<ReplicaNote['type']> = {
         ? `${nameOf(replica)} learns that the VDL is now ${vdl}`
         : `${nameOf(replica)} receives ${formatCount(records, 'redo record')}, up to LSN ${last}`,
     why: `Its queries see only changes up to the last VDL that it received, ${vdl}.`,
-    rule: last === null ? RULES.controlRecords : RULES.streamToReplicas,
-    refs: { instances: [replica], lsns: last === null ? [] : [only(last)] },
+    rule: last === null ? PUBLISHED_RULES.controlRecords : PUBLISHED_RULES.streamToReplicas,
+    refs: { instances: [replica], lsns: last === null ? [] : [singleLsnRange(last)] },
   }),
   'replica-applied': ({ replica, lsn, page }, { nameOf }) => ({
     glyph: 'stream',
     sentence: `${nameOf(replica)} applies LSN ${lsn} to cached page ${page}`,
     why: `Page ${page} is in its buffer cache, and LSN ${lsn} is durable.`,
-    rule: RULES.replicaApplies,
-    refs: { instances: [replica], pages: [page], lsns: [only(lsn)] },
+    rule: PUBLISHED_RULES.replicaApplies,
+    refs: { instances: [replica], pages: [page], lsns: [singleLsnRange(lsn)] },
   }),
   'replica-skipped': ({ replica, lsn, page }, { nameOf }) => ({
     glyph: 'stream',
     sentence: `${nameOf(replica)} skips LSN ${lsn}: page ${page} is not in its cache`,
     why: 'Storage has the record too, and will apply it when the page is read.',
-    rule: RULES.replicaApplies,
-    refs: { instances: [replica], pages: [page], lsns: [only(lsn)] },
+    rule: PUBLISHED_RULES.replicaApplies,
+    refs: { instances: [replica], pages: [page], lsns: [singleLsnRange(lsn)] },
   }),
   'stream-resumed': ({ replica, parts, records }, { nameOf }) => ({
     glyph: 'heal',
     sentence: `${nameOf(replica)} catches up on ${formatCount(records, 'missed redo record')}`,
     why: `The writer resent ${formatCount(parts, 'lost message')} of the redo stream, so the replica keeps its buffer cache.`,
-    rule: RULES.streamResumes,
+    rule: PUBLISHED_RULES.streamResumes,
     refs: { instances: [replica] },
   }),
   'cache-kept': ({ replica, pages, dropped }, { nameOf }) => ({
@@ -47,52 +52,52 @@ export const REPLICAS: Tellers<ReplicaNote['type']> = {
       dropped === 0
         ? 'The writer sent the redo records that these pages had missed.'
         : `The writer sent the redo records that these pages had missed. The replica evicted ${formatCount(dropped, 'other page')}.`,
-    rule: RULES.readAvailability,
+    rule: PUBLISHED_RULES.readAvailability,
     refs: { instances: [replica] },
   }),
   'fallen-behind': ({ replica, lagUs, limitUs }, { nameOf }) => ({
     glyph: 'fail',
-    sentence: `${nameOf(replica)} restarts because it is ${span(lagUs)} behind the writer`,
-    why: `The writer keeps only ${span(limitUs)} of the redo stream. The replica will read changed pages from the volume.`,
-    rule: RULES.fallsBehind,
+    sentence: `${nameOf(replica)} restarts because it is ${formatDuration(lagUs)} behind the writer`,
+    why: `The writer keeps only ${formatDuration(limitUs)} of the redo stream. The replica will read changed pages from the volume.`,
+    rule: PUBLISHED_RULES.fallsBehind,
     refs: { instances: [replica] },
   }),
   'ddl-disconnect': ({ replica, session, ddl, table }, { nameOf }) => ({
     glyph: 'fail',
-    sentence: `${nameOf(replica)} applies ${ddl} ${table} and disconnects ${sessionName(session)}`,
+    sentence: `${nameOf(replica)} applies ${ddl} ${table} and disconnects ${sessionDisplayName(session)}`,
     why: 'The session was using the table. DDL on the writer does not wait for readers on a replica.',
-    rule: RULES.ddlInterruptsReplicas,
+    rule: PUBLISHED_RULES.ddlInterruptsReplicas,
     refs: { instances: [replica] },
   }),
   'commit-noticed': ({ replica, txn, lsn }, { nameOf }) => ({
     glyph: 'stream',
-    sentence: `${nameOf(replica)} learns that ${txnName(txn)} committed at LSN ${lsn}`,
+    sentence: `${nameOf(replica)} learns that ${txnDisplayName(txn)} committed at LSN ${lsn}`,
     why: `The VDL has reached its commit record, so read views at LSN ${lsn} or later see its changes.`,
-    rule: RULES.controlRecords,
-    refs: { instances: [replica], txns: [txn], lsns: [only(lsn)] },
+    rule: PUBLISHED_RULES.controlRecords,
+    refs: { instances: [replica], txns: [txn], lsns: [singleLsnRange(lsn)] },
   }),
   'read-view': ({ replica, from, to, lagUs }, { nameOf }) => ({
     glyph: 'stream',
-    sentence: `${nameOf(replica)} advances its read view to LSN ${to}, ${span(lagUs)} behind the writer`,
+    sentence: `${nameOf(replica)} advances its read view to LSN ${to}, ${formatDuration(lagUs)} behind the writer`,
     why: `It has processed every redo record up to LSN ${to} (previously ${from}). Replica lag is never zero.`,
-    rule: RULES.replicaReadView,
-    refs: { instances: [replica], lsns: [only(to)] },
+    rule: PUBLISHED_RULES.replicaReadView,
+    refs: { instances: [replica], lsns: [singleLsnRange(to)] },
   }),
 };
 
-function streamSent(
+function describeStreamSent(
   { replicas, records, first, last, vdl }: NoteOf<'stream-sent'>,
-  { at, nameOf }: Setting,
+  { reporter, nameOf }: NarrationContext,
 ): NoteDescription {
   const lsns = first === null || last === null ? [] : [{ first, last }];
-  const whom = formatCount(replicas, 'replica');
+  const replicaCount = formatCount(replicas, 'replica');
   return {
     glyph: 'stream',
     sentence: lsns[0]
-      ? `${nameOf(at)} streams ${lsnRange(lsns[0].first, lsns[0].last)} to ${whom}`
-      : `${nameOf(at)} sends the new VDL, ${vdl}, to ${whom}`,
+      ? `${nameOf(reporter)} streams ${formatLsnRange(lsns[0].first, lsns[0].last)} to ${replicaCount}`
+      : `${nameOf(reporter)} sends the new VDL, ${vdl}, to ${replicaCount}`,
     why: `The message carries ${formatCount(records, 'redo record')} and the VDL, ${vdl}. Commits never wait for a replica.`,
-    rule: lsns.length === 0 ? RULES.controlRecords : RULES.streamToReplicas,
-    refs: { instances: [at], lsns },
+    rule: lsns.length === 0 ? PUBLISHED_RULES.controlRecords : PUBLISHED_RULES.streamToReplicas,
+    refs: { instances: [reporter], lsns },
   };
 }

@@ -8,12 +8,12 @@ export interface PublishedRule {
 export const UNPUBLISHED_SOURCE_LABEL = 'Our choice';
 
 /** A page of the service's documentation, by its name in docs/sources.md. */
-const documented = (page: string): string => `AWS documentation: ${page}`;
+const awsDocsSource = (page: string): string => `AWS documentation: ${page}`;
 
 const rule = (source: string, text: string): PublishedRule => ({ source, text });
 
 /** Every rule that narration leans on, told once. */
-export const RULES = {
+export const PUBLISHED_RULES = {
   engineDecides: rule(
     "SIGMOD'18 §2.3",
     'The database instance handles locks, constraints and deadlocks. Storage takes no part in this, and accepts every valid write.',
@@ -27,11 +27,11 @@ export const RULES = {
     'An instance runs statements against its own buffer cache, and reads from storage only on a cache miss.',
   ),
   forwarding: rule(
-    documented('Write forwarding'),
+    awsDocsSource('Write forwarding'),
     'A replica forwards row changes to the writer, which cancels a forwarded transaction that is idle for a minute.',
   ),
   readConsistency: rule(
-    documented('Write forwarding'),
+    awsDocsSource('Write forwarding'),
     'A read waits for nothing (eventual), for its own session’s writes (session), or for all earlier commits (global).',
   ),
   miniTransaction: rule(
@@ -87,19 +87,19 @@ export const RULES = {
     'The writer buffers the redo stream until every replica has received it, so a replica can resume after a short interruption.',
   ),
   fallsBehind: rule(
-    documented('Zero-downtime restart'),
+    awsDocsSource('Zero-downtime restart'),
     'A replica that falls too far behind the writer is restarted. No data is copied to it.',
   ),
   ddlInterruptsReplicas: rule(
-    documented('Replication'),
+    awsDocsSource('Replication'),
     'DDL on the writer interrupts any client connection that is using the table on a replica.',
   ),
   survivableCache: rule(
-    documented('Survivable page cache'),
+    awsDocsSource('Survivable page cache'),
     'The buffer cache runs in a process separate from the database engine, so it survives a restart of the engine.',
   ),
   readAvailability: rule(
-    documented('Read availability'),
+    awsDocsSource('Read availability'),
     'Replicas stay up while the writer restarts.',
   ),
   controlRecords: rule(
@@ -171,7 +171,7 @@ export const RULES = {
     'A node that falls too far behind on background work throttles writes. The 4-of-6 quorum hides the delay, as with any slow node.',
   ),
   restore: rule(
-    documented('Backup'),
+    awsDocsSource('Backup'),
     'A restore creates a new cluster from the continuous backup. The original cluster is not affected.',
   ),
   purge: rule(
@@ -259,7 +259,7 @@ export const RULES = {
     'A promoted replica loses no acknowledged commit, because it shares the writer’s volume.',
   ),
   endpoint: rule(
-    documented('High availability'),
+    awsDocsSource('High availability'),
     'After a failover, the cluster endpoint points to the new writer, and clients must reconnect.',
   ),
   suspicion: rule(

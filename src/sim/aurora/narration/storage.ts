@@ -1,11 +1,16 @@
 import { formatCount } from '../../../text/format.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import type { StorageNote } from '../notes/notes-storage.ts';
-import { RULES } from './rules.ts';
-import { type NoteDescription, only, type Setting, type Tellers } from './told.ts';
-import { groupOf, lsnRange, pg, span } from './words.ts';
+import { PUBLISHED_RULES } from './rules.ts';
+import {
+  type NarrationContext,
+  type NoteDescription,
+  type NoteNarrators,
+  singleLsnRange,
+} from './told.ts';
+import { formatDuration, formatLsnRange, groupLabel, groupOfSegment } from './words.ts';
 
-export const SEGMENT_STATES: Readonly<Record<NoteOf<'segment-state'>['state'], string>> = {
+export const SEGMENT_STATE_LABELS: Readonly<Record<NoteOf<'segment-state'>['state'], string>> = {
   complete: 'up to date',
   'catching up': 'catching up',
   down: 'down',
@@ -15,47 +20,47 @@ export const SEGMENT_STATES: Readonly<Record<NoteOf<'segment-state'>['state'], s
 };
 
 /** What a storage node does with what it is sent. */
-export const STORAGE: Tellers<StorageNote['type']> = {
+export const STORAGE_NARRATORS: NoteNarrators<StorageNote['type']> = {
   received: ({ segment, first, last, count: records }, { hostOf }) => ({
     glyph: 'redo',
-    sentence: `${hostOf(segment)} queues ${lsnRange(first, last)} in memory`,
-    why: `Storage step 1 of 8: it has received ${formatCount(records, 'redo record')} for ${pg(groupOf(segment))}, but sends no ack yet.`,
-    rule: RULES.foreground,
+    sentence: `${hostOf(segment)} queues ${formatLsnRange(first, last)} in memory`,
+    why: `Storage step 1 of 8: it has received ${formatCount(records, 'redo record')} for ${groupLabel(groupOfSegment(segment))}, but sends no ack yet.`,
+    rule: PUBLISHED_RULES.foreground,
     refs: { segments: [segment], lsns: [{ first, last }] },
   }),
-  persisted,
+  persisted: describePersisted,
   'gap-found': ({ segment, after, before }, { hostOf }) => ({
     glyph: 'fail',
-    sentence: `${hostOf(segment)} finds a gap in ${pg(groupOf(segment))} between LSNs ${after} and ${before}`,
+    sentence: `${hostOf(segment)} finds a gap in ${groupLabel(groupOfSegment(segment))} between LSNs ${after} and ${before}`,
     why: `LSN ${before} links back to a record that this segment is missing, so its SCL stays at ${after}.`,
-    rule: RULES.gap,
+    rule: PUBLISHED_RULES.gap,
     refs: { segments: [segment], lsns: [{ first: after, last: before }] },
   }),
   'gossip-asked': ({ segment, peer, scl }, { hostOf }) => ({
     glyph: 'gossip',
-    sentence: `${hostOf(segment)} asks ${hostOf(peer)} for redo records of ${pg(groupOf(segment))} after LSN ${scl}`,
+    sentence: `${hostOf(segment)} asks ${hostOf(peer)} for redo records of ${groupLabel(groupOfSegment(segment))} after LSN ${scl}`,
     why: `Its SCL is ${scl}. That one number tells the peer which records it may be missing.`,
-    rule: RULES.gossipPeriod,
-    refs: { segments: [segment, peer], lsns: [only(scl)] },
+    rule: PUBLISHED_RULES.gossipPeriod,
+    refs: { segments: [segment, peer], lsns: [singleLsnRange(scl)] },
   }),
-  'gossip-filled': gossipFilled,
+  'gossip-filled': describeGossipFill,
   coalesced: ({ segment, page, to, from, records }, { hostOf }) => ({
     glyph: 'page',
     sentence: `${hostOf(segment)} coalesces ${formatCount(records, 'redo record')} into page ${page}, at LSN ${to}`,
     why: `It stores a newer version of the page than the one at LSN ${from}, so later reads apply fewer records.`,
-    rule: RULES.materialise,
-    refs: { segments: [segment], pages: [page], lsns: [only(to)] },
+    rule: PUBLISHED_RULES.materialise,
+    refs: { segments: [segment], pages: [page], lsns: [singleLsnRange(to)] },
   }),
   collected: ({ segment, floor, records }, { hostOf }) => ({
     glyph: 'collect',
-    sentence: `${hostOf(segment)} garbage-collects ${formatCount(records, 'record')} of ${pg(groupOf(segment))}, up to LSN ${floor}`,
+    sentence: `${hostOf(segment)} garbage-collects ${formatCount(records, 'record')} of ${groupLabel(groupOfSegment(segment))}, up to LSN ${floor}`,
     why: `These records are already applied to pages, and no instance can still read below LSN ${floor}.`,
-    rule: RULES.collect,
-    refs: { segments: [segment], lsns: [only(floor)] },
+    rule: PUBLISHED_RULES.collect,
+    refs: { segments: [segment], lsns: [singleLsnRange(floor)] },
   }),
   'segment-state': ({ segment, state }, { hostOf }) => ({
     glyph: state === 'complete' ? 'heal' : state === 'down' ? 'fail' : 'gossip',
-    sentence: `${hostOf(segment)}’s segment of ${pg(groupOf(segment))} is ${SEGMENT_STATES[state]}`,
+    sentence: `${hostOf(segment)}’s segment of ${groupLabel(groupOfSegment(segment))} is ${SEGMENT_STATE_LABELS[state]}`,
     why: {
       complete: 'It has no known gaps in its redo log.',
       'catching up': 'It is missing some redo records, and requests them from its peers.',
@@ -66,35 +71,38 @@ export const STORAGE: Tellers<StorageNote['type']> = {
         'Another segment has replaced it. Its data is kept until the membership change is recorded.',
       absent: 'That storage node no longer has any of its data.',
     }[state],
-    rule: state === 'down' ? RULES.nodeFails : RULES.segmentComplete,
+    rule: state === 'down' ? PUBLISHED_RULES.nodeFails : PUBLISHED_RULES.segmentComplete,
     refs: { segments: [segment] },
   }),
 };
 
-function persisted(note: NoteOf<'persisted'>): NoteDescription {
+function describePersisted(note: NoteOf<'persisted'>): NoteDescription {
   const { segment, host, first, last, sclFrom, sclTo, diskUs } = note;
   return {
     glyph: 'store',
-    sentence: `${host} writes ${lsnRange(first, last)} to disk (${span(diskUs)})`,
+    sentence: `${host} writes ${formatLsnRange(first, last)} to disk (${formatDuration(diskUs)})`,
     why:
       sclTo > sclFrom
-        ? `Storage step 2 of 8: the SCL of its segment of ${pg(groupOf(segment))} advances to ${sclTo}, and it sends the writer an ack.`
+        ? `Storage step 2 of 8: the SCL of its segment of ${groupLabel(groupOfSegment(segment))} advances to ${sclTo}, and it sends the writer an ack.`
         : `Storage step 2 of 8: it sends the writer an ack, but its SCL stays at ${sclTo}.`,
-    rule: RULES.foreground,
+    rule: PUBLISHED_RULES.foreground,
     refs: { segments: [segment], hosts: [host], lsns: [{ first, last }] },
   };
 }
 
-function gossipFilled(note: NoteOf<'gossip-filled'>, { hostOf }: Setting): NoteDescription {
+function describeGossipFill(
+  note: NoteOf<'gossip-filled'>,
+  { hostOf }: NarrationContext,
+): NoteDescription {
   const { segment, peer, first, last, count: records, sclFrom, sclTo, byBlocks } = note;
-  const what = byBlocks ? `pages as of LSN ${last}` : lsnRange(first, last);
+  const payload = byBlocks ? `pages as of LSN ${last}` : formatLsnRange(first, last);
   return {
     glyph: 'gossip',
-    sentence: `${hostOf(peer)} sends ${what} to ${hostOf(segment)} by gossip`,
+    sentence: `${hostOf(peer)} sends ${payload} to ${hostOf(segment)} by gossip`,
     why: byBlocks
       ? `${hostOf(peer)} has already garbage-collected those redo records, so it sends whole pages.`
-      : `With ${formatCount(records, 'redo record')} of ${pg(groupOf(segment))}, the SCL of ${hostOf(segment)} goes from ${sclFrom} to ${sclTo}.`,
-    rule: byBlocks ? RULES.copyBlocks : RULES.gossip,
+      : `With ${formatCount(records, 'redo record')} of ${groupLabel(groupOfSegment(segment))}, the SCL of ${hostOf(segment)} goes from ${sclFrom} to ${sclTo}.`,
+    rule: byBlocks ? PUBLISHED_RULES.copyBlocks : PUBLISHED_RULES.gossip,
     refs: { segments: [segment, peer], lsns: [{ first, last }] },
   };
 }

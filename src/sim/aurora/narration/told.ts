@@ -3,11 +3,11 @@ import type { ActorId } from '../../engine/effect.ts';
 import type { NoteOf, NoteType } from '../notes/notes.ts';
 import type { GroupId, LsnRange } from '../volume/record.ts';
 import type { HostId, SegmentId } from '../volume/topology.ts';
-import type { BeatKind, Level } from './beats.ts';
+import type { KeyEventKind, NarrationLevel } from './beats.ts';
 import type { PublishedRule } from './rules.ts';
 
 /** The pictures an account can carry: one small set, so that shape and word always agree. */
-export type Glyph =
+export type NarrationGlyph =
   | 'sql'
   | 'redo'
   | 'undo'
@@ -27,7 +27,7 @@ export type Glyph =
   | 'setting';
 
 /** What an account is about, for filters and links. A missing list is an empty one. */
-export interface Refs {
+export interface NarrationRefs {
   readonly hosts: readonly HostId[];
   readonly segments: readonly SegmentId[];
   readonly groups: readonly GroupId[];
@@ -40,11 +40,11 @@ export interface Refs {
 
 /** One line of the story: what happened, why, by which rule, and who says so. */
 export interface NarrationLine {
-  readonly beat: BeatKind | null;
-  readonly level: Level;
+  readonly beat: KeyEventKind | null;
+  readonly level: NarrationLevel;
   /** Of a kind that comes several times for one step forward: acknowledgements short of the quorum. */
   readonly minor: boolean;
-  readonly glyph: Glyph;
+  readonly glyph: NarrationGlyph;
   /** At most 90 characters, the actor first. */
   readonly sentence: string;
   /** Why it happened here, with this event's own numbers. */
@@ -53,11 +53,11 @@ export interface NarrationLine {
   readonly rule: string;
   /** Where the rule is published, as listed in docs/sources.md. */
   readonly source: string;
-  readonly refs: Refs;
+  readonly refs: NarrationRefs;
 }
 
 /** What a sentence needs to know beyond its own event. */
-export interface Lookups {
+export interface NarrationLookups {
   readonly hostOf: (segment: SegmentId) => HostId;
   readonly groupOf: (page: PageNo) => GroupId;
   /** Who the writer was as the event began. */
@@ -66,18 +66,18 @@ export interface Lookups {
 
 /** What a teller says of one note; the rest of `NarrationLine` follows from the note's type. */
 export interface NoteDescription {
-  readonly glyph: Glyph;
+  readonly glyph: NarrationGlyph;
   readonly sentence: string;
   readonly why: string;
   readonly rule: PublishedRule;
-  readonly refs: Partial<Refs>;
+  readonly refs: Partial<NarrationRefs>;
   readonly minor?: boolean;
 }
 
 /** The other notes of the same event, where it happened, and the lookups. */
-export interface Setting extends Lookups {
+export interface NarrationContext extends NarrationLookups {
   /** Who reports: the actor that the event came to. */
-  readonly at: ActorId;
+  readonly reporter: ActorId;
   /** An actor by its name on screen. */
   readonly nameOf: (actor: ActorId) => string;
   readonly notes: readonly { readonly type: string }[];
@@ -85,10 +85,10 @@ export interface Setting extends Lookups {
 
 type NoteMap = { readonly [T in NoteType]: NoteOf<T> };
 /** One teller for each of the given types of note: a missing one is a compile error. */
-export type Tellers<T extends NoteType> = {
-  readonly [K in T]: (note: NoteMap[K], setting: Setting) => NoteDescription;
+export type NoteNarrators<T extends NoteType> = {
+  readonly [K in T]: (note: NoteMap[K], context: NarrationContext) => NoteDescription;
 };
 export type { NoteMap };
 
 /** One LSN as a run of one. */
-export const only = (lsn: Lsn): LsnRange => ({ first: lsn, last: lsn });
+export const singleLsnRange = (lsn: Lsn): LsnRange => ({ first: lsn, last: lsn });

@@ -2,38 +2,39 @@ import { plural } from '../../../text/format.ts';
 import type { Lsn } from '../../database/ids.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { GroupId } from '../volume/record.ts';
-import { partsOf, type SegmentId } from '../volume/topology.ts';
+import { parseSegmentId, type SegmentId } from '../volume/topology.ts';
 
 /** Longest sentence the event list shows on one line. */
-export const LONGEST = 90;
+export const MAX_SENTENCE_LENGTH = 90;
 
-export const groupOf = (segment: SegmentId): GroupId => partsOf(segment).group;
+export const groupOfSegment = (segment: SegmentId): GroupId => parseSegmentId(segment).group;
 
-export const pg = (group: GroupId): string => `PG ${group}`;
+export const groupLabel = (group: GroupId): string => `PG ${group}`;
 
 /** A run of LSNs: "1042" or "1040–1042". */
-const range = (first: Lsn, last: Lsn): string => (first === last ? `${first}` : `${first}–${last}`);
+const formatRange = (first: Lsn, last: Lsn): string =>
+  first === last ? `${first}` : `${first}–${last}`;
 
 /** "LSN 1042" or "LSNs 1040–1042". */
-export const lsnRange = (first: Lsn, last: Lsn): string =>
-  `${plural(last - first + 1, 'LSN')} ${range(first, last)}`;
+export const formatLsnRange = (first: Lsn, last: Lsn): string =>
+  `${plural(last - first + 1, 'LSN')} ${formatRange(first, last)}`;
 
 /** A span of simulated time in the unit a person would choose: "120 µs", "3.4 ms", "1.28 s". */
-export function span(us: Micros): string {
+export function formatDuration(us: Micros): string {
   if (us < 1_000) return `${us} µs`;
   // What would round up to a thousand milliseconds is a second.
-  if (us < 999_950) return `${fixed(us, 1_000, 1)} ms`;
-  return `${fixed(us, 1_000_000, 2)} s`;
+  if (us < 999_950) return `${formatFixed(us, 1_000, 1)} ms`;
+  return `${formatFixed(us, 1_000_000, 2)} s`;
 }
 
 /** A rate in parts per million, as a percentage: 10,000 is "1%". */
-export const percent = (ppm: number): string => `${Number((ppm / 10_000).toFixed(4))}%`;
+export const formatPpmAsPercent = (ppm: number): string => `${Number((ppm / 10_000).toFixed(4))}%`;
 
-const fixed = (value: number, unit: number, digits: number): string =>
+const formatFixed = (value: number, unit: number, digits: number): string =>
   (value / unit).toFixed(digits);
 
 /** Free text cut to fit, since only what a person typed has no bound of its own. */
-export const clip = (text: string, maxLength: number): string => {
+export const truncateText = (text: string, maxLength: number): string => {
   const line = text.replace(/\s+/g, ' ').trim();
   return line.length <= maxLength
     ? line
@@ -41,5 +42,5 @@ export const clip = (text: string, maxLength: number): string => {
 };
 
 /** A fixed beginning followed by as much free text as the line has room for. */
-export const withText = (beginning: string, text: string): string =>
-  beginning + clip(text, LONGEST - beginning.length);
+export const appendTruncated = (prefix: string, text: string): string =>
+  prefix + truncateText(text, MAX_SENTENCE_LENGTH - prefix.length);

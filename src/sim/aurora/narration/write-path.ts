@@ -3,121 +3,134 @@ import type { Lsn } from '../../database/ids.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import type { WritePathNote } from '../notes/notes-write-path.ts';
 import type { LogRecord } from '../volume/record.ts';
-import { RULES } from './rules.ts';
-import { sessionName, txnName } from './sql.ts';
-import { type NoteDescription, only, type Setting, type Tellers } from './told.ts';
-import { groupOf, lsnRange, pg, span, withText } from './words.ts';
+import { PUBLISHED_RULES } from './rules.ts';
+import { sessionDisplayName, txnDisplayName } from './sql.ts';
+import {
+  type NarrationContext,
+  type NoteDescription,
+  type NoteNarrators,
+  singleLsnRange,
+} from './told.ts';
+import {
+  appendTruncated,
+  formatDuration,
+  formatLsnRange,
+  groupLabel,
+  groupOfSegment,
+} from './words.ts';
 
 /** The write path at the writer, from records to the answered commit. */
-export const WRITE_PATH: Tellers<WritePathNote['type']> = {
-  'mtr-closed': miniTransaction,
-  'allocation-stalled': ({ wanted, limit }, { nameOf, at }) => ({
+export const WRITE_PATH_NARRATORS: NoteNarrators<WritePathNote['type']> = {
+  'mtr-closed': describeMiniTransaction,
+  'allocation-stalled': ({ wanted, limit }, { nameOf, reporter }) => ({
     glyph: 'wait',
-    sentence: `${nameOf(at)} stalls: LSN ${wanted} would exceed the allocation limit, ${limit}`,
+    sentence: `${nameOf(reporter)} stalls: LSN ${wanted} would exceed the allocation limit, ${limit}`,
     why: `Storage is behind. The writer cannot allocate an LSN above ${limit} until the VDL advances.`,
-    rule: RULES.allocationLimit,
-    refs: { lsns: [only(wanted)], instances: [at] },
+    rule: PUBLISHED_RULES.allocationLimit,
+    refs: { lsns: [singleLsnRange(wanted)], instances: [reporter] },
   }),
-  'allocation-resumed': ({ limit }, { nameOf, at }) => ({
+  'allocation-resumed': ({ limit }, { nameOf, reporter }) => ({
     glyph: 'heal',
-    sentence: `${nameOf(at)} resumes: the LSN allocation limit is now ${limit}`,
+    sentence: `${nameOf(reporter)} resumes: the LSN allocation limit is now ${limit}`,
     why: 'The VDL has advanced, which raises the limit.',
-    rule: RULES.allocationLimit,
-    refs: { instances: [at] },
+    rule: PUBLISHED_RULES.allocationLimit,
+    refs: { instances: [reporter] },
   }),
-  'batch-sent': ({ group, first, last, count: records, bytes }, { nameOf, at }) => ({
+  'batch-sent': ({ group, first, last, count: records, bytes }, { nameOf, reporter }) => ({
     glyph: 'redo',
-    sentence: `${nameOf(at)} sends ${lsnRange(first, last)} to the segments of ${pg(group)}`,
+    sentence: `${nameOf(reporter)} sends ${formatLsnRange(first, last)} to the segments of ${groupLabel(group)}`,
     why: `The batch has ${formatCount(records, 'redo record')} (${formatCount(bytes, 'byte')}), and goes only to this protection group.`,
-    rule: records === 1 ? RULES.onlyLog : RULES.boxcar,
-    refs: { groups: [group], lsns: [{ first, last }], instances: [at] },
+    rule: records === 1 ? PUBLISHED_RULES.onlyLog : PUBLISHED_RULES.boxcar,
+    refs: { groups: [group], lsns: [{ first, last }], instances: [reporter] },
   }),
-  acked,
-  pgcl: ({ group, from, to }, { at }) => ({
+  acked: describeAck,
+  pgcl: ({ group, from, to }, { reporter }) => ({
     glyph: 'durable',
-    sentence: `${pg(group)} is complete up to LSN ${to} (PGCL)`,
+    sentence: `${groupLabel(group)} is complete up to LSN ${to} (PGCL)`,
     why: `A write quorum of its segments has every record up to LSN ${to} (previously ${from}).`,
-    rule: RULES.groupDurable,
-    refs: { groups: [group], lsns: [only(to)], instances: [at] },
+    rule: PUBLISHED_RULES.groupDurable,
+    refs: { groups: [group], lsns: [singleLsnRange(to)], instances: [reporter] },
   }),
-  vcl: ({ from, to }, { at }) => ({
+  vcl: ({ from, to }, { reporter }) => ({
     glyph: 'durable',
     sentence: `Volume is complete up to LSN ${to} (VCL)`,
     why: `In every protection group, each record up to LSN ${to} has reached a write quorum. The previous VCL was ${from}.`,
-    rule: RULES.volumeComplete,
-    refs: { lsns: [only(to)], instances: [at] },
+    rule: PUBLISHED_RULES.volumeComplete,
+    refs: { lsns: [singleLsnRange(to)], instances: [reporter] },
   }),
-  vdl: ({ from, to }, { at }) => ({
+  vdl: ({ from, to }, { reporter }) => ({
     glyph: 'durable',
     sentence: `Volume is durable up to LSN ${to} (VDL)`,
     why: `LSN ${to} ends a mini-transaction, and the volume is complete up to there. The previous VDL was ${from}.`,
-    rule: RULES.volumeDurable,
-    refs: { lsns: [only(to)], instances: [at] },
+    rule: PUBLISHED_RULES.volumeDurable,
+    refs: { lsns: [singleLsnRange(to)], instances: [reporter] },
   }),
-  'commit-queued': ({ txn, lsn, session }, { at }) => ({
+  'commit-queued': ({ txn, lsn, session }, { reporter }) => ({
     glyph: 'wait',
-    sentence: `${sessionName(session)} waits to commit ${txnName(txn)} until LSN ${lsn} is durable`,
+    sentence: `${sessionDisplayName(session)} waits to commit ${txnDisplayName(txn)} until LSN ${lsn} is durable`,
     why: `Its commit record has LSN ${lsn}. Meanwhile, the worker thread is free for other work.`,
-    rule: RULES.commit,
-    refs: { txns: [txn], lsns: [only(lsn)], instances: [at] },
+    rule: PUBLISHED_RULES.commit,
+    refs: { txns: [txn], lsns: [singleLsnRange(lsn)], instances: [reporter] },
   }),
-  'commit-returned': ({ txn, lsn, session, waitedUs }, { nameOf, at }) => ({
+  'commit-returned': ({ txn, lsn, session, waitedUs }, { nameOf, reporter }) => ({
     glyph: 'commit',
-    sentence: `${nameOf(at)} acknowledges the commit of ${txnName(txn)} after ${span(waitedUs)}`,
-    why: `The VDL has reached its commit record, LSN ${lsn}, so the writer replies to ${sessionName(session)}.`,
-    rule: RULES.commit,
-    refs: { txns: [txn], lsns: [only(lsn)], instances: [at] },
+    sentence: `${nameOf(reporter)} acknowledges the commit of ${txnDisplayName(txn)} after ${formatDuration(waitedUs)}`,
+    why: `The VDL has reached its commit record, LSN ${lsn}, so the writer replies to ${sessionDisplayName(session)}.`,
+    rule: PUBLISHED_RULES.commit,
+    refs: { txns: [txn], lsns: [singleLsnRange(lsn)], instances: [reporter] },
   }),
-  purged: ({ group, page, records }, { nameOf, at }) => ({
+  purged: ({ group, page, records }, { nameOf, reporter }) => ({
     glyph: 'collect',
-    sentence: `${nameOf(at)} purges ${formatCount(records, 'old row version')} from undo page ${page} in ${pg(group)}`,
+    sentence: `${nameOf(reporter)} purges ${formatCount(records, 'old row version')} from undo page ${page} in ${groupLabel(group)}`,
     why: 'No read view on any instance still needs these row versions.',
-    rule: RULES.purge,
-    refs: { groups: [group], pages: [page], instances: [at] },
+    rule: PUBLISHED_RULES.purge,
+    refs: { groups: [group], pages: [page], instances: [reporter] },
   }),
-  'pages-freed': ({ pages }, { nameOf, at }) => ({
+  'pages-freed': ({ pages }, { nameOf, reporter }) => ({
     glyph: 'collect',
-    sentence: `${nameOf(at)} frees ${formatCount(pages.length, 'page')} of a dropped table`,
+    sentence: `${nameOf(reporter)} frees ${formatCount(pages.length, 'page')} of a dropped table`,
     why: 'No read view on any instance still needs those rows, so other tables can reuse the pages.',
-    rule: RULES.purge,
-    refs: { pages, instances: [at] },
+    rule: PUBLISHED_RULES.purge,
+    refs: { pages, instances: [reporter] },
   }),
 };
 
-function miniTransaction(
+function describeMiniTransaction(
   { txn, records }: NoteOf<'mtr-closed'>,
-  { groupOf: of, at, nameOf }: Setting,
+  { groupOf, reporter, nameOf }: NarrationContext,
 ): NoteDescription {
   const pages = [...new Set(records.map(({ page }) => page))];
-  const groups = [...new Set(pages.map(of))];
-  const { first, last } = ends(records);
-  const refs = { txns: [txn], pages, groups, lsns: [{ first, last }], instances: [at] };
-  const [change] = records.flatMap((record) => schemaChange(record, nameOf(at)) ?? []);
-  if (change) return { glyph: 'redo', ...change, rule: RULES.schemaVersions, refs };
+  const groups = [...new Set(pages.map(groupOf))];
+  const { first, last } = lsnBounds(records);
+  const refs = { txns: [txn], pages, groups, lsns: [{ first, last }], instances: [reporter] };
+  const [change] = records.flatMap(
+    (record) => describeSchemaChange(record, nameOf(reporter)) ?? [],
+  );
+  if (change) return { glyph: 'redo', ...change, rule: PUBLISHED_RULES.schemaVersions, refs };
   if (records.length > 0 && records.every(({ kind }) => kind === 'clr'))
     return {
       glyph: 'undo',
-      sentence: `${nameOf(at)} undoes ${txnName(txn)}: ${lsnRange(first, last)}, ${whereOf(pages, groups)}`,
+      sentence: `${nameOf(reporter)} undoes ${txnDisplayName(txn)}: ${formatLsnRange(first, last)}, ${describePageLocation(pages, groups)}`,
       why: `A rollback erases nothing: it writes the old values back with ${formatCount(records.length, 'compensation record')}.`,
-      rule: RULES.undoBehind,
+      rule: PUBLISHED_RULES.undoBehind,
       refs,
     };
   return {
     glyph: 'redo',
-    sentence: `${nameOf(at)} logs a mini-transaction: ${lsnRange(first, last)}, ${whereOf(pages, groups)}`,
-    why: `It has ${formatCount(records.length, 'redo record')} of ${txnName(txn)}, ending at LSN ${last}, and is applied atomically.`,
-    rule: RULES.miniTransaction,
+    sentence: `${nameOf(reporter)} logs a mini-transaction: ${formatLsnRange(first, last)}, ${describePageLocation(pages, groups)}`,
+    why: `It has ${formatCount(records.length, 'redo record')} of ${txnDisplayName(txn)}, ending at LSN ${last}, and is applied atomically.`,
+    rule: PUBLISHED_RULES.miniTransaction,
     refs,
   };
 }
 
-function schemaChange(
+function describeSchemaChange(
   { lsn, page, delta }: LogRecord,
   writer: string,
 ): Pick<NoteDescription, 'sentence' | 'why'> | null {
   if (delta.kind === 'add-columns')
     return {
-      sentence: withText(
+      sentence: appendTruncated(
         `${writer} logs one record, LSN ${lsn}, to add ${formatCount(delta.columns.length, 'column')} to table `,
         delta.name,
       ),
@@ -130,12 +143,12 @@ function schemaChange(
   };
 }
 
-function whereOf(pages: readonly number[], groups: readonly number[]): string {
-  const what = pages.length === 1 ? `page ${pages[0]}` : formatCount(pages.length, 'page');
-  return `${what} in ${groups.length === 1 ? pg(groups[0] ?? 0) : formatCount(groups.length, 'PG')}`;
+function describePageLocation(pages: readonly number[], groups: readonly number[]): string {
+  const pagesLabel = pages.length === 1 ? `page ${pages[0]}` : formatCount(pages.length, 'page');
+  return `${pagesLabel} in ${groups.length === 1 ? groupLabel(groups[0] ?? 0) : formatCount(groups.length, 'PG')}`;
 }
 
-const ends = (records: readonly LogRecord[]): { readonly first: Lsn; readonly last: Lsn } => ({
+const lsnBounds = (records: readonly LogRecord[]): { readonly first: Lsn; readonly last: Lsn } => ({
   first: records[0]?.lsn ?? 0,
   last: records[records.length - 1]?.lsn ?? 0,
 });
@@ -144,28 +157,41 @@ const ends = (records: readonly LogRecord[]): { readonly first: Lsn; readonly la
  * The acknowledgement that completes the quorum is told apart from those before and after it. It is
  * the one in whose event the group's durable point passes the record.
  */
-function acked(note: NoteOf<'acked'>, { notes, at }: Setting): NoteDescription {
+function describeAck(
+  note: NoteOf<'acked'>,
+  { notes, reporter }: NarrationContext,
+): NoteDescription {
   const { segment, host, lsn, scl, copies, members, needed } = note;
-  const group = groupOf(segment);
-  const decides = notes.some((each) => isPgcl(each) && each.group === group && each.to >= lsn);
+  const group = groupOfSegment(segment);
+  const completesQuorum = notes.some(
+    (each) => isPgcl(each) && each.group === group && each.to >= lsn,
+  );
   return {
     glyph: 'ack',
-    sentence: `${host} acks LSN ${lsn}${stateOf(note, decides)}`,
+    sentence: `${host} acks LSN ${lsn}${describeQuorumProgress(note, completesQuorum)}`,
     why:
       scl < lsn
-        ? `Its segment of ${pg(group)} has a gap after LSN ${scl}, so this ack does not yet count toward the write quorum.`
-        : `${copies} of ${members} segments of ${pg(group)} ${plural(copies, 'has', 'have')} every record up to LSN ${lsn}. The write quorum is ${needed}.`,
-    rule: RULES.groupDurable,
-    refs: { segments: [segment], hosts: [host], lsns: [only(lsn)], instances: [at] },
-    minor: !decides,
+        ? `Its segment of ${groupLabel(group)} has a gap after LSN ${scl}, so this ack does not yet count toward the write quorum.`
+        : `${copies} of ${members} segments of ${groupLabel(group)} ${plural(copies, 'has', 'have')} every record up to LSN ${lsn}. The write quorum is ${needed}.`,
+    rule: PUBLISHED_RULES.groupDurable,
+    refs: {
+      segments: [segment],
+      hosts: [host],
+      lsns: [singleLsnRange(lsn)],
+      instances: [reporter],
+    },
+    minor: !completesQuorum,
   };
 }
 
 const isPgcl = (note: { readonly type: string }): note is NoteOf<'pgcl'> => note.type === 'pgcl';
 
-function stateOf({ lsn, scl, copies, members, needed }: NoteOf<'acked'>, decides: boolean): string {
+function describeQuorumProgress(
+  { lsn, scl, copies, members, needed }: NoteOf<'acked'>,
+  completesQuorum: boolean,
+): string {
   if (scl < lsn) return `, but its SCL is only ${scl}`;
   const tally = `: ${copies} of ${members}`;
-  if (decides) return `${tally}, write quorum reached`;
+  if (completesQuorum) return `${tally}, write quorum reached`;
   return copies >= needed ? `${tally}, quorum already reached` : tally;
 }

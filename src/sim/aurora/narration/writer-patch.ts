@@ -1,17 +1,17 @@
 import { formatCount } from '../../../text/format.ts';
 import type { NoteOf } from '../notes/notes.ts';
-import { RULES } from './rules.ts';
-import type { Glyph, NoteDescription, Setting } from './told.ts';
-import { span } from './words.ts';
+import { PUBLISHED_RULES } from './rules.ts';
+import type { NarrationContext, NarrationGlyph, NoteDescription } from './told.ts';
+import { formatDuration } from './words.ts';
 
-type Patch = NoteOf<'writer-patch'>;
+type WriterPatchNote = NoteOf<'writer-patch'>;
 
 function patchStateText({
   state,
   sessions,
   held,
   tookUs,
-}: Patch): [Glyph, phrase: string, why: string] {
+}: WriterPatchNote): [NarrationGlyph, phrase: string, why: string] {
   switch (state) {
     case 'waiting':
       return [
@@ -22,7 +22,7 @@ function patchStateText({
     case 'given up':
       return [
         'fail',
-        `is not patched: transactions stayed open for ${span(tookUs)}`,
+        `is not patched: transactions stayed open for ${formatDuration(tookUs)}`,
         'The patch timed out. Aurora would now fall back to a normal restart, which drops connections.',
       ];
     case 'restarting':
@@ -34,7 +34,7 @@ function patchStateText({
     case 'done':
       return [
         'heal',
-        `is patched after ${span(tookUs)}, with ${formatCount(sessions, 'session')} preserved`,
+        `is patched after ${formatDuration(tookUs)}, with ${formatCount(sessions, 'session')} preserved`,
         `${formatCount(held, 'statement')} waited for the engine to restart.`,
       ];
     case 'abandoned':
@@ -46,8 +46,17 @@ function patchStateText({
   }
 }
 
-export function writerPatch(patch: Patch, { nameOf }: Setting): NoteDescription {
+export function describeWriterPatch(
+  patch: WriterPatchNote,
+  { nameOf }: NarrationContext,
+): NoteDescription {
   const [glyph, phrase, why] = patchStateText(patch);
   const sentence = `${nameOf(patch.instance)} ${phrase}`;
-  return { glyph, sentence, why, rule: RULES.zeroDowntime, refs: { instances: [patch.instance] } };
+  return {
+    glyph,
+    sentence,
+    why,
+    rule: PUBLISHED_RULES.zeroDowntime,
+    refs: { instances: [patch.instance] },
+  };
 }

@@ -3,7 +3,7 @@ import type { GroupId } from '../volume/record.ts';
 import type { HostId } from '../volume/topology.ts';
 
 /** The volume grows: a group is asked for, placed, founded, and used (SIGMOD'17 §2.2, '18 §4.1). */
-export type GrowthNote =
+export type VolumeGrowthNote =
   /** Nobody where somebody asked for a group by hand. */
   | { readonly type: 'growth-asked'; readonly group: GroupId; readonly by: ActorId | null }
   | {

@@ -1,12 +1,12 @@
 import type { Lsn, PageNo, Row } from '../../database/ids.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { ReadRefused } from '../messages/messages.ts';
+import type { ReadRefusedMessage } from '../messages/messages.ts';
 import type { GroupId } from '../volume/record.ts';
 import type { SegmentId } from '../volume/topology.ts';
 
 /** How a page is read back (SIGMOD'17 §4.2.3, SIGMOD'18 §3.1). */
-export type PageNote =
+export type PageReadNote =
   | {
       readonly type: 'page-requested';
       readonly instance: ActorId;
@@ -53,7 +53,7 @@ export type PageNote =
       readonly segment: SegmentId;
       readonly instance: ActorId;
       readonly page: PageNo;
-      readonly reason: ReadRefused['reason'];
+      readonly reason: ReadRefusedMessage['reason'];
     }
   | {
       readonly type: 'page-admitted';

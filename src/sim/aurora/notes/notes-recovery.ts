@@ -1,7 +1,7 @@
 import type { Lsn, SessionId } from '../../database/ids.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { RefusalReason } from '../messages/messages.ts';
+import type { StaleEpochReason } from '../messages/messages.ts';
 import type { GroupId } from '../volume/record.ts';
 import type { SegmentId } from '../volume/topology.ts';
 import type { RecoveryPhase } from '../volume/view-change.ts';
@@ -14,7 +14,7 @@ export type RecoveryNote =
       readonly sender: ActorId;
       /** The kind of message: `WRITE`, `GOSSIP`. */
       readonly what: string;
-      readonly reason: RefusalReason;
+      readonly reason: StaleEpochReason;
       /** The epoch in question that came with it, and the one the segment knows. */
       readonly presented: number;
       readonly known: number;

@@ -8,7 +8,7 @@ import type { HostId, SegmentId } from '../volume/topology.ts';
  * How a volume is kept up: backup and restore, scrubbing and repair of blocks, work put off, and what is
  * left of a group's quorums.
  */
-export type UpkeepNote =
+export type MaintenanceNote =
   /** Durable log and page versions left for the object store. */
   | {
       readonly type: 'staged';

@@ -1,13 +1,13 @@
 import type { FaultNote } from './notes-faults.ts';
 import type { ForwardingNote } from './notes-forwarding.ts';
-import type { GrowthNote } from './notes-growth.ts';
+import type { VolumeGrowthNote } from './notes-growth.ts';
 import type { MembershipNote } from './notes-membership.ts';
-import type { PageNote } from './notes-pages.ts';
+import type { PageReadNote } from './notes-pages.ts';
 import type { RecoveryNote } from './notes-recovery.ts';
 import type { ReplicaNote } from './notes-replicas.ts';
 import type { SqlNote } from './notes-sql.ts';
 import type { StorageNote } from './notes-storage.ts';
-import type { UpkeepNote } from './notes-upkeep.ts';
+import type { MaintenanceNote } from './notes-upkeep.ts';
 import type { WritePathNote } from './notes-write-path.ts';
 
 /**
@@ -19,13 +19,13 @@ export type AuroraNote =
   | SqlNote
   | WritePathNote
   | StorageNote
-  | PageNote
+  | PageReadNote
   | ReplicaNote
   | ForwardingNote
   | FaultNote
   | RecoveryNote
-  | UpkeepNote
-  | GrowthNote
+  | MaintenanceNote
+  | VolumeGrowthNote
   | MembershipNote;
 
 export type NoteType = AuroraNote['type'];

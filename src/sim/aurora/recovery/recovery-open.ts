@@ -18,22 +18,22 @@ import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { ReadPageResponse } from '../messages/messages.ts';
-import type { VolumeReady } from '../messages/recovery-messages.ts';
+import type { VolumeReadyMessage } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
-import { playsBy } from '../settings/engine-version.ts';
-import { databaseOptions } from '../settings/instance-settings.ts';
-import { mutated } from '../settings/mutations.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
+import { databaseOptionsFor } from '../settings/instance-settings.ts';
+import { hasMutation } from '../settings/mutations.ts';
 import { newVolumePoints } from '../volume/points.ts';
-import { CONTROL } from '../volume/topology.ts';
-import { foundBy, recoveryOf } from '../writer/recovery.ts';
+import { CONTROL_PLANE_ID } from '../volume/topology.ts';
+import { requireRecoveredPoints, requireRecoveryState } from '../writer/recovery.ts';
 import { cloneWriter, type ReplicaLink, type Writer } from '../writer/writer.ts';
-import { admission, fetchPage } from '../writer/writer-reads.ts';
-import { streamToAll } from '../writer/writer-stream.ts';
-import { durableMoved, POINTS_UPDATE_DELAY_US } from '../writer/writer-wake.ts';
-import { refreshed } from './recovery-cache.ts';
+import { fetchPage, pageReadDoneEffects } from '../writer/writer-reads.ts';
+import { streamToAllReplicas } from '../writer/writer-stream.ts';
+import { onVdlAdvanced, POINTS_UPDATE_DELAY_US } from '../writer/writer-wake.ts';
+import { catchUpCache } from './recovery-cache.ts';
 
 /** That the volume is open is told the control plane again until it has answered. */
-const READY_AGAIN_US = 500_000;
+const VOLUME_READY_RETRY_US = 500_000;
 
 /**
  * Every group is complete: VDL and VCL begin at the end of what was annulled, since nothing live lies in
@@ -41,53 +41,53 @@ const READY_AGAIN_US = 500_000;
  * volume chain goes on from the last record that lives, which may lie below an earlier recovery's end. The
  * catalogue and the undo pages say which transactions were cut off.
  */
-export function readUndo(
+export function startReadingUndoPages(
   writer: Writer,
   { atUs }: Delivery<Signal<'COMPLETED'>>,
 ): RuleResult<Writer> {
   const { id, epoch, settings } = writer;
-  const { vdl, annulled, groups: found } = foundBy(writer);
-  const { range } = recoveryOf(writer);
-  const cutsOff = range !== null && !mutated(settings.mutations, 'no-truncation');
-  const end = cutsOff ? range.upTo : vdl;
+  const { vdl, annulled, groups: recoveredGroups } = requireRecoveredPoints(writer);
+  const { range } = requireRecoveryState(writer);
+  const truncates = range !== null && !hasMutation(settings.mutations, 'no-truncation');
+  const end = truncates ? range.upTo : vdl;
   const next = cloneWriter(writer);
   next.volume = newVolumePoints(end);
-  next.nextLsn = cutsOff ? end + 1 : Math.max(vdl, ...annulled.map(({ lsn }) => lsn)) + 1;
-  next.prevVolumeLsn = Math.max(...found.map(({ tail }) => tail));
+  next.nextLsn = truncates ? end + 1 : Math.max(vdl, ...annulled.map(({ lsn }) => lsn)) + 1;
+  next.prevVolumeLsn = Math.max(...recoveredGroups.map(({ tail }) => tail));
   next.nextMtr = next.nextLsn;
-  next.overdue = end;
+  next.resendUpToLsn = end;
   next.vdlAtUs = atUs;
-  next.db = emptyDatabase(next);
+  next.db = openRecoveredDatabase(next);
   const effects: Effect[] = [
     disarm('recovery'),
     note({ type: 'recovery', instance: id, phase: 'opening', epoch }),
   ];
-  want(next, [CATALOG_PAGE], atUs, effects);
+  requestRecoveryPages(next, [CATALOG_PAGE], atUs, effects);
   return [next, effects];
 }
 
 /** The instance's memory at the recovered VDL: nothing in it but what its cache has kept. */
-function emptyDatabase(writer: Writer): Writer['db'] {
+function openRecoveredDatabase(writer: Writer): Writer['db'] {
   const { settings, groups, nextLsn, volume, recovery } = writer;
   const boot = { nextTxn: nextLsn, vdl: volume.vdl };
-  const db = openDatabase(databaseOptions(settings, groups.length), boot);
-  const warm = recovery?.warm ?? null;
+  const db = openDatabase(databaseOptionsFor(settings, groups.length), boot);
+  const warm = recovery?.warmCache ?? null;
   if (warm === null) return db;
-  const recoveredGroups = foundBy(writer).groups;
-  const cache = refreshed(writer.db.cache, warm.tails, recoveredGroups, (page) =>
+  const recoveredGroups = requireRecoveredPoints(writer).groups;
+  const cache = catchUpCache(writer.db.cache, warm.tails, recoveredGroups, (page) =>
     groupOf(db.layout, page),
   );
   return databaseWith(db, { cache: { ...cache, asPrinted: db.cache.asPrinted } });
 }
 
 /** Asks for pages that are neither cached nor at hand; when none is left, the next step can be taken. */
-function want(
+function requestRecoveryPages(
   writer: Mutable<Writer>,
   pages: readonly PageNo[],
   atUs: Micros,
   effects: Effect[],
 ): void {
-  const recovery = recoveryOf(writer);
+  const recovery = requireRecoveryState(writer);
   const fromCache = pages.flatMap((no) => peekPage(writer.db.cache, no) ?? []);
   writer.recovery = {
     ...recovery,
@@ -96,37 +96,37 @@ function want(
   };
   for (const no of pages)
     if (peekPage(writer.db.cache, no) === undefined) fetchPage(writer, no, null, atUs, effects);
-  goOn(writer, atUs, effects);
+  continueReadingUndo(writer, atUs, effects);
 }
 
 /** With the catalogue, the undo pages are known; with them, the volume can be opened. */
-function goOn(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]): void {
-  const { neededPages, pages } = recoveryOf(writer);
-  const catalog = pageOf(pages, CATALOG_PAGE);
+function continueReadingUndo(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]): void {
+  const { neededPages, pages } = requireRecoveryState(writer);
+  const catalog = findPage(pages, CATALOG_PAGE);
   if (catalog === undefined || pages.length < neededPages.length) return;
   const undo = listUndoPages(writer.db.layout, catalog);
   const missing = undo.filter((no) => !neededPages.includes(no));
-  if (missing.length > 0) want(writer, missing, atUs, effects);
+  if (missing.length > 0) requestRecoveryPages(writer, missing, atUs, effects);
   else effects.push(arm('phase', 0, signal('OPENED')));
 }
 
-const pageOf = (pages: readonly Page[], no: PageNo): Page | undefined =>
+const findPage = (pages: readonly Page[], no: PageNo): Page | undefined =>
   pages.find((page) => page.no === no);
 
 /** One of the pages is here, as of the recovered VDL. */
-export function undoPageArrived(
+export function onRecoveryPageResponse(
   writer: Writer,
   { message, atUs }: Delivery<ReadPageResponse>,
 ): RuleResult<Writer> {
   const read = writer.reads.find(({ request }) => request === message.request);
-  const recovery = recoveryOf(writer);
-  if (read === undefined || pageOf(recovery.pages, read.page) !== undefined) return [writer, []];
+  const recovery = requireRecoveryState(writer);
+  if (read === undefined || findPage(recovery.pages, read.page) !== undefined) return [writer, []];
   const next = cloneWriter(writer);
   next.reads = writer.reads.filter(({ request }) => request !== read.request);
   next.db = admitToCache(writer.db, message.page, writer.volume.vdl);
   next.recovery = { ...recovery, pages: [...recovery.pages, message.page] };
-  const effects = admission(writer, read, { message, atUs });
-  goOn(next, atUs, effects);
+  const effects = pageReadDoneEffects(writer, read, { message, atUs });
+  continueReadingUndo(next, atUs, effects);
   return [next, effects];
 }
 
@@ -135,10 +135,13 @@ export function undoPageArrived(
  * are undone by compensating records while others work (SIGMOD'17 §4.3). Replicas hear of the new epoch,
  * and the control plane of the new writer.
  */
-export function opened(writer: Writer, { atUs }: Delivery<Signal<'OPENED'>>): RuleResult<Writer> {
+export function openRecoveredVolume(
+  writer: Writer,
+  { atUs }: Delivery<Signal<'OPENED'>>,
+): RuleResult<Writer> {
   const { id, epoch, volume, nextLsn } = writer;
-  const { pages, others, sinceUs } = recoveryOf(writer);
-  const catalog = pageOf(pages, CATALOG_PAGE);
+  const { pages, otherInstances, sinceUs } = requireRecoveryState(writer);
+  const catalog = findPage(pages, CATALOG_PAGE);
   if (catalog === undefined) return [writer, []];
   const undo = pages.filter(({ no }) => no !== CATALOG_PAGE);
   const { db, sessions } = recoverOpenTransactions(writer.db, catalog, undo);
@@ -156,9 +159,9 @@ export function opened(writer: Writer, { atUs }: Delivery<Signal<'OPENED'>>): Ru
   const next = cloneWriter(writer);
   next.db = db;
   next.recovery = null;
-  if (playsBy(writer.settings.engine, 'caches outlive the writer'))
-    next.survived = foundBy(writer).groups.flatMap(({ records }) => records);
-  next.replicas = others.map(
+  if (engineHasRule(writer.settings.engine, 'caches outlive the writer'))
+    next.recoveredRecords = requireRecoveredPoints(writer).groups.flatMap(({ records }) => records);
+  next.replicas = otherInstances.map(
     (other): ReplicaLink => ({
       id: other,
       readPoint: volume.vdl,
@@ -169,20 +172,26 @@ export function opened(writer: Writer, { atUs }: Delivery<Signal<'OPENED'>>): Ru
   );
   sendVolumeReady(next, effects);
   effects.push(...sessions.map(scheduleSession));
-  durableMoved(next, effects);
-  next.untold = [...next.groups].map((group) => group.id);
-  next.unread = [];
+  onVdlAdvanced(next, effects);
+  next.groupsToNotify = [...next.groups].map((group) => group.id);
+  next.pinnedGroups = [];
   effects.push(arm('points', POINTS_UPDATE_DELAY_US, signal('TELL_POINTS')));
-  return others.length === 0 ? [next, effects] : streamToAll(next, atUs, effects);
+  return otherInstances.length === 0 ? [next, effects] : streamToAllReplicas(next, atUs, effects);
 }
 
 function sendVolumeReady({ id, epoch }: Writer, effects: Effect[]): void {
-  const ready: VolumeReady = { type: 'VOLUME_READY', instance: id, epoch };
-  effects.push(send(CONTROL, ready), arm('ready', READY_AGAIN_US, signal('READY_AGAIN')));
+  const ready: VolumeReadyMessage = { type: 'VOLUME_READY', instance: id, epoch };
+  effects.push(
+    send(CONTROL_PLANE_ID, ready),
+    arm('ready', VOLUME_READY_RETRY_US, signal('READY_AGAIN')),
+  );
 }
 
 /** The control plane has not answered yet. */
-export function readyAgain(writer: Writer, _: Delivery<Signal<'READY_AGAIN'>>): RuleResult<Writer> {
+export function retryVolumeReady(
+  writer: Writer,
+  _: Delivery<Signal<'READY_AGAIN'>>,
+): RuleResult<Writer> {
   const effects: Effect[] = [];
   sendVolumeReady(writer, effects);
   return [writer, effects];

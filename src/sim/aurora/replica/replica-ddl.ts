@@ -7,13 +7,13 @@ import type { PageNo } from '../../database/ids.ts';
 import type { PageDelta } from '../../database/pages/delta.ts';
 import type { Effect } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
-import { disconnected } from '../messages/reply.ts';
+import { replyWithDisconnect } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
-import { playsBy } from '../settings/engine-version.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
 import type { Replica, ReplicaSession } from './replica.ts';
 import { lazyReplicaForwarding } from './replica-forwarding.ts';
 
-const DDL = {
+const DDL_BY_DELTA_KIND = {
   'add-columns': 'ALTER TABLE',
   'truncate-table': 'TRUNCATE TABLE',
   'drop-table': 'DROP TABLE',
@@ -21,40 +21,45 @@ const DDL = {
 
 const isDdl = (
   delta: PageDelta,
-): delta is Extract<PageDelta, { readonly kind: keyof typeof DDL }> => delta.kind in DDL;
+): delta is Extract<PageDelta, { readonly kind: keyof typeof DDL_BY_DELTA_KIND }> =>
+  delta.kind in DDL_BY_DELTA_KIND;
 
-const uses = ({ txn, work }: ReplicaSession, root: PageNo): boolean =>
+const usesTable = ({ txn, work }: ReplicaSession, root: PageNo): boolean =>
   work?.scan?.table.root === root || (txn?.tables.includes(root) ?? false);
 
 /** Closes the connections that use a table if `delta`, a change of the catalog page, is DDL on it. */
 export function applyDdl(replica: Mutable<Replica>, delta: PageDelta, effects: Effect[]): void {
-  if (!isDdl(delta) || !playsBy(replica.settings.engine, 'DDL ends replica transactions')) return;
+  if (!isDdl(delta) || !engineHasRule(replica.settings.engine, 'DDL ends replica transactions'))
+    return;
   const { kind, name: table, root } = delta;
-  const ddl = DDL[kind];
+  const ddl = DDL_BY_DELTA_KIND[kind];
   const problem = `The connection was lost: the writer ran ${ddl} ${table} while this session was using the table. Any open transaction was rolled back.`;
-  for (const session of replica.sessions.filter((each) => uses(each, root))) {
+  for (const session of replica.sessions.filter((each) => usesTable(each, root))) {
     effects.push(
       note({ type: 'ddl-disconnect', replica: replica.id, session: session.id, ddl, table }),
-      ...disconnect(replica, session, problem),
+      ...disconnectSession(replica, session, problem),
     );
   }
 }
 
 /** A running statement fails now. An idle client finds out with its next statement. */
-function disconnect(
+function disconnectSession(
   replica: Mutable<Replica>,
   session: ReplicaSession,
   problem: string,
 ): readonly Effect[] {
   const { id, work } = session;
-  const forwarder = replica.forwarders.find((each) => each.id === id);
-  if (forwarder?.held) return lazyReplicaForwarding.module.breakOff(replica, forwarder, problem);
-  const lost = work === null && problem;
+  const forwarder = replica.forwardingSessions.find((each) => each.id === id);
+  if (forwarder?.pending)
+    return lazyReplicaForwarding.module.abortForwardedTransaction(replica, forwarder, problem);
+  const txnLost = work === null && problem;
   replica.sessions = replica.sessions.map((each) =>
-    each.id === id ? { ...session, txn: null, work: null, lost } : each,
+    each.id === id ? { ...session, txn: null, work: null, txnLost } : each,
   );
-  const rollback = forwarder ? lazyReplicaForwarding.module.letGo(replica, forwarder) : [];
+  const rollback = forwarder
+    ? lazyReplicaForwarding.module.rollBackAtWriter(replica, forwarder)
+    : [];
   if (work === null) return rollback;
   const failed = note({ type: 'statement-failed', instance: replica.id, session: id, problem });
-  return [...rollback, failed, disconnected(id, problem)];
+  return [...rollback, failed, replyWithDisconnect(id, problem)];
 }

@@ -1,21 +1,21 @@
 import { Vector } from '../../engine/containers/vector.ts';
 import type { Mutable } from '../../engine/mutable.ts';
-import { seatsOf } from '../access/seats.ts';
-import type { GeometryIs } from '../messages/messages-growth.ts';
-import { groupAt, type Replica, type ReplicaGroup } from './replica.ts';
+import { createGroupRouting } from '../access/seats.ts';
+import type { GeometryMessage } from '../messages/messages-growth.ts';
+import { newReplicaGroup, type Replica, type ReplicaGroup } from './replica.ts';
 
 /**
  * A reader learns from the writer's stream what the volume has got by growing, before any record of it
  * (SIGMOD'18 §3.4, §4.1). Its requests present the new geometry epoch from now on.
  */
-export function learnGeometry(replica: Mutable<Replica>, geometry: GeometryIs): void {
+export function updateReplicaGeometry(replica: Mutable<Replica>, geometry: GeometryMessage): void {
   const { epoch, groups: appended } = geometry;
   const { id, settings } = replica;
   const groups: ReplicaGroup[] = [...replica.groups];
   const volume = groups[0]?.epochs.volume ?? 1;
   for (const { membership, lsn } of appended)
     if (membership.group === groups.length)
-      groups.push(groupAt(seatsOf(membership, id, settings.hostsPerZone), lsn));
+      groups.push(newReplicaGroup(createGroupRouting(membership, id, settings.hostsPerZone), lsn));
   if (groups.length === replica.groups.length && groups[0]?.epochs.geometry === epoch) return;
   replica.groups = Vector.of(
     groups.map((group) => {

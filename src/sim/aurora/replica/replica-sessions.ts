@@ -16,65 +16,74 @@ import { type Delivery, disarm, type Effect, type RuleResult } from '../../engin
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import {
-  type Member,
-  type Overdue,
+  type ReadCandidate,
+  type ReadOverdueMessage,
   readSentAtUs,
   sendPageRead,
-  silentIn,
-  smoothed,
+  smoothLatency,
+  timedOutSegments,
 } from '../access/page-fetch.ts';
 import { reserveVcpu } from '../access/processors.ts';
 import { refreshMembershipOnRefusal } from '../access/seats.ts';
-import { statusTimer } from '../access/status-query.ts';
-import type { Query, ReadPageResponse, ReadRefused } from '../messages/messages.ts';
-import { disconnected, refusedAt, replyWithResult, unanswered } from '../messages/reply.ts';
+import { statusQueryTimerName } from '../access/status-query.ts';
+import type { QueryMessage, ReadPageResponse, ReadRefusedMessage } from '../messages/messages.ts';
+import {
+  replyWithDisconnect,
+  replyWithError,
+  replyWithRefusal,
+  replyWithResult,
+} from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
-import { playsBy } from '../settings/engine-version.ts';
-import { mutated } from '../settings/mutations.ts';
-import { type Epochs, FIRST_EPOCHS } from '../volume/epochs.ts';
-import { isFull } from '../volume/membership.ts';
-import { partsOf, type SegmentId } from '../volume/topology.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
+import { hasMutation } from '../settings/mutations.ts';
+import { type Epochs, INITIAL_EPOCHS } from '../volume/epochs.ts';
+import { isFullSegment } from '../volume/membership.ts';
+import { parseSegmentId, type SegmentId } from '../volume/topology.ts';
 import {
   cloneReplica,
   type Replica,
   type ReplicaGroup,
-  type ReplicaRead,
+  type ReplicaPageRead,
   type ReplicaSession,
 } from './replica.ts';
 import { lazyReplicaForwarding } from './replica-forwarding.ts';
-import { withOpenedTable } from './replica-tables.ts';
+import { trackOpenedTable } from './replica-tables.ts';
 import {
-  cutOff,
-  LOST_TRANSACTION,
-  newSession,
-  transactionStep,
-  withView,
+  abortSessionTransaction,
+  assignReadView,
+  executeTransactionControl,
+  LOST_TRANSACTION_ERROR,
+  newReplicaSession,
 } from './replica-transactions.ts';
 
-const OR_FORWARD =
+const FORWARDING_HINT =
   " To forward writes from this replica, run SET aurora_replica_read_consistency = 'session'.";
 
 /** A statement arrives at a reader. */
-export function startRead(replica: Replica, query: Delivery<Query>): RuleResult<Replica> {
+export function onReplicaQuery(
+  replica: Replica,
+  query: Delivery<QueryMessage>,
+): RuleResult<Replica> {
   const { session, statement, text } = query.message;
   const effects: Effect[] = [note({ type: 'statement', instance: replica.id, session, text })];
-  return replica.forwarders.length > 0 || statement.kind === 'set-consistency'
-    ? lazyReplicaForwarding.module.takeStatement(replica, query, effects)
-    : readHere(replica, query, effects);
+  return replica.forwardingSessions.length > 0 || statement.kind === 'set-consistency'
+    ? lazyReplicaForwarding.module.onForwardingSessionQuery(replica, query, effects)
+    : executeOnReplica(replica, query, effects);
 }
 
 /** The reader runs it: its read view is the VDL this replica has applied (SIGMOD'18 §3.4). */
-export function readHere(
+export function executeOnReplica(
   replica: Replica,
-  { message, atUs }: Delivery<Query>,
+  { message, atUs }: Delivery<QueryMessage>,
   effects: Effect[],
 ): RuleResult<Replica> {
   const { session: id, statement } = message;
-  const { firstDatabase } = replica.settings;
+  const { defaultDatabase } = replica.settings;
   const existing =
-    replica.sessions.find((each) => each.id === id) ?? newSession(id, firstDatabase, replica.vdl);
-  if (existing.lost) return reportLostTransaction(replica, existing, effects);
-  const step = transactionStep(existing, statement, replica);
+    replica.sessions.find((each) => each.id === id) ??
+    newReplicaSession(id, defaultDatabase, replica.vdl);
+  if (existing.txnLost) return reportLostTransaction(replica, existing, effects);
+  const step = executeTransactionControl(existing, statement, replica);
   if (step !== null) {
     effects.push(note({ type: 'replied', instance: replica.id, session: id, rows: 0 }));
     const { session, ...outcome } = step;
@@ -83,24 +92,24 @@ export function readHere(
   }
   const started = startReplicaRead(statement, existing.database, { atUs, lastId: 0 });
   if (!started.ok) {
-    const isLed =
-      id >= FIRST_CONSOLE_SESSION && playsBy(replica.settings.engine, 'writes forwarded');
-    const problem = started.problem + (isLed ? OR_FORWARD : '');
+    const suggestsForwarding =
+      id >= FIRST_CONSOLE_SESSION && engineHasRule(replica.settings.engine, 'writes forwarded');
+    const problem = started.problem + (suggestsForwarding ? FORWARDING_HINT : '');
     effects.push(
       note({ type: 'statement-failed', instance: replica.id, session: id, problem }),
-      refusedAt(id, problem, 'read-only', isLed),
+      replyWithRefusal(id, problem, 'read-only', suggestsForwarding),
     );
     return [replica, effects];
   }
-  const renewsView = mutated(replica.settings.mutations, 'snapshot-per-select');
-  const reader = renewsView
+  const renewsView = hasMutation(replica.settings.mutations, 'snapshot-per-select');
+  const base = renewsView
     ? { ...existing, txn: existing.txn && { ...existing.txn, view: null } }
     : existing;
-  const session = { ...withView(reader, statement, replica.vdl), work: started.value };
+  const session = { ...assignReadView(base, statement, replica.vdl), work: started.value };
   const next = withSession(replica, session);
   const waitUs = reserveVcpu(next, statement, atUs);
   if (waitUs > 0) return [next, [...effects, scheduleSessionAfter(id, waitUs)]];
-  return [progress(next, session, atUs, effects), effects];
+  return [stepSelect(next, session, atUs, effects), effects];
 }
 
 /** The session's transaction ended while it was idle. Its next statement fails with the cause. */
@@ -109,24 +118,24 @@ function reportLostTransaction(
   session: ReplicaSession,
   effects: Effect[],
 ): RuleResult<Replica> {
-  const { id, lost } = session;
-  const problem = typeof lost === 'string' ? lost : LOST_TRANSACTION;
-  const closes = playsBy(replica.settings.engine, 'transactions belong to connections');
+  const { id, txnLost } = session;
+  const problem = typeof txnLost === 'string' ? txnLost : LOST_TRANSACTION_ERROR;
+  const closes = engineHasRule(replica.settings.engine, 'transactions belong to connections');
   effects.push(
     note({ type: 'statement-failed', instance: replica.id, session: id, problem }),
-    (closes ? disconnected : unanswered)(id, problem),
+    (closes ? replyWithDisconnect : replyWithError)(id, problem),
   );
-  return [withSession(replica, { ...session, lost: false }), effects];
+  return [withSession(replica, { ...session, txnLost: false }), effects];
 }
 
 /** A vCPU is free for a statement that had to wait. */
-export function runRead(
+export function resumeReplicaStatement(
   replica: Replica,
   { message, atUs }: Delivery<RunSessionTimer>,
 ): RuleResult<Replica> {
   const session = replica.sessions.find(({ id }) => id === message.session);
   const effects: Effect[] = [];
-  return [session === undefined ? replica : progress(replica, session, atUs, effects), effects];
+  return [session === undefined ? replica : stepSelect(replica, session, atUs, effects), effects];
 }
 
 function withSession(replica: Replica, session: ReplicaSession): Mutable<Replica> {
@@ -136,13 +145,13 @@ function withSession(replica: Replica, session: ReplicaSession): Mutable<Replica
   return next;
 }
 
-function progress(
+function stepSelect(
   replica: Replica,
   before: ReplicaSession,
   atUs: Micros,
   effects: Effect[],
 ): Replica {
-  const session = withOpenedTable(replica, before);
+  const session = trackOpenedTable(replica, before);
   if (session.work === null) return replica;
   const used: PageNo[] = [];
   const getPage = (no: PageNo): Page | undefined => {
@@ -171,7 +180,7 @@ function progress(
         effects,
       );
     case 'failed':
-      return failed(
+      return failStatement(
         withSession(next, { ...session, work: null }),
         session.id,
         step.problem,
@@ -189,10 +198,15 @@ function progress(
   }
 }
 
-function failed(replica: Replica, session: SessionId, problem: string, effects: Effect[]): Replica {
+function failStatement(
+  replica: Replica,
+  session: SessionId,
+  problem: string,
+  effects: Effect[],
+): Replica {
   effects.push(
     note({ type: 'statement-failed', instance: replica.id, session, problem }),
-    unanswered(session, problem),
+    replyWithError(session, problem),
   );
   return replica;
 }
@@ -205,11 +219,11 @@ function fetchPage(
   atUs: Micros,
   effects: Effect[],
 ): Replica {
-  const under = replica.reads.find((read) => read.page === page);
-  if (under !== undefined)
-    return withRead(replica, { ...under, sessions: [...under.sessions, session] });
+  const inFlight = replica.reads.find((read) => read.page === page);
+  if (inFlight !== undefined)
+    return updatePendingRead(replica, { ...inFlight, sessions: [...inFlight.sessions, session] });
   const group = groupOf(replica.settings, page);
-  const read: ReplicaRead = {
+  const read: ReplicaPageRead = {
     request: replica.nextRequest,
     page,
     group,
@@ -218,7 +232,7 @@ function fetchPage(
     attempts: [],
     sinceUs: atUs,
     sessions: [session],
-    meanwhile: [],
+    redoSinceRequest: [],
   };
   const next = cloneReplica(replica);
   next.nextRequest++;
@@ -227,50 +241,50 @@ function fetchPage(
   return sendReplicaPageRead(next, read, atUs, effects);
 }
 
-function withRead(replica: Replica, read: ReplicaRead): Replica {
+function updatePendingRead(replica: Replica, read: ReplicaPageRead): Replica {
   const next = cloneReplica(replica);
   next.reads = replica.reads.map((each) => (each.request === read.request ? read : each));
   return next;
 }
 
-const epochsOf = (group: ReplicaGroup | undefined): Epochs => group?.epochs ?? FIRST_EPOCHS;
+const epochsOf = (group: ReplicaGroup | undefined): Epochs => group?.epochs ?? INITIAL_EPOCHS;
 
 /** Members that store pages. */
-export function pageHolders(group: ReplicaGroup | undefined): readonly Member[] {
+export function fullSegmentsOf(group: ReplicaGroup | undefined): readonly ReadCandidate[] {
   if (group === undefined) return [];
   const { membership, members, latencyUs } = group;
-  return members.flatMap((segment, at) =>
-    isFull(membership, segment) ? [{ segment, latencyUs: latencyUs[at] ?? 0 }] : [],
+  return members.flatMap((segment, index) =>
+    isFullSegment(membership, segment) ? [{ segment, latencyUs: latencyUs[index] ?? 0 }] : [],
   );
 }
 
 /** A replica hears no acks, so it asks the nearest member and goes on when that one is behind. */
 function sendReplicaPageRead(
   replica: Replica,
-  read: ReplicaRead,
+  read: ReplicaPageRead,
   atUs: Micros,
   effects: Effect[],
 ): Replica {
   const group = replica.groups.at(read.group);
-  const sent = sendPageRead(replica.id, read, pageHolders(group), atUs, {
+  const sent = sendPageRead(replica.id, read, fullSegmentsOf(group), atUs, {
     epochs: epochsOf(group),
     ranges: replica.ranges,
   });
   effects.push(...sent.effects);
-  return withRead(replica, { ...read, attempts: sent.read.attempts });
+  return updatePendingRead(replica, { ...read, attempts: sent.read.attempts });
 }
 
 /** Slow, lost or refused: another member is asked as well, and the first answer wins. */
 export function retryReplicaPageRead(
   replica: Replica,
-  { message, atUs }: Delivery<Overdue> | Delivery<ReadRefused>,
+  { message, atUs }: Delivery<ReadOverdueMessage> | Delivery<ReadRefusedMessage>,
 ): RuleResult<Replica> {
   const read = replica.reads.find(({ request }) => request === message.request);
   if (read === undefined) return [replica, []];
   const effects: Effect[] = [...refreshMembershipOnRefusal(replica.groups.at(read.group), message)];
   let next = replica;
-  for (const segment of silentIn(read, message, replica.settings.engine))
-    next = measured(next, segment, read, atUs);
+  for (const segment of timedOutSegments(read, message, replica.settings.engine))
+    next = updateLatencyEstimate(next, segment, read, atUs);
   return [sendReplicaPageRead(next, read, atUs, effects), effects];
 }
 
@@ -278,14 +292,14 @@ export function retryReplicaPageRead(
  * The page is here, as of the read point. What the stream applied meanwhile is replayed on it before it
  * enters the cache, so that no cached page ever lags behind the replica's VDL.
  */
-export function pageArrived(
+export function onReplicaPageResponse(
   replica: Replica,
   { message, atUs }: Delivery<ReadPageResponse>,
 ): RuleResult<Replica> {
   const read = replica.reads.find(({ request }) => request === message.request);
   if (read === undefined) return [replica, []];
-  const isIgnored = mutated(replica.settings.mutations, 'page-without-meanwhile');
-  const page = (isIgnored ? [] : read.meanwhile).reduce(
+  const isIgnored = hasMutation(replica.settings.mutations, 'page-without-meanwhile');
+  const page = (isIgnored ? [] : read.redoSinceRequest).reduce(
     (image, { lsn, delta }) => (lsn > image.lsn ? applyDelta(image, image.no, lsn, delta) : image),
     message.page,
   );
@@ -299,68 +313,71 @@ export function pageArrived(
       waitedUs: atUs - read.sinceUs,
     }),
   ];
-  const without = measured(replica, message.segment, read, atUs);
-  without.reads = replica.reads.filter(({ request }) => request !== read.request);
-  let next = admitted(without, page, effects);
+  const updated = updateLatencyEstimate(replica, message.segment, read, atUs);
+  updated.reads = replica.reads.filter(({ request }) => request !== read.request);
+  let next = admitPage(updated, page, effects);
   for (const id of read.sessions) {
     const session = next.sessions.find((each) => each.id === id);
-    if (session !== undefined) next = progress(next, session, atUs, effects);
+    if (session !== undefined) next = stepSelect(next, session, atUs, effects);
   }
   return [next, effects];
 }
 
 /** Every page of a replica is durable as it stands, so the least recently used one can always go. */
-function admitted(replica: Replica, page: Page, effects: Effect[]): Replica {
-  const roomy = evictToFit(replica.cache, 1, replica.vdl, []) ?? replica.cache;
-  if (roomy !== replica.cache)
+function admitPage(replica: Replica, page: Page, effects: Effect[]): Replica {
+  const evicted = evictToFit(replica.cache, 1, replica.vdl, []) ?? replica.cache;
+  if (evicted !== replica.cache)
     for (const { no, lsn } of cachedPages(replica.cache))
-      if (peekPage(roomy, no) === undefined)
+      if (peekPage(evicted, no) === undefined)
         effects.push(
           note({ type: 'evicted', instance: replica.id, page: no, lsn, vdl: replica.vdl }),
         );
   const next = cloneReplica(replica);
-  next.cache = putPage(roomy, page);
+  next.cache = putPage(evicted, page);
   return next;
 }
 
-function measured(
+function updateLatencyEstimate(
   replica: Replica,
   segment: SegmentId,
-  read: ReplicaRead,
+  read: ReplicaPageRead,
   atUs: Micros,
 ): Mutable<Replica> {
   const next = cloneReplica(replica);
   const sentUs = readSentAtUs(read, segment);
-  const { group: id } = partsOf(segment);
+  const { group: id } = parseSegmentId(segment);
   const group = replica.groups.at(id);
-  const at = group?.members.indexOf(segment) ?? -1;
-  if (sentUs === null || group === undefined || at < 0) return next;
-  const latencyUs = group.latencyUs.with(at, smoothed(group.latencyUs[at] ?? 0, atUs - sentUs));
+  const index = group?.members.indexOf(segment) ?? -1;
+  if (sentUs === null || group === undefined || index < 0) return next;
+  const latencyUs = group.latencyUs.with(
+    index,
+    smoothLatency(group.latencyUs[index] ?? 0, atUs - sentUs),
+  );
   next.groups = replica.groups.with(id, { ...group, latencyUs });
   return next;
 }
 
 /** Every transaction is over, and clients whose statement was under way have to ask again. */
-export function abandonReads(replica: Replica, problem: string): RuleResult<Replica> {
-  const [interrupted, effects] = interruptReads(replica, problem);
+export function abortReplicaTransactions(replica: Replica, problem: string): RuleResult<Replica> {
+  const [interrupted, effects] = failRunningStatements(replica, problem);
   const next = cloneReplica(interrupted);
-  next.sessions = interrupted.sessions.map(cutOff);
+  next.sessions = interrupted.sessions.map(abortSessionTransaction);
   return [
     next,
-    next.forwarders.length > 0
-      ? [...effects, ...lazyReplicaForwarding.module.abandon(next)]
+    next.forwardingSessions.length > 0
+      ? [...effects, ...lazyReplicaForwarding.module.abortAllForwarding(next)]
       : effects,
   ];
 }
 
 /** Clients whose statement was under way have to ask again; transactions in between go on. */
-export function interruptReads(replica: Replica, problem: string): RuleResult<Replica> {
+export function failRunningStatements(replica: Replica, problem: string): RuleResult<Replica> {
   const effects: Effect[] = [];
   for (const { id, work } of replica.sessions)
-    if (work !== null) failed(replica, id, problem, effects);
+    if (work !== null) failStatement(replica, id, problem, effects);
   for (const { session } of replica.statusQueries) {
-    effects.push(disarm(statusTimer(session)));
-    failed(replica, session, problem, effects);
+    effects.push(disarm(statusQueryTimerName(session)));
+    failStatement(replica, session, problem, effects);
   }
   const next = cloneReplica(replica);
   next.statusQueries = [];

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import { begin, commit, select } from '../integration/faults.testkit.ts';
-import { at, config, sql, TestCluster } from '../integration/trial.testkit.ts';
-import { type ReplicaStatus, statusOf } from './replica-status.ts';
+import { begin, commit, selectOrders } from '../integration/faults.testkit.ts';
+import { actAt, sqlAct, TestCluster, testConfig } from '../integration/trial.testkit.ts';
+import { type ReplicaStatus, replicaStatusOf } from './replica-status.ts';
 
 const statusIn = (trial: TestCluster, id = 'R1'): ReplicaStatus =>
-  statusOf(trial.replica(id), trial.kernel.position.timeUs);
+  replicaStatusOf(trial.replica(id), trial.kernel.position.timeUs);
 
 it('a replica tells how far it is, how late, and how fast its stream comes', () => {
-  const trial = new TestCluster(config({ workload: { perSecond: 500, readPermille: 0 } }));
-  trial.to(3_000);
+  const trial = new TestCluster(testConfig({ workload: { perSecond: 500, readPermille: 0 } }));
+  trial.runTo(3_000);
   const status = statusIn(trial);
   expect(status.currentReadLsn).toBe(trial.replica('R1').vdl);
   expect(status.durableLsn).toBeGreaterThanOrEqual(status.currentReadLsn);
@@ -24,30 +24,30 @@ it('a replica tells how far it is, how late, and how fast its stream comes', () 
 });
 
 it('a stream that has fallen silent has no speed', () => {
-  const trial = new TestCluster(config({ workload: { perSecond: 500 } }), [
-    at(2_000, { op: 'workload', workload: { ...config().workload, on: false } }),
+  const trial = new TestCluster(testConfig({ workload: { perSecond: 500 } }), [
+    actAt(2_000, { op: 'workload', workload: { ...testConfig().workload, on: false } }),
   ]);
-  trial.to(1_900);
+  trial.runTo(1_900);
   expect(statusIn(trial).streamKibPerSecond).toBeGreaterThan(0);
-  trial.to(9_000);
+  trial.runTo(9_000);
   expect(statusIn(trial).streamKibPerSecond).toBe(0);
 });
 
 it('a transaction counts as active until it ends, and its view as the oldest', () => {
-  const trial = new TestCluster(config(), [
-    at(100, sql(101, [begin, select(1_000)], 'R1')),
-    at(500, sql(101, [commit], 'R1')),
+  const trial = new TestCluster(testConfig(), [
+    actAt(100, sqlAct(101, [begin, selectOrders(1_000)], 'R1')),
+    actAt(500, sqlAct(101, [commit], 'R1')),
   ]);
-  trial.to(400);
+  trial.runTo(400);
   const { activeTransactions, oldestReadViewLsn, currentReadLsn } = statusIn(trial);
   expect(activeTransactions).toBe(1);
   expect(oldestReadViewLsn).toBeLessThan(currentReadLsn - 50);
-  trial.to(600);
+  trial.runTo(600);
   expect(statusIn(trial).activeTransactions).toBe(0);
 });
 
 it('each commit is noticed once, and before a read view includes it', () => {
-  const trial = new TestCluster(config({ replicas: 1, workload: { readPermille: 0 } }));
+  const trial = new TestCluster(testConfig({ replicas: 1, workload: { readPermille: 0 } }));
   const noticed = new Set<number>();
   let behind = 0;
   trial.watch(({ notes }) => {
@@ -60,7 +60,7 @@ it('each commit is noticed once, and before a read view includes it', () => {
       if (note.type === 'read-view') behind = note.to;
     }
   });
-  trial.to(500);
+  trial.runTo(500);
   const returned = trial.notesOf('commit-returned').filter(({ lsn }) => lsn <= behind);
   expect(returned.length).toBeGreaterThan(100);
   for (const { lsn } of returned) expect(noticed.has(lsn)).toBe(true);

@@ -2,7 +2,7 @@ import type { Lsn } from '../../database/ids.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { Replica } from './replica.ts';
 import { oldestReadPoint } from './replica-stream.ts';
-import { rateAt } from './stream-rate.ts';
+import { streamKibPerSecondAt } from './stream-rate.ts';
 
 /** What Aurora tells of a replica, with the names its own status function has. */
 export interface ReplicaStatus {
@@ -27,14 +27,14 @@ export interface ReplicaStatus {
 }
 
 /** What a replica would say of itself now. */
-export const statusOf = (replica: Replica, nowUs: Micros): ReplicaStatus => ({
+export const replicaStatusOf = (replica: Replica, nowUs: Micros): ReplicaStatus => ({
   durableLsn: replica.writerVdl,
-  highestReceivedLsn: replica.highest,
+  highestReceivedLsn: replica.highestLsn,
   currentReadLsn: replica.vdl,
   oldestReadViewLsn: oldestReadPoint(replica),
   lagUs: replica.lagUs,
   replayUs: replica.replayUs,
-  streamKibPerSecond: rateAt(replica.rate, nowUs),
+  streamKibPerSecond: streamKibPerSecondAt(replica.streamRate, nowUs),
   pendingReads: replica.reads.length,
   activeTransactions: replica.sessions.filter(({ txn }) => txn !== null).length,
 });

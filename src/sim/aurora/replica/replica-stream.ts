@@ -16,94 +16,114 @@ import {
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { Attach, Attached, Feedback, Resumed, Stream } from '../messages/messages.ts';
-import type { Resolve } from '../messages/recovery-messages.ts';
+import type {
+  RedoStreamMessage,
+  ReplicaAttachRequest,
+  ReplicaAttachResponse,
+  ReplicaFeedbackMessage,
+  StreamResumedMessage,
+} from '../messages/messages.ts';
+import type { ResolveEndpointRequest } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
-import { refreshed } from '../recovery/recovery-cache.ts';
-import { playsBy } from '../settings/engine-version.ts';
-import { type MutationName, mutated } from '../settings/mutations.ts';
+import { catchUpCache } from '../recovery/recovery-cache.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
+import { hasMutation, type MutationName } from '../settings/mutations.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
-import { CONTROL } from '../volume/topology.ts';
+import { CONTROL_PLANE_ID } from '../volume/topology.ts';
 import {
   cloneReplica,
-  groupAt,
   NO_STREAM_EPOCH,
+  newReplicaGroup,
   type Replica,
   type ReplicaGroup,
 } from './replica.ts';
 import { lazyReplicaForwarding } from './replica-forwarding.ts';
-import { learnGeometry } from './replica-growth.ts';
+import { updateReplicaGeometry } from './replica-growth.ts';
 import { lazyReplicaDdl } from './replica-tables.ts';
-import { cutOff, viewsOf } from './replica-transactions.ts';
-import { withPart } from './stream-rate.ts';
+import { abortSessionTransaction, activeReadViews } from './replica-transactions.ts';
+import { updateStreamRate } from './stream-rate.ts';
 
 /** A part of the stream that is missing this long is taken for lost. */
-const GAP_US = 10_000;
-const FEEDBACK_EVERY_US = 100_000;
+const GAP_TIMEOUT_US = 10_000;
+const FEEDBACK_INTERVAL_US = 100_000;
 /** A replica that asked to attach and heard nothing asks again. */
-const ATTACH_AGAIN_US = 1_000_000;
+const ATTACH_RETRY_US = 1_000_000;
 
 /** The writer's stream, put back in order by its sequence numbers, as a TCP connection would. */
-export function receiveStream(
+export function onRedoStream(
   replica: Replica,
-  { message, atUs }: Delivery<Stream>,
+  { message, atUs }: Delivery<RedoStreamMessage>,
 ): RuleResult<Replica> {
   if (message.epoch < replica.epoch || message.sequence <= replica.sequence) return [replica, []];
   const effects: Effect[] = [];
   const next = cloneReplica(replica);
   if (message.sequence > replica.sequence + 1) {
-    if (replica.early.length === 0) effects.push(gapTimer());
-    next.early = [...replica.early, message];
+    if (replica.outOfOrder.length === 0) effects.push(armGapTimer());
+    next.outOfOrder = [...replica.outOfOrder, message];
     return [next, effects];
   }
-  takeAll(next, message, atUs, effects);
-  if (next.early.length === 0 && replica.early.length > 0) effects.push(disarm('gap'));
-  apply(next, atUs, effects);
-  feedbackSoon(next, effects);
+  acceptPartAndDrain(next, message, atUs, effects);
+  if (next.outOfOrder.length === 0 && replica.outOfOrder.length > 0) effects.push(disarm('gap'));
+  applyQueuedRedo(next, atUs, effects);
+  scheduleFeedback(next, effects);
   if (message.asks) effects.push(arm('feedback', 0, signal('FEEDBACK_DUE')));
   return [next, effects];
 }
 
-const gapTimer = (): Effect => arm('gap', GAP_US, signal('STREAM_GAP'));
+const armGapTimer = (): Effect => arm('gap', GAP_TIMEOUT_US, signal('STREAM_GAP'));
 
 /** A part of the stream and those that waited for it. */
-function takeAll(replica: Mutable<Replica>, stream: Stream, atUs: Micros, effects: Effect[]): void {
-  take(replica, stream, atUs, effects);
-  for (let more = following(replica); more !== undefined; more = following(replica))
-    take(replica, more, atUs, effects);
+function acceptPartAndDrain(
+  replica: Mutable<Replica>,
+  stream: RedoStreamMessage,
+  atUs: Micros,
+  effects: Effect[],
+): void {
+  acceptStreamPart(replica, stream, atUs, effects);
+  for (
+    let buffered = nextBufferedPart(replica);
+    buffered !== undefined;
+    buffered = nextBufferedPart(replica)
+  )
+    acceptStreamPart(replica, buffered, atUs, effects);
 }
 
 /** Tells the writer in a while how far the replica has come. */
-function feedbackSoon(replica: Mutable<Replica>, effects: Effect[]): void {
-  if (replica.feedbackDue) return;
-  effects.push(arm('feedback', FEEDBACK_EVERY_US, signal('FEEDBACK_DUE')));
-  replica.feedbackDue = true;
+function scheduleFeedback(replica: Mutable<Replica>, effects: Effect[]): void {
+  if (replica.feedbackArmed) return;
+  effects.push(arm('feedback', FEEDBACK_INTERVAL_US, signal('FEEDBACK_DUE')));
+  replica.feedbackArmed = true;
 }
 
-const following = (replica: Replica): Stream | undefined =>
-  replica.early.find(({ sequence }) => sequence === replica.sequence + 1);
+const nextBufferedPart = (replica: Replica): RedoStreamMessage | undefined =>
+  replica.outOfOrder.find(({ sequence }) => sequence === replica.sequence + 1);
 
-function take(replica: Mutable<Replica>, stream: Stream, atUs: Micros, effects: Effect[]): void {
+function acceptStreamPart(
+  replica: Mutable<Replica>,
+  stream: RedoStreamMessage,
+  atUs: Micros,
+  effects: Effect[],
+): void {
   const { records, sequence, vdl, vdlAtUs, geometry } = stream;
-  if (geometry !== null) learnGeometry(replica, geometry);
+  if (geometry !== null) updateReplicaGeometry(replica, geometry);
   for (const record of records) replica.queue = replica.queue.push(record);
-  const last = records[records.length - 1]?.lsn ?? null;
+  const lastLsn = records[records.length - 1]?.lsn ?? null;
   effects.push(
     note({
       type: 'stream-received',
       replica: replica.id,
       records: records.length,
-      last,
+      last: lastLsn,
       vdl,
     }),
   );
   replica.sequence = sequence;
-  replica.contactUs = atUs;
-  if (replica.early.length > 0)
-    replica.early = replica.early.filter((each) => each.sequence > sequence);
-  replica.highest = Math.max(replica.highest, last ?? 0);
-  if (last !== null) replica.arrivals = replica.arrivals.push({ last, atUs });
-  replica.rate = withPart(replica.rate, stream, atUs);
+  replica.lastContactUs = atUs;
+  if (replica.outOfOrder.length > 0)
+    replica.outOfOrder = replica.outOfOrder.filter((each) => each.sequence > sequence);
+  replica.highestLsn = Math.max(replica.highestLsn, lastLsn ?? 0);
+  if (lastLsn !== null) replica.arrivals = replica.arrivals.push({ lastLsn, atUs });
+  replica.streamRate = updateStreamRate(replica.streamRate, stream, atUs);
   replica.writerVdl = Math.max(replica.writerVdl, vdl);
   replica.writerVdlAtUs = vdlAtUs;
 }
@@ -113,43 +133,43 @@ function take(replica: Mutable<Replica>, stream: Stream, atUs: Micros, effects: 
  * §4.2.4; the 2018 text prints "above"). A record of a page that is not cached is skipped: storage has
  * it.
  */
-function apply(replica: Mutable<Replica>, atUs: Micros, effects: Effect[]): void {
+function applyQueuedRedo(replica: Mutable<Replica>, atUs: Micros, effects: Effect[]): void {
   const from = replica.vdl;
   const { queue, settings } = replica;
-  const upTo = limitOf(replica);
-  let done = 0;
-  for (let end = endOfMtr(queue, 0, upTo, settings.mutations); end > done; ) {
-    for (; done < end; done++) {
-      const record = queue.at(done);
+  const upTo = maxApplyLsn(replica);
+  let appliedCount = 0;
+  for (let end = endOfMtr(queue, 0, upTo, settings.mutations); end > appliedCount; ) {
+    for (; appliedCount < end; appliedCount++) {
+      const record = queue.at(appliedCount);
       if (record !== undefined) applyRecord(replica, record, effects);
     }
-    replica.vdl = queue.at(done - 1)?.lsn ?? replica.vdl;
-    end = endOfMtr(queue, done, upTo, settings.mutations);
+    replica.vdl = queue.at(appliedCount - 1)?.lsn ?? replica.vdl;
+    end = endOfMtr(queue, appliedCount, upTo, settings.mutations);
   }
   if (replica.vdl === from) return;
-  replica.queue = queue.drop(done);
+  replica.queue = queue.drop(appliedCount);
   replica.lagUs = atUs - replica.writerVdlAtUs;
-  noteReplay(replica, atUs);
+  updateReplayLatency(replica, atUs);
   const { id, vdl, lagUs } = replica;
   effects.push(note({ type: 'read-view', replica: id, from, to: vdl, lagUs }));
-  if (replica.forwarders.length > 0)
-    effects.push(...lazyReplicaForwarding.module.readsDue(replica));
+  if (replica.forwardingSessions.length > 0)
+    effects.push(...lazyReplicaForwarding.module.wakeReadyReads(replica));
 }
 
 /** The VDL it knows; under mutations anything it was sent, or one record less than whole mini-transactions. */
-function limitOf({ settings: { mutations }, writerVdl }: Replica): Lsn {
-  if (mutated(mutations, 'replica-beyond-vdl')) return Number.POSITIVE_INFINITY;
-  return mutated(mutations, 'replica-record-by-record') ? writerVdl - 1 : writerVdl;
+function maxApplyLsn({ settings: { mutations }, writerVdl }: Replica): Lsn {
+  if (hasMutation(mutations, 'replica-beyond-vdl')) return Number.POSITIVE_INFINITY;
+  return hasMutation(mutations, 'replica-record-by-record') ? writerVdl - 1 : writerVdl;
 }
 
 /** How long the parts that are through now had waited for the VDL that covers them. */
-function noteReplay(replica: Mutable<Replica>, atUs: Micros): void {
+function updateReplayLatency(replica: Mutable<Replica>, atUs: Micros): void {
   const { arrivals, vdl } = replica;
-  const through = arrivals.firstIndex(({ last }) => last > vdl);
-  const newest = arrivals.at(through - 1);
+  const appliedCount = arrivals.firstIndex(({ lastLsn }) => lastLsn > vdl);
+  const newest = arrivals.at(appliedCount - 1);
   if (newest === undefined) return;
   replica.replayUs = atUs - newest.atUs;
-  replica.arrivals = arrivals.drop(through);
+  replica.arrivals = arrivals.drop(appliedCount);
 }
 
 /** Where the mini-transaction that begins at an index ends, or the index while VDL is not there. */
@@ -162,7 +182,7 @@ function endOfMtr(
   for (let i = begin; ; i++) {
     const record = queue.at(i);
     if (record === undefined || record.lsn > vdl) return begin;
-    if (record.cpl || mutated(mutations, 'replica-record-by-record')) return i + 1;
+    if (record.cpl || hasMutation(mutations, 'replica-record-by-record')) return i + 1;
   }
 }
 
@@ -175,7 +195,7 @@ function applyRecord(replica: Mutable<Replica>, record: LogRecord, effects: Effe
     effects.push(note({ type: 'commit-noticed', replica: replica.id, txn: record.txn, lsn }));
   if (replica.reads.some((read) => read.page === page))
     replica.reads = replica.reads.map((read) =>
-      read.page === page ? { ...read, meanwhile: [...read.meanwhile, record] } : read,
+      read.page === page ? { ...read, redoSinceRequest: [...read.redoSinceRequest, record] } : read,
     );
   const image = peekPage(replica.cache, page);
   if (image === undefined || image.lsn >= lsn) {
@@ -191,11 +211,15 @@ function applyRecord(replica: Mutable<Replica>, record: LogRecord, effects: Effe
 function withTail(groups: Vector<ReplicaGroup>, id: GroupId, tail: Lsn): Vector<ReplicaGroup> {
   const group = groups.at(id);
   if (group === undefined) return groups;
-  return groups.with(id, groupAt(group, tail));
+  return groups.with(id, newReplicaGroup(group, tail));
 }
 
 /** What reads of a group present from now on. */
-function inEpoch(groups: Vector<ReplicaGroup>, id: GroupId, volume: number): Vector<ReplicaGroup> {
+function withVolumeEpoch(
+  groups: Vector<ReplicaGroup>,
+  id: GroupId,
+  volume: number,
+): Vector<ReplicaGroup> {
   const group = groups.at(id);
   if (group === undefined) return groups;
   const { membership, geometry } = group.epochs;
@@ -203,19 +227,20 @@ function inEpoch(groups: Vector<ReplicaGroup>, id: GroupId, volume: number): Vec
 }
 
 /** Tells the writer how old a version reads here may still need (SIGMOD'17 §4.2.3). */
-export function sendFeedback(replica: Replica): RuleResult<Replica> {
-  const feedback: Feedback = {
+export function sendReplicaFeedback(replica: Replica): RuleResult<Replica> {
+  const feedback: ReplicaFeedbackMessage = {
     type: 'FEEDBACK',
     replica: replica.id,
     sequence: replica.sequence,
     readPoint: oldestReadPoint(replica),
-    ...(playsBy(replica.settings.engine, 'lag is reported') && { lagUs: replica.lagUs }),
+    ...(engineHasRule(replica.settings.engine, 'lag is reported') && { lagUs: replica.lagUs }),
   };
-  const waits = feedback.readPoint < replica.vdl;
+  const holdsOldReadPoint = feedback.readPoint < replica.vdl;
   const effects: Effect[] = [send(replica.writer, feedback)];
-  if (waits) effects.push(arm('feedback', FEEDBACK_EVERY_US, signal('FEEDBACK_DUE')));
+  if (holdsOldReadPoint)
+    effects.push(arm('feedback', FEEDBACK_INTERVAL_US, signal('FEEDBACK_DUE')));
   const next = cloneReplica(replica);
-  next.feedbackDue = waits;
+  next.feedbackArmed = holdsOldReadPoint;
   // Whoever still reads here sees these commits: they need not be told apart any more.
   next.history = pruneCommitHistory(replica.history, feedback.readPoint);
   return [next, effects];
@@ -225,7 +250,7 @@ export function sendFeedback(replica: Replica): RuleResult<Replica> {
 export function oldestReadPoint(replica: Replica): Lsn {
   let oldest = replica.vdl;
   for (const session of replica.sessions)
-    for (const view of viewsOf(session)) oldest = Math.min(oldest, view);
+    for (const view of activeReadViews(session)) oldest = Math.min(oldest, view);
   for (const { readPoint } of replica.reads) oldest = Math.min(oldest, readPoint);
   return oldest;
 }
@@ -235,36 +260,45 @@ export function requestStreamAttach(replica: Replica): RuleResult<Replica> {
   const { id, cache, epoch, streamEpoch } = replica;
   const canResume = cache.size > 0 && streamEpoch === epoch;
   const sequence = canResume ? replica.sequence : null;
-  const attach: Attach = { type: 'ATTACH', replica: id, sequence, epoch: streamEpoch };
-  const resolve: Resolve = { type: 'RESOLVE' };
+  const attach: ReplicaAttachRequest = {
+    type: 'ATTACH',
+    replica: id,
+    sequence,
+    epoch: streamEpoch,
+  };
+  const resolve: ResolveEndpointRequest = { type: 'RESOLVE' };
   return [
     replica,
     [
       send(replica.writer, attach),
-      send(CONTROL, resolve),
-      arm('attach', ATTACH_AGAIN_US, signal('ATTACH_AGAIN')),
+      send(CONTROL_PLANE_ID, resolve),
+      arm('attach', ATTACH_RETRY_US, signal('ATTACH_AGAIN')),
     ],
   ];
 }
 
 /** Goes on with what was missed, up to the VDL as of now. */
-export function takeUp(
+export function replayMissedStream(
   replica: Mutable<Replica>,
-  missed: readonly Stream[],
-  { vdl, vdlAtUs }: Pick<Resumed, 'vdl' | 'vdlAtUs'>,
+  missed: readonly RedoStreamMessage[],
+  { vdl, vdlAtUs }: Pick<StreamResumedMessage, 'vdl' | 'vdlAtUs'>,
   atUs: Micros,
   effects: Effect[],
 ): void {
-  for (const part of missed) take(replica, part, atUs, effects);
-  for (let more = following(replica); more !== undefined; more = following(replica))
-    take(replica, more, atUs, effects);
-  replica.early = replica.early.filter(({ sequence }) => sequence > replica.sequence);
+  for (const part of missed) acceptStreamPart(replica, part, atUs, effects);
+  for (
+    let buffered = nextBufferedPart(replica);
+    buffered !== undefined;
+    buffered = nextBufferedPart(replica)
+  )
+    acceptStreamPart(replica, buffered, atUs, effects);
+  replica.outOfOrder = replica.outOfOrder.filter(({ sequence }) => sequence > replica.sequence);
   replica.writerVdl = Math.max(replica.writerVdl, vdl);
   replica.writerVdlAtUs = Math.max(replica.writerVdlAtUs, vdlAtUs);
-  replica.feedbackDue = false;
-  apply(replica, atUs, effects);
-  feedbackSoon(replica, effects);
-  if (replica.early.length > 0) effects.push(gapTimer());
+  replica.feedbackArmed = false;
+  applyQueuedRedo(replica, atUs, effects);
+  scheduleFeedback(replica, effects);
+  if (replica.outOfOrder.length > 0) effects.push(armGapTimer());
 }
 
 /**
@@ -273,24 +307,25 @@ export function takeUp(
  */
 function cacheAfterAttach(
   { cache, groups, settings }: Replica,
-  { tails, records }: Attached,
+  { tails, records }: ReplicaAttachResponse,
 ): PageCache {
-  if (!playsBy(settings.engine, 'caches outlive the writer')) return emptyCache(cache.capacity);
-  const before = [...groups].map(({ tail }) => tail);
+  if (!engineHasRule(settings.engine, 'caches outlive the writer'))
+    return emptyCache(cache.capacity);
+  const cachedTails = [...groups].map(({ tail }) => tail);
   const groupLogs = tails.map((tail, id) => ({
     tail,
     records: records.filter(({ group }) => group === id),
   }));
-  return refreshed(cache, before, groupLogs, (page) => groupOf(settings, page));
+  return catchUpCache(cache, cachedTails, groupLogs, (page) => groupOf(settings, page));
 }
 
 /**
  * Attached at the writer's VDL, and the stream from there on. No data are copied: the cache has what can be
  * brought up to date.
  */
-export function attached(
+export function onAttachResponse(
   replica: Replica,
-  { message, atUs }: Delivery<Attached>,
+  { message, atUs }: Delivery<ReplicaAttachResponse>,
 ): RuleResult<Replica> {
   const effects: Effect[] = [disarm('attach')];
   const next = cloneReplica(replica);
@@ -298,32 +333,32 @@ export function attached(
   next.streamEpoch = message.epoch;
   next.ranges = message.ranges;
   next.cache = cacheAfterAttach(replica, message);
-  learnGeometry(next, message.geometry);
+  updateReplicaGeometry(next, message.geometry);
   message.tails.forEach((tail, id) => {
-    next.groups = inEpoch(withTail(next.groups, id, tail), id, message.epoch);
+    next.groups = withVolumeEpoch(withTail(next.groups, id, tail), id, message.epoch);
   });
-  next.sessions = replica.sessions.map(cutOff);
+  next.sessions = replica.sessions.map(abortSessionTransaction);
   next.history = message.history;
   next.vdl = message.vdl;
   next.writerVdl = message.vdl;
   next.writerVdlAtUs = message.vdlAtUs;
   next.sequence = message.sequence;
-  next.contactUs = atUs;
+  next.lastContactUs = atUs;
   next.queue = AppendLog.of(message.records.filter(({ lsn }) => lsn > message.vdl));
   next.arrivals = AppendLog.empty();
-  next.highest = message.records[message.records.length - 1]?.lsn ?? message.vdl;
-  next.early = replica.early.filter(
+  next.highestLsn = message.records[message.records.length - 1]?.lsn ?? message.vdl;
+  next.outOfOrder = replica.outOfOrder.filter(
     ({ sequence, epoch }) => epoch === message.epoch && sequence > message.sequence,
   );
-  next.feedbackDue = false;
+  next.feedbackArmed = false;
   effects.push(attachedNote(replica, next.cache.size));
-  feedbackSoon(next, effects);
-  const first = following(next);
+  scheduleFeedback(next, effects);
+  const first = nextBufferedPart(next);
   if (first !== undefined) {
-    takeAll(next, first, atUs, effects);
-    apply(next, atUs, effects);
+    acceptPartAndDrain(next, first, atUs, effects);
+    applyQueuedRedo(next, atUs, effects);
   }
-  if (next.early.length > 0) effects.push(gapTimer());
+  if (next.outOfOrder.length > 0) effects.push(armGapTimer());
   return [next, effects];
 }
 

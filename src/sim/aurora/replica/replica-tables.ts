@@ -9,7 +9,7 @@ import type { Replica, ReplicaSession } from './replica.ts';
 export const lazyReplicaDdl = new Lazy<typeof import('./replica-ddl.ts')>();
 
 /** Adds the table that the session's SELECT is about to open to the tables of its transaction. */
-export function withOpenedTable(replica: Replica, session: ReplicaSession): ReplicaSession {
+export function trackOpenedTable(replica: Replica, session: ReplicaSession): ReplicaSession {
   const { txn, work } = session;
   if (txn === null || work?.statement.kind !== 'select' || work.scan !== null) return session;
   const page = peekPage(replica.cache, CATALOG_PAGE);

@@ -3,18 +3,24 @@ import { describe, expect, it, vi } from 'vitest';
 import { checked } from '../../../verify/checked.testkit.ts';
 import type { IsolationLevel, Statement } from '../../database/statements/statement.ts';
 import {
+  arbitraryUserRequest,
   begin,
   commit,
   put,
-  request,
   rollback,
-  select,
+  selectOrders,
   update,
 } from '../integration/faults.testkit.ts';
-import { Snapshots } from '../integration/snapshots.testkit.ts';
-import { at, config, quiet, sql, TestCluster } from '../integration/trial.testkit.ts';
+import { SnapshotReadChecker } from '../integration/snapshots.testkit.ts';
+import {
+  actAt,
+  idleConfig,
+  sqlAct,
+  TestCluster,
+  testConfig,
+} from '../integration/trial.testkit.ts';
 import type { Act, Intervention } from '../intervention.ts';
-import { lowestReadPoint } from '../writer/read-floor.ts';
+import { minReadPoint } from '../writer/read-floor.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -37,20 +43,20 @@ function answersTo(trial: TestCluster, client: string): readonly unknown[] {
 /** A row that the writer changes twice while session 101 reads it on a replica. */
 function reading(first: readonly Statement[]): readonly Intervention[] {
   return [
-    at(0, sql(102, [put(5, 'one')])),
-    at(50, sql(101, [...first, select(5)], 'R1')),
-    at(100, sql(102, [update(5, 'two')])),
-    at(150, sql(101, [select(5)], 'R1')),
-    at(200, sql(102, [update(5, 'three')])),
-    at(250, sql(101, [select(5), commit, select(5)], 'R1')),
+    actAt(0, sqlAct(102, [put(5, 'one')])),
+    actAt(50, sqlAct(101, [...first, selectOrders(5)], 'R1')),
+    actAt(100, sqlAct(102, [update(5, 'two')])),
+    actAt(150, sqlAct(101, [selectOrders(5)], 'R1')),
+    actAt(200, sqlAct(102, [update(5, 'three')])),
+    actAt(250, sqlAct(101, [selectOrders(5), commit, selectOrders(5)], 'R1')),
   ];
 }
 
 describe('a transaction on a replica', () => {
   it('sees one moment at REPEATABLE READ, the default, until it ends', () => {
-    const trial = new TestCluster(quiet(), reading([begin]));
+    const trial = new TestCluster(idleConfig(), reading([begin]));
     const answers = answersTo(trial, 'you1');
-    trial.to(400);
+    trial.runTo(400);
     expect(answers).toEqual([
       'Read-only transaction started.',
       'one',
@@ -63,24 +69,24 @@ describe('a transaction on a replica', () => {
 
   it('sees each statement’s own moment at READ COMMITTED', () => {
     const trial = new TestCluster(
-      quiet(),
+      idleConfig(),
       reading([allowReadCommitted, level('read-committed'), begin]),
     );
     const answers = answersTo(trial, 'you1');
-    trial.to(400);
+    trial.runTo(400);
     expect(answers.slice(3)).toEqual(['one', 'two', 'three', 'Transaction committed.', 'three']);
   });
 
   it('is refused writes with a sentence, and goes on', () => {
-    const trial = new TestCluster(quiet(), [
-      at(0, sql(102, [put(5, 'one')])),
-      at(50, sql(101, [begin, select(5)], 'R1')),
-      at(70, sql(101, [update(5, 'two')], 'R1')),
-      at(100, sql(102, [update(5, 'three')])),
-      at(150, sql(101, [select(5), rollback], 'R1')),
+    const trial = new TestCluster(idleConfig(), [
+      actAt(0, sqlAct(102, [put(5, 'one')])),
+      actAt(50, sqlAct(101, [begin, selectOrders(5)], 'R1')),
+      actAt(70, sqlAct(101, [update(5, 'two')], 'R1')),
+      actAt(100, sqlAct(102, [update(5, 'three')])),
+      actAt(150, sqlAct(101, [selectOrders(5), rollback], 'R1')),
     ]);
     const answers = answersTo(trial, 'you1');
-    trial.to(300);
+    trial.runTo(300);
     expect(answers.slice(1)).toEqual([
       'one',
       "This is a read replica: send writes to the writer endpoint. To forward writes from this replica, run SET aurora_replica_read_consistency = 'session'.",
@@ -91,16 +97,16 @@ describe('a transaction on a replica', () => {
   });
 
   it('that a crash cut off says so once, and the session starts anew', () => {
-    const trial = new TestCluster(quiet(), [
-      at(0, sql(102, [put(5, 'one')])),
-      at(50, sql(101, [begin, select(5)], 'R1')),
-      at(100, { op: 'crash', target: 'R1' }),
-      at(200, { op: 'restore', target: 'R1' }),
-      at(400, sql(101, [select(5)], 'R1')),
-      at(500, sql(101, [select(5)], 'R1')),
+    const trial = new TestCluster(idleConfig(), [
+      actAt(0, sqlAct(102, [put(5, 'one')])),
+      actAt(50, sqlAct(101, [begin, selectOrders(5)], 'R1')),
+      actAt(100, { op: 'crash', target: 'R1' }),
+      actAt(200, { op: 'restore', target: 'R1' }),
+      actAt(400, sqlAct(101, [selectOrders(5)], 'R1')),
+      actAt(500, sqlAct(101, [selectOrders(5)], 'R1')),
     ]);
     const answers = answersTo(trial, 'you1');
-    trial.to(700);
+    trial.runTo(700);
     expect(answers.slice(2)).toEqual([
       'The replica restarted and lost this transaction’s snapshot. Start the transaction again.',
       'one',
@@ -111,26 +117,26 @@ describe('a transaction on a replica', () => {
 describe('an idle transaction on a replica', () => {
   it('holds back PGMRPL, collection and purge of the whole volume until it ends', () => {
     const busy = { perSecond: 200, readPermille: 0, skewPermille: 900 };
-    const trial = new TestCluster(config({ replicas: 1, workload: busy }), [
-      at(100, sql(101, [begin, select(1_000)], 'R1')),
-      at(2_000, sql(101, [select(1_000), commit], 'R1')),
+    const trial = new TestCluster(testConfig({ replicas: 1, workload: busy }), [
+      actAt(100, sqlAct(101, [begin, selectOrders(1_000)], 'R1')),
+      actAt(2_000, sqlAct(101, [selectOrders(1_000), commit], 'R1')),
     ]);
     checked(trial);
-    trial.to(150);
+    trial.runTo(150);
     const view = trial.replica('R1').sessions.find(({ id }) => id === 101)?.txn?.view ?? 0;
     expect(view).toBeGreaterThan(0);
     const floor = (): number =>
       Math.max(...([0, 1, 2, 3] as const).map((group) => trial.segment(`${group}/a`).floor));
     const purged = (): number => trial.notesOf('purged').length;
-    trial.to(600);
+    trial.runTo(600);
     const before = purged();
-    trial.to(1_990);
-    expect(lowestReadPoint(trial.writer)).toBeLessThanOrEqual(view);
+    trial.runTo(1_990);
+    expect(minReadPoint(trial.writer)).toBeLessThanOrEqual(view);
     expect(trial.replica('R1').vdl).toBeGreaterThan(view + 100);
     expect(floor()).toBeLessThanOrEqual(view);
     expect(purged()).toBe(before);
-    trial.to(3_000);
-    expect(lowestReadPoint(trial.writer)).toBeGreaterThan(view);
+    trial.runTo(3_000);
+    expect(minReadPoint(trial.writer)).toBeGreaterThan(view);
     expect(floor()).toBeGreaterThan(view);
     expect(purged()).toBeGreaterThan(before);
   });
@@ -139,38 +145,45 @@ describe('an idle transaction on a replica', () => {
     'that filled all undo in engine 6 lets writers go on when it ends: on %s',
     (endpoint) => {
       const trial = new TestCluster(
-        config({ engine: 6, replicas: 1, workload: { perSecond: 400 } }),
+        testConfig({ engine: 6, replicas: 1, workload: { perSecond: 400 } }),
         [
-          at(100, sql(101, [begin, select(1_000)], endpoint)),
-          at(3_000, sql(101, [commit], endpoint)),
+          actAt(100, sqlAct(101, [begin, selectOrders(1_000)], endpoint)),
+          actAt(3_000, sqlAct(101, [commit], endpoint)),
         ],
       );
-      trial.to(2_990);
+      trial.runTo(2_990);
       const stalledAt = trial.writer.volume.vdl;
       expect(trial.writer.db.waiting.length).toBeGreaterThan(0);
-      trial.to(4_000);
+      trial.runTo(4_000);
       expect(trial.writer.volume.vdl).toBeGreaterThan(stalledAt + 100);
     },
   );
 
   it('is given up with its replica, so that a dead one does not stop the writer for ever', () => {
-    const trial = new TestCluster(config({ replicas: 1, workload: { perSecond: 400 } }), [
-      at(100, sql(101, [begin, select(1_000)], 'R1')),
-      at(3_000, { op: 'crash', target: 'R1' }),
+    const trial = new TestCluster(testConfig({ replicas: 1, workload: { perSecond: 400 } }), [
+      actAt(100, sqlAct(101, [begin, selectOrders(1_000)], 'R1')),
+      actAt(3_000, { op: 'crash', target: 'R1' }),
     ]);
-    trial.to(4_000);
+    trial.runTo(4_000);
     const stalledAt = trial.writer.volume.vdl;
-    trial.to(9_000);
+    trial.runTo(9_000);
     expect(trial.writer.volume.vdl).toBeGreaterThan(stalledAt + 100);
   });
 
   it('holds nothing at READ COMMITTED', () => {
-    const trial = new TestCluster(config({ replicas: 1, workload: { perSecond: 200 } }), [
-      at(100, sql(101, [allowReadCommitted, level('read-committed'), begin, select(1_000)], 'R1')),
+    const trial = new TestCluster(testConfig({ replicas: 1, workload: { perSecond: 200 } }), [
+      actAt(
+        100,
+        sqlAct(
+          101,
+          [allowReadCommitted, level('read-committed'), begin, selectOrders(1_000)],
+          'R1',
+        ),
+      ),
     ]);
-    trial.to(1_000);
+    trial.runTo(1_000);
     const { vdl } = trial.writer.volume;
-    expect(vdl - lowestReadPoint(trial.writer)).toBeLessThan(200);
+    expect(vdl - minReadPoint(trial.writer)).toBeLessThan(200);
   });
 });
 
@@ -188,12 +201,12 @@ const reads: fc.Arbitrary<Act> = fc
       },
       {
         weight: 5,
-        arbitrary: fc.integer({ min: 1_000, max: 2_000 }).map((id) => [select(id, id + 400)]),
+        arbitrary: fc.integer({ min: 1_000, max: 2_000 }).map((id) => [selectOrders(id, id + 400)]),
       },
     ),
   )
   .map(([session, statements]) =>
-    sql(session, statements, session === 108 ? 'W' : `R${(session % 2) + 1}`),
+    sqlAct(session, statements, session === 108 ? 'W' : `R${(session % 2) + 1}`),
   );
 
 const changes = {
@@ -203,7 +216,7 @@ const changes = {
 };
 const LENGTH_MS = 250;
 const timed = (act: fc.Arbitrary<Act>): fc.Arbitrary<Intervention> =>
-  fc.tuple(fc.nat(LENGTH_MS * 20), act).map(([n, each]) => at(n / 20, each));
+  fc.tuple(fc.nat(LENGTH_MS * 20), act).map(([n, each]) => actAt(n / 20, each));
 
 describe('a SELECT in a transaction, at the writer or a replica', () => {
   it('sees exactly the transactions committed at its read view', () => {
@@ -211,7 +224,7 @@ describe('a SELECT in a transaction, at the writer or a replica', () => {
     const run = fc.record({
       seed: fc.nat(0xffff_ffff),
       reading: fc.array(timed(reads), { minLength: 30, maxLength: 80 }),
-      writing: fc.array(timed(request(config(changes))), { maxLength: 15 }),
+      writing: fc.array(timed(arbitraryUserRequest(testConfig(changes))), { maxLength: 15 }),
       cut: fc.option(fc.nat(LENGTH_MS)),
     });
     fc.assert(
@@ -220,13 +233,15 @@ describe('a SELECT in a transaction, at the writer or a replica', () => {
           cut === null
             ? []
             : [
-                at(cut, { op: 'isolate', target: 'R1', on: true }),
-                at(cut + 20, { op: 'isolate', target: 'R1', on: false }),
+                actAt(cut, { op: 'isolate', target: 'R1', on: true }),
+                actAt(cut + 20, { op: 'isolate', target: 'R1', on: false }),
               ];
-        const trial = new TestCluster(config(changes), [...some, ...writing, ...faults], { seed });
-        const snapshots = new Snapshots(trial);
-        trial.to(LENGTH_MS + 50);
-        held += snapshots.held;
+        const trial = new TestCluster(testConfig(changes), [...some, ...writing, ...faults], {
+          seed,
+        });
+        const snapshots = new SnapshotReadChecker(trial);
+        trial.runTo(LENGTH_MS + 50);
+        held += snapshots.checkedInReusedView;
       }),
       { numRuns: 20, endOnFailure: true },
     );

@@ -2,30 +2,35 @@ import { DEFAULT_ISOLATION } from '../../database/database.ts';
 import type { Lsn } from '../../database/ids.ts';
 import { isolationSetMessage } from '../../database/start.ts';
 import type { IsolationLevel, Statement } from '../../database/statements/statement.ts';
-import { type EngineVersion, playsBy } from '../settings/engine-version.ts';
+import { type EngineVersion, engineHasRule } from '../settings/engine-version.ts';
 import type { Replica, ReplicaSession } from './replica.ts';
 
-const STAYS_REPEATABLE =
+const ISOLATION_IGNORED_MESSAGE =
   'Ignored: a replica stays at REPEATABLE READ. To use READ COMMITTED here, first SET aurora_read_replica_read_committed = ON.';
-const NO_SUCH_VARIABLE =
+const VARIABLE_IGNORED_MESSAGE =
   'Ignored: this run uses an older version of the simulator, whose replicas allow READ COMMITTED without this variable.';
-const ALLOWED =
+const READ_COMMITTED_ON_MESSAGE =
   'READ COMMITTED is allowed on this replica. Choose it with SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED.';
-const NOT_ALLOWED = 'New transactions of this session use REPEATABLE READ on this replica.';
+const READ_COMMITTED_OFF_MESSAGE =
+  'New transactions of this session use REPEATABLE READ on this replica.';
 
 /** A connection that has not been used yet. */
-export const newSession = (id: number, database: string | null, vdl: Lsn): ReplicaSession => ({
+export const newReplicaSession = (
+  id: number,
+  database: string | null,
+  vdl: Lsn,
+): ReplicaSession => ({
   id,
   database,
   isolation: DEFAULT_ISOLATION,
   allowsReadCommitted: false,
   txn: null,
-  lost: false,
+  txnLost: false,
   work: null,
   view: vdl,
 });
 
-interface SessionStep {
+interface TransactionControlResult {
   readonly session: ReplicaSession;
   readonly says: string;
   readonly ignored?: true;
@@ -35,22 +40,22 @@ interface SessionStep {
  * What BEGIN, COMMIT, ROLLBACK and SET make of a connection to a replica, and what is answered; null for
  * a statement that is none of these. Nothing is written for any of them.
  */
-export function transactionStep(
+export function executeTransactionControl(
   session: ReplicaSession,
   statement: Statement,
   { vdl, settings }: Pick<Replica, 'vdl' | 'settings'>,
-): SessionStep | null {
+): TransactionControlResult | null {
   switch (statement.kind) {
     case 'begin': {
       const { isolation } = session;
-      const isTaken = statement.snapshot && isolation === 'repeatable-read';
-      const txn = { isolation, view: isTaken ? vdl : null, tables: [] };
+      const takesSnapshot = statement.snapshot && isolation === 'repeatable-read';
+      const txn = { isolation, view: takesSnapshot ? vdl : null, tables: [] };
       return { session: { ...session, txn }, says: 'Read-only transaction started.' };
     }
     case 'commit':
     case 'rollback': {
-      const how = statement.kind === 'commit' ? 'committed' : 'rolled back';
-      return { session: { ...session, txn: null }, says: `Transaction ${how}.` };
+      const outcome = statement.kind === 'commit' ? 'committed' : 'rolled back';
+      return { session: { ...session, txn: null }, says: `Transaction ${outcome}.` };
     }
     case 'set-isolation':
       return setIsolation(session, statement.level, settings.engine);
@@ -70,12 +75,12 @@ function setIsolation(
   session: ReplicaSession,
   level: IsolationLevel,
   engine: EngineVersion,
-): SessionStep {
+): TransactionControlResult {
   const isIgnored =
     level !== 'repeatable-read' &&
     !session.allowsReadCommitted &&
-    playsBy(engine, 'replicas stay at repeatable read');
-  if (isIgnored) return { session, says: STAYS_REPEATABLE, ignored: true };
+    engineHasRule(engine, 'replicas stay at repeatable read');
+  if (isIgnored) return { session, says: ISOLATION_IGNORED_MESSAGE, ignored: true };
   return { session: { ...session, isolation: level }, says: isolationSetMessage(level) };
 }
 
@@ -83,11 +88,11 @@ function setReadCommitted(
   session: ReplicaSession,
   on: boolean,
   engine: EngineVersion,
-): SessionStep {
-  if (!playsBy(engine, 'replicas stay at repeatable read'))
-    return { session, says: NO_SUCH_VARIABLE, ignored: true };
+): TransactionControlResult {
+  if (!engineHasRule(engine, 'replicas stay at repeatable read'))
+    return { session, says: VARIABLE_IGNORED_MESSAGE, ignored: true };
   const isolation = on ? session.isolation : 'repeatable-read';
-  const says = on ? ALLOWED : NOT_ALLOWED;
+  const says = on ? READ_COMMITTED_ON_MESSAGE : READ_COMMITTED_OFF_MESSAGE;
   return { session: { ...session, isolation, allowsReadCommitted: on }, says };
 }
 
@@ -95,27 +100,31 @@ function setReadCommitted(
  * The session with the read view of its next statement: the VDL applied here, unless its transaction
  * has one already (SIGMOD'18 §3.4). The first SELECT of a transaction takes it, at REPEATABLE READ.
  */
-export function withView(session: ReplicaSession, statement: Statement, vdl: Lsn): ReplicaSession {
+export function assignReadView(
+  session: ReplicaSession,
+  statement: Statement,
+  vdl: Lsn,
+): ReplicaSession {
   const { txn } = session;
   const view = txn?.view ?? vdl;
-  const keeps = statement.kind === 'select' && txn?.isolation === 'repeatable-read';
-  return keeps ? { ...session, view, txn: { ...txn, view } } : { ...session, view };
+  const retainsView = statement.kind === 'select' && txn?.isolation === 'repeatable-read';
+  return retainsView ? { ...session, view, txn: { ...txn, view } } : { ...session, view };
 }
 
 /** The points that a session's reads still need: those of its statement and of its transaction. */
-export function viewsOf({ work, view, txn }: ReplicaSession): readonly Lsn[] {
-  const held = txn?.view ?? null;
+export function activeReadViews({ work, view, txn }: ReplicaSession): readonly Lsn[] {
+  const txnView = txn?.view ?? null;
   const views = work === null ? [] : [view];
-  return held === null ? views : [...views, held];
+  return txnView === null ? views : [...views, txnView];
 }
 
 /** A session whose transaction cannot go on: its next statement is told so, once. */
-export const cutOff = (session: ReplicaSession): ReplicaSession => ({
+export const abortSessionTransaction = (session: ReplicaSession): ReplicaSession => ({
   ...session,
   work: null,
   txn: null,
-  lost: session.lost || session.txn !== null,
+  txnLost: session.txnLost || session.txn !== null,
 });
 
-export const LOST_TRANSACTION =
+export const LOST_TRANSACTION_ERROR =
   'The replica restarted and lost this transaction’s snapshot. Start the transaction again.';

@@ -9,15 +9,15 @@ import { Vector } from '../../engine/containers/vector.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { PendingRead } from '../access/page-fetch.ts';
-import type { Seats } from '../access/seats.ts';
-import type { StatusQuery } from '../access/status-query.ts';
-import type { Stream } from '../messages/messages.ts';
+import type { PendingPageRead } from '../access/page-fetch.ts';
+import type { GroupRouting } from '../access/seats.ts';
+import type { ReplicaStatusQuery } from '../access/status-query.ts';
+import type { RedoStreamMessage } from '../messages/messages.ts';
 import type { InstanceSettings } from '../settings/instance-settings.ts';
 import type { TruncationRange } from '../volume/epochs.ts';
 import type { LogRecord } from '../volume/record.ts';
-import type { Forwarder } from './forwarder-state.ts';
-import { NO_STREAM, type StreamRate } from './stream-rate.ts';
+import type { ForwardingSession } from './forwarder-state.ts';
+import { type StreamRate, ZERO_STREAM_RATE } from './stream-rate.ts';
 
 /** A transaction on a replica: it only reads here, so all there is to it is what it sees. */
 interface ReadTransaction {
@@ -32,8 +32,8 @@ interface ReadTransaction {
 }
 
 /** A read under way, and the records of its page that were applied meanwhile. */
-export interface ReplicaRead extends PendingRead {
-  readonly meanwhile: readonly LogRecord[];
+export interface ReplicaPageRead extends PendingPageRead {
+  readonly redoSinceRequest: readonly LogRecord[];
 }
 
 /** One connection to the replica. */
@@ -46,18 +46,18 @@ export interface ReplicaSession {
   readonly allowsReadCommitted: boolean;
   readonly txn: ReadTransaction | null;
   /** Its transaction was cut off, and it has not been told yet. A string is the error to report instead of the usual one. */
-  readonly lost: boolean | string;
+  readonly txnLost: boolean | string;
   readonly work: ReadState | null;
   /** The read view of the statement under way. */
   readonly view: Lsn;
 }
 
-interface Arrival {
-  readonly last: Lsn;
+interface StreamPartArrival {
+  readonly lastLsn: Lsn;
   readonly atUs: Micros;
 }
 
-export interface ReplicaGroup extends Seats {
+export interface ReplicaGroup extends GroupRouting {
   /** Last record of the group at or below the replica's VDL. */
   readonly tail: Lsn;
 }
@@ -90,28 +90,28 @@ export interface Replica {
   /** Whose stream the parts are counted in: the volume epoch of its writer. */
   readonly streamEpoch: number;
   /** Parts of the stream that came before their turn. */
-  readonly early: readonly Stream[];
+  readonly outOfOrder: readonly RedoStreamMessage[];
   /** Records above VDL, in whole mini-transactions. */
   readonly queue: AppendLog<LogRecord>;
-  readonly highest: Lsn;
+  readonly highestLsn: Lsn;
   readonly groups: Vector<ReplicaGroup>;
   readonly sessions: readonly ReplicaSession[];
   /** When the vCPUs that were busy at the last statement are free. */
   readonly vcpusFreeUs: readonly Micros[];
-  readonly reads: readonly ReplicaRead[];
+  readonly reads: readonly ReplicaPageRead[];
   readonly nextRequest: number;
   /** Sessions whose writes go to the writer. */
-  readonly forwarders: readonly Forwarder[];
-  readonly statusQueries: readonly StatusQuery[];
+  readonly forwardingSessions: readonly ForwardingSession[];
+  readonly statusQueries: readonly ReplicaStatusQuery[];
   /** When it last received the writer's stream in order. */
-  readonly contactUs: Micros;
-  readonly feedbackDue: boolean;
+  readonly lastContactUs: Micros;
+  readonly feedbackArmed: boolean;
   readonly lagUs: Micros;
   /** When parts arrived whose last record is not applied yet, by that record. */
-  readonly arrivals: AppendLog<Arrival>;
+  readonly arrivals: AppendLog<StreamPartArrival>;
   /** How long the records applied last had waited for VDL. */
   readonly replayUs: Micros;
-  readonly rate: StreamRate;
+  readonly streamRate: StreamRate;
   readonly applied: number;
   readonly skipped: number;
   readonly hits: number;
@@ -127,9 +127,9 @@ export interface ReplicaInput {
   readonly lsn: Lsn;
   readonly settings: InstanceSettings;
   /** Pages as of `lsn` that it has already read. */
-  readonly warm: readonly Page[];
+  readonly warmPages: readonly Page[];
   /** Who keeps each group, in order. */
-  readonly groups: readonly Seats[];
+  readonly groups: readonly GroupRouting[];
 }
 
 /** A replica attached to a volume at `lsn`, its cache empty. */
@@ -144,29 +144,29 @@ export function newReplica(input: ReplicaInput): Replica {
     writer,
     epoch: 1,
     ranges: [],
-    cache: input.warm.slice(0, cachePages).reduce(putPage, emptyCache(cachePages)),
+    cache: input.warmPages.slice(0, cachePages).reduce(putPage, emptyCache(cachePages)),
     history: EMPTY_COMMIT_HISTORY,
     vdl: lsn,
     writerVdl: lsn,
     writerVdlAtUs: 0,
     sequence: 0,
     streamEpoch: 1,
-    early: [],
+    outOfOrder: [],
     queue: AppendLog.empty(),
-    highest: lsn,
-    groups: Vector.of(groups.map((seats) => groupAt(seats, lsn))),
+    highestLsn: lsn,
+    groups: Vector.of(groups.map((routing) => newReplicaGroup(routing, lsn))),
     sessions: [],
     vcpusFreeUs: [],
     reads: [],
     nextRequest: 1,
-    forwarders: [],
+    forwardingSessions: [],
     statusQueries: [],
-    contactUs: 0,
-    feedbackDue: false,
+    lastContactUs: 0,
+    feedbackArmed: false,
     lagUs: 0,
     arrivals: AppendLog.empty(),
     replayUs: 0,
-    rate: NO_STREAM,
+    streamRate: ZERO_STREAM_RATE,
     applied: 0,
     skipped: 0,
     hits: 0,
@@ -176,8 +176,8 @@ export function newReplica(input: ReplicaInput): Replica {
 }
 
 /** A group as a replica knows it, its last record at or below VDL given. Written out: streams need it. */
-export const groupAt = (
-  { membership, members, hosts, latencyUs, epochs }: Seats,
+export const newReplicaGroup = (
+  { membership, members, hosts, latencyUs, epochs }: GroupRouting,
   tail: Lsn,
 ): ReplicaGroup => ({ membership, members, hosts, latencyUs, epochs, tail });
 
@@ -198,22 +198,22 @@ export function cloneReplica(replica: Replica): Mutable<Replica> {
     writerVdlAtUs: replica.writerVdlAtUs,
     sequence: replica.sequence,
     streamEpoch: replica.streamEpoch,
-    early: replica.early,
+    outOfOrder: replica.outOfOrder,
     queue: replica.queue,
-    highest: replica.highest,
+    highestLsn: replica.highestLsn,
     groups: replica.groups,
     sessions: replica.sessions,
     vcpusFreeUs: replica.vcpusFreeUs,
     reads: replica.reads,
     nextRequest: replica.nextRequest,
-    forwarders: replica.forwarders,
+    forwardingSessions: replica.forwardingSessions,
     statusQueries: replica.statusQueries,
-    contactUs: replica.contactUs,
-    feedbackDue: replica.feedbackDue,
+    lastContactUs: replica.lastContactUs,
+    feedbackArmed: replica.feedbackArmed,
     lagUs: replica.lagUs,
     arrivals: replica.arrivals,
     replayUs: replica.replayUs,
-    rate: replica.rate,
+    streamRate: replica.streamRate,
     applied: replica.applied,
     skipped: replica.skipped,
     hits: replica.hits,

@@ -1,5 +1,5 @@
 import type { Micros } from '../../engine/time.ts';
-import type { Stream } from '../messages/messages.ts';
+import type { RedoStreamMessage } from '../messages/messages.ts';
 import { recordBytes } from '../volume/record-bytes.ts';
 
 const RATE_WINDOW_US = 1_000_000;
@@ -12,11 +12,15 @@ export interface StreamRate {
   readonly kibPerSecond: number;
 }
 
-export const NO_STREAM: StreamRate = { sinceUs: 0, bytes: 0, kibPerSecond: 0 };
+export const ZERO_STREAM_RATE: StreamRate = { sinceUs: 0, bytes: 0, kibPerSecond: 0 };
 
 /** The rate with one more part of the stream. */
-export function withPart(rate: StreamRate, stream: Stream, atUs: Micros): StreamRate {
-  const bytes = bytesOf(stream);
+export function updateStreamRate(
+  rate: StreamRate,
+  stream: RedoStreamMessage,
+  atUs: Micros,
+): StreamRate {
+  const bytes = streamPartBytes(stream);
   const elapsedUs = atUs - rate.sinceUs;
   if (elapsedUs < RATE_WINDOW_US)
     return { sinceUs: rate.sinceUs, bytes: rate.bytes + bytes, kibPerSecond: rate.kibPerSecond };
@@ -24,12 +28,14 @@ export function withPart(rate: StreamRate, stream: Stream, atUs: Micros): Stream
   return { sinceUs: atUs, bytes, kibPerSecond };
 }
 
-function bytesOf({ records }: Stream): number {
+function streamPartBytes({ records }: RedoStreamMessage): number {
   let bytes = 0;
   for (const record of records) bytes += recordBytes(record);
   return bytes;
 }
 
 /** The rate as of a moment: none when nothing has come for a while. */
-export const rateAt = ({ sinceUs, kibPerSecond }: StreamRate, nowUs: Micros): number =>
-  nowUs - sinceUs < 2 * RATE_WINDOW_US ? kibPerSecond : 0;
+export const streamKibPerSecondAt = (
+  { sinceUs, kibPerSecond }: StreamRate,
+  nowUs: Micros,
+): number => (nowUs - sinceUs < 2 * RATE_WINDOW_US ? kibPerSecond : 0);

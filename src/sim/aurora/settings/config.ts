@@ -16,7 +16,7 @@ export type PgclRule = 'scl' | 'perRecord';
 export type QuorumModelName = '4/6' | '3/4' | '2/3' | '6/6' | 'full-tail';
 
 /** Who notices failures by itself, and after how long. Off: only what a person asks for is done. */
-export interface DetectionConfig {
+export interface FailureDetectionConfig {
   readonly on: boolean;
   /** How often an instance tells the control plane that it lives. */
   readonly heartbeatUs: Micros;
@@ -58,7 +58,7 @@ export interface ClusterConfig {
   /** Every time the network, disks and processors take, in thousandths of the usual. */
   readonly latencyPermille: number;
   readonly quorumModel: QuorumModelName;
-  readonly detection: DetectionConfig;
+  readonly detection: FailureDetectionConfig;
   /** The volume grows up to so many groups. */
   readonly maxGroups: number;
   /** What a segment weighs when it is copied, whatever its toy pages do: 10 GB (SIGMOD'17 §2.2). */
@@ -82,10 +82,11 @@ export interface ClusterConfig {
 /** All that can be set. */
 export type ClusterSettings = Omit<ClusterConfig, 'engine'>;
 
-export const settingsOf = ({ engine: _, ...settings }: ClusterConfig): ClusterSettings => settings;
+export const clusterSettingsOf = ({ engine: _, ...settings }: ClusterConfig): ClusterSettings =>
+  settings;
 
 /** How much a cluster bears, and how it deals with what goes wrong, unless a scenario says otherwise. */
-export const HARDINESS = {
+export const DEFAULT_CLUSTER_TUNING = {
   vcpus: 32,
   undoEntries: UNDO_ENTRIES_PER_PAGE,
   duplicatePpm: 0,

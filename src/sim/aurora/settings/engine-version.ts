@@ -8,11 +8,11 @@ export type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7;
 export const ENGINE_VERSION: EngineVersion = 7;
 
 /** The engine that plays what some version made: the oldest one kept for those before it, ours for those to come. */
-export const engineFor = (madeWith: number): EngineVersion =>
-  ([2, 3, 4, 5, 6] as const).find((engine) => madeWith < engine + 1) ?? ENGINE_VERSION;
+export const supportedEngineVersion = (savedVersion: number): EngineVersion =>
+  ([2, 3, 4, 5, 6] as const).find((engine) => savedVersion < engine + 1) ?? ENGINE_VERSION;
 
 /** Every rule that changed the events of a run, and the engine that brought it. */
-const SINCE = {
+const RULE_INTRODUCED_IN = {
   /** Groups that nobody writes to hear when no read needs their log any more. */
   'read floor told to idle groups': 3,
   /** Replicas bring their caches up to date when the volume has a new writer, and go on with them. */
@@ -86,5 +86,7 @@ const SINCE = {
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** Asked wherever such a rule takes effect. */
-export const playsBy = (engine: EngineVersion, rule: keyof typeof SINCE): boolean =>
-  engine >= SINCE[rule];
+export const engineHasRule = (
+  engine: EngineVersion,
+  rule: keyof typeof RULE_INTRODUCED_IN,
+): boolean => engine >= RULE_INTRODUCED_IN[rule];

@@ -4,8 +4,8 @@ import type { ComparisonOptions } from '../../database/statements/table.ts';
 import { MAX_UNDO_ENTRIES } from '../../database/transactions/undo-space.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { ClusterConfig } from './config.ts';
-import { type EngineVersion, playsBy } from './engine-version.ts';
-import { mutated } from './mutations.ts';
+import { type EngineVersion, engineHasRule } from './engine-version.ts';
+import { hasMutation } from './mutations.ts';
 
 /** What every instance of a cluster is started with, whichever part it plays. */
 export interface InstanceSettings
@@ -25,34 +25,37 @@ export interface InstanceSettings
     | 'maxGroups'
   > {
   /** Groups that the volume begins with, and the LSN that every group begins at. */
-  readonly firstGroups: number;
-  readonly firstLsn: Lsn;
+  readonly initialGroups: number;
+  readonly initialLsn: Lsn;
   /** The database that new connections start in; null when the volume has none. */
-  readonly firstDatabase: string | null;
+  readonly defaultDatabase: string | null;
   /** The instances that the cluster starts with. */
   readonly instances: readonly ActorId[];
 }
 
 /** How far undo may grow, in entries. */
-export const undoLimitIn = (engine: EngineVersion): number =>
-  playsBy(engine, 'undo grows') ? MAX_UNDO_ENTRIES : 0;
+export const maxUndoEntriesFor = (engine: EngineVersion): number =>
+  engineHasRule(engine, 'undo grows') ? MAX_UNDO_ENTRIES : 0;
 
 /** What a writer opens a volume of so many groups with, at first and after a recovery. */
-export const databaseOptions = (settings: InstanceSettings, groups: number): DatabaseOptions => ({
+export const databaseOptionsFor = (
+  settings: InstanceSettings,
+  groups: number,
+): DatabaseOptions => ({
   groups,
   pagesPerGroup: settings.pagesPerGroup,
   maxGroups: settings.maxGroups,
   undoEntries: settings.undoEntries,
-  undoLimit: undoLimitIn(settings.engine),
+  undoLimit: maxUndoEntriesFor(settings.engine),
   cacheCapacityPages: settings.cachePages,
-  checksUndoOrder: playsBy(settings.engine, 'rollback checks undo order'),
-  evictsAsPrinted: mutated(settings.mutations, '2017-eviction-as-printed'),
-  readsFreePages: playsBy(settings.engine, 'free pages are read'),
-  byManual: playsBy(settings.engine, 'statements by the manual'),
+  checksUndoOrder: engineHasRule(settings.engine, 'rollback checks undo order'),
+  evictsAsPrinted: hasMutation(settings.mutations, '2017-eviction-as-printed'),
+  readsFreePages: engineHasRule(settings.engine, 'free pages are read'),
+  byManual: engineHasRule(settings.engine, 'statements by the manual'),
 });
 
 /** What the catalogue of a new volume says. */
-export const comparingIn = (engine: EngineVersion): ComparisonOptions => ({
+export const comparisonOptionsFor = (engine: EngineVersion): ComparisonOptions => ({
   ...(engine > 2 && { collated: true }),
-  ...(playsBy(engine, 'statements by the manual') && { exactTimes: true }),
+  ...(engineHasRule(engine, 'statements by the manual') && { exactTimes: true }),
 });

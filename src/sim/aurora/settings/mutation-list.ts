@@ -1,5 +1,5 @@
 /** A rule that can be broken on purpose, to see who notices. */
-export interface Mutation {
+export interface ProtocolMutation {
   readonly id: MutationName;
   readonly title: string;
   /** What the broken rule does instead. */
@@ -9,7 +9,7 @@ export interface Mutation {
 }
 
 /** Every mutation: those that the papers' own text suggests first. */
-export const MUTATIONS = [
+export const PROTOCOL_MUTATIONS = [
   {
     id: 'commit-at-four-acks',
     title: 'Commit as soon as the commit record has four acks',
@@ -226,6 +226,6 @@ export const MUTATIONS = [
     says: 'The writer does not recognize a retry, so an INSERT that has committed can be reported as a duplicate key.',
     caughtBy: ['H3', 'H4'],
   },
-] as const satisfies readonly (Omit<Mutation, 'id'> & { readonly id: string })[];
+] as const satisfies readonly (Omit<ProtocolMutation, 'id'> & { readonly id: string })[];
 
-export type MutationName = (typeof MUTATIONS)[number]['id'];
+export type MutationName = (typeof PROTOCOL_MUTATIONS)[number]['id'];

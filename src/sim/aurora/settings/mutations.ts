@@ -3,5 +3,5 @@ import type { MutationName } from './mutation-list.ts';
 export type { MutationName };
 
 /** Whether a rule is broken in the run that this belongs to. */
-export const mutated = (mutations: readonly MutationName[], name: MutationName): boolean =>
+export const hasMutation = (mutations: readonly MutationName[], name: MutationName): boolean =>
   mutations.length > 0 && mutations.includes(name);

@@ -8,5 +8,6 @@ export const lazyChecksums = new Lazy<typeof import('./block-crc.ts')>();
  * Whether a block still has the sum that it was written with. An image never changes, and a damaged copy is
  * another one: so only that has to be added up.
  */
-export const isAsWritten = (block: Page, written: Page): boolean =>
-  block === written || lazyChecksums.module.crcOf(block) === lazyChecksums.module.crcOf(written);
+export const checksumMatches = (block: Page, written: Page): boolean =>
+  block === written ||
+  lazyChecksums.module.pageChecksum(block) === lazyChecksums.module.pageChecksum(written);

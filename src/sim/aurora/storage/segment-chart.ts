@@ -3,91 +3,108 @@ import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
 import type { Delivery } from '../../engine/effect.ts';
 import type { SignalDelivery } from '../../engine/signal.ts';
 import type {
-  Corrupt,
-  DiskDone,
-  Gossip,
-  GossipFill,
-  ReadPage,
-  Refused,
-  Write,
+  CorruptPageMessage,
+  DiskDoneMessage,
+  GossipFillMessage,
+  GossipMessage,
+  ReadPageRequest,
+  StaleEpochRefusal,
+  WriteBatchMessage,
 } from '../messages/messages.ts';
-import type { Found } from '../messages/messages-growth.ts';
+import type { InitSegmentMessage } from '../messages/messages-growth.ts';
 import type {
+  CopyChunkRequest,
   CopyChunkResponse,
-  CopyPart,
-  Erase,
-  Join,
-  MembershipIs,
+  EraseSegmentMessage,
+  JoinGroupMessage,
+  MembershipMessage,
   MembershipRequest,
 } from '../messages/messages-membership.ts';
-import type { Block, FetchBlock, Points, Staged } from '../messages/messages-upkeep.ts';
-import type { RecoveryRead, Truncate } from '../messages/recovery-messages.ts';
+import type {
+  BackupUploadAck,
+  ConsistencyPointsMessage,
+  FetchBlockRequest,
+  FetchBlockResponse,
+} from '../messages/messages-upkeep.ts';
+import type { RecoveryReadRequest, TruncateRequest } from '../messages/recovery-messages.ts';
 import { newSegment, type Segment, type SegmentInput } from './segment.ts';
-import { later } from './segment-background.ts';
-import { backedUp, backUp, heedPoints, meetWriter } from './segment-backup.ts';
-import { coalesce, collect } from './segment-collect.ts';
+import { queueBackgroundStep } from './segment-background.ts';
 import {
-  gossip,
-  gossipToCatchUp,
+  backUpSegment,
+  onBackupAck,
+  onConsistencyPoints,
+  onPointsWhileHydrating,
+} from './segment-backup.ts';
+import { coalesceNextPage, collectGarbage } from './segment-collect.ts';
+import {
+  onCatchUpFillPersisted,
+  onCatchUpGossipFill,
+  onCatchUpGossipTick,
+  onGossipFill,
+  onGossipFillPersisted,
   onGossipRequest,
-  persistFill,
-  persistFillToCatchUp,
-  receiveFill,
-  receiveFillToCatchUp,
+  onGossipTick,
 } from './segment-gossip.ts';
-import { found, foundAgain } from './segment-growth.ts';
+import { initializeSegment, onRepeatedSegmentInit } from './segment-growth.ts';
 import {
-  copied,
-  copyAgain,
-  givePart,
-  goOnCopying,
-  join,
-  joinAgain,
-  partComes,
-  partDone,
+  finishHydration,
+  onChunkCopied,
+  onCopyChunkRequest,
+  onCopyChunkResponse,
+  onRepeatedJoin,
+  resumeHydration,
+  retryCopyFromNextPeer,
+  startHydration,
 } from './segment-hydrate.ts';
 import {
-  adoptMembership,
-  eraseAll,
-  lost,
-  refresh,
+  eraseSegment,
+  onRefusedByPeer,
+  onSegmentLost,
+  onSegmentMembership,
   replyWithMembership,
-  retire,
-  wishAgain,
+  retireSegment,
+  retryEraseRequest,
 } from './segment-membership.ts';
 import {
-  type ApplyNext,
-  applyNext,
-  baseRead,
-  refuseHydrating,
-  refuseRetired,
-  startRead,
+  type ApplyNextRecordTimer,
+  applyNextRecord,
+  onBasePageRead,
+  onReadPageRequest,
+  refuseReadWhileHydrating,
+  refuseReadWhileRetired,
 } from './segment-read.ts';
-import { onRecoveryReadRequest, truncate } from './segment-recovery.ts';
-import { lazyBlockRepair, scrub } from './segment-scrub.ts';
-import { caughtUp, hostDown, hostUp, persist, receive, refuseWrite } from './segment-write.ts';
+import { onRecoveryReadRequest, onTruncateRequest } from './segment-recovery.ts';
+import { lazyBlockRepair, scrubSegment } from './segment-scrub.ts';
+import {
+  onHostDown,
+  onHostUp,
+  onSegmentCaughtUp,
+  onWriteBatch,
+  onWritePersisted,
+  refuseWrite,
+} from './segment-write.ts';
 
 export type SegmentEvent =
-  | Delivery<Write>
-  | Delivery<DiskDone>
-  | Delivery<ReadPage>
-  | Delivery<ApplyNext>
-  | Delivery<Gossip>
-  | Delivery<GossipFill>
-  | Delivery<RecoveryRead>
-  | Delivery<Truncate>
-  | Delivery<Found>
-  | Delivery<Points>
-  | Delivery<Staged>
-  | Delivery<FetchBlock>
-  | Delivery<Block>
-  | Delivery<Corrupt>
-  | Delivery<Refused>
-  | Delivery<MembershipIs>
+  | Delivery<WriteBatchMessage>
+  | Delivery<DiskDoneMessage>
+  | Delivery<ReadPageRequest>
+  | Delivery<ApplyNextRecordTimer>
+  | Delivery<GossipMessage>
+  | Delivery<GossipFillMessage>
+  | Delivery<RecoveryReadRequest>
+  | Delivery<TruncateRequest>
+  | Delivery<InitSegmentMessage>
+  | Delivery<ConsistencyPointsMessage>
+  | Delivery<BackupUploadAck>
+  | Delivery<FetchBlockRequest>
+  | Delivery<FetchBlockResponse>
+  | Delivery<CorruptPageMessage>
+  | Delivery<StaleEpochRefusal>
+  | Delivery<MembershipMessage>
   | Delivery<MembershipRequest>
-  | Delivery<Erase>
-  | Delivery<Join>
-  | Delivery<CopyPart>
+  | Delivery<EraseSegmentMessage>
+  | Delivery<JoinGroupMessage>
+  | Delivery<CopyChunkRequest>
   | Delivery<CopyChunkResponse>
   | SignalDelivery<'COPY_AGAIN' | 'PART_DONE' | 'COPIED' | 'RETIRED' | 'RETIRE_AGAIN' | 'LOST'>
   | SignalDelivery<
@@ -103,59 +120,69 @@ export type SegmentEvent =
     >;
 
 /** What the disk did decides which rule looks at it: each ignores the jobs of the others. */
-const diskDone =
-  (fill: (segment: Segment, delivery: Delivery<DiskDone>) => ReturnType<typeof persist>) =>
-  (segment: Segment, delivery: Delivery<DiskDone>): ReturnType<typeof persist> => {
+const dispatchDiskDone =
+  (
+    onFill: (
+      segment: Segment,
+      delivery: Delivery<DiskDoneMessage>,
+    ) => ReturnType<typeof onWritePersisted>,
+  ) =>
+  (segment: Segment, delivery: Delivery<DiskDoneMessage>): ReturnType<typeof onWritePersisted> => {
     switch (delivery.message.job.kind) {
       case 'write':
-        return persist(segment, delivery);
+        return onWritePersisted(segment, delivery);
       case 'read':
-        return baseRead(segment, delivery);
+        return onBasePageRead(segment, delivery);
       case 'fill':
-        return fill(segment, delivery);
+        return onFill(segment, delivery);
       case 'background':
-        return WORK[delivery.message.job.step](segment, delivery);
+        return BACKGROUND_HANDLERS[delivery.message.job.step](segment, delivery);
     }
   };
 
-const WORK = { coalesce, 'back-up': backUp, collect, scrub } as const;
+const BACKGROUND_HANDLERS = {
+  coalesce: coalesceNextPage,
+  'back-up': backUpSegment,
+  collect: collectGarbage,
+  scrub: scrubSegment,
+} as const;
 
 /** What goes on beside reads and writes, in every state in which the host is up. */
-const upkeep = {
-  POINTS: { actions: ruleAction(heedPoints) },
-  COALESCE: { actions: ruleAction(later('coalesce')) },
-  BACK_UP: { actions: ruleAction(later('back-up')) },
-  STAGED: { actions: ruleAction(backedUp) },
-  COLLECT: { actions: ruleAction(later('collect')) },
-  SCRUB: { actions: ruleAction(later('scrub')) },
-  REPAIR_AGAIN: { actions: ruleAction(lazyBlockRepair.forward('repairAgain')) },
-  FETCH_BLOCK: { actions: ruleAction(lazyBlockRepair.forward('giveBlock')) },
-  BLOCK: { actions: ruleAction(lazyBlockRepair.forward('takeBlock')) },
-  CORRUPT: { actions: ruleAction(lazyBlockRepair.forward('damageInService')) },
+const maintenanceTransitions = {
+  POINTS: { actions: ruleAction(onConsistencyPoints) },
+  COALESCE: { actions: ruleAction(queueBackgroundStep('coalesce')) },
+  BACK_UP: { actions: ruleAction(queueBackgroundStep('back-up')) },
+  STAGED: { actions: ruleAction(onBackupAck) },
+  COLLECT: { actions: ruleAction(queueBackgroundStep('collect')) },
+  SCRUB: { actions: ruleAction(queueBackgroundStep('scrub')) },
+  REPAIR_AGAIN: { actions: ruleAction(lazyBlockRepair.forward('retryBlockRepair')) },
+  FETCH_BLOCK: { actions: ruleAction(lazyBlockRepair.forward('onFetchBlockRequest')) },
+  BLOCK: { actions: ruleAction(lazyBlockRepair.forward('onFetchBlockResponse')) },
+  CORRUPT: { actions: ruleAction(lazyBlockRepair.forward('corruptPageWhileUp')) },
 } as const;
 
 /** What ends a copy, or its host's day, whatever it is doing. */
-const leaving = {
+const commonTransitions = {
   ASK_MEMBERSHIP: { actions: ruleAction(replyWithMembership) },
-  ERASE: { target: 'absent', actions: ruleAction(eraseAll) },
-  LOST: { target: 'absent', actions: ruleAction(lost) },
-  HOST_DOWN: { target: 'down', actions: ruleAction(hostDown) },
+  ERASE: { target: 'absent', actions: ruleAction(eraseSegment) },
+  LOST: { target: 'absent', actions: ruleAction(onSegmentLost) },
+  HOST_DOWN: { target: 'down', actions: ruleAction(onHostDown) },
 } as const;
 
 /** What concerns every copy that has its pages and takes part. */
-const everywhere = {
-  ...leaving,
-  MEMBERSHIP: { actions: ruleAction(adoptMembership) },
-  JOIN: { actions: ruleAction(joinAgain) },
-  COPY: { actions: ruleAction(givePart) },
-  REFUSED: { actions: ruleAction(refresh) },
-  RETIRED: { target: 'retired', actions: ruleAction(retire) },
-  WRITE: { actions: ruleAction(receive) },
-  READ_PAGE: { actions: ruleAction(startRead) },
-  APPLY_NEXT: { actions: ruleAction(applyNext) },
+const servingTransitions = {
+  ...commonTransitions,
+  MEMBERSHIP: { actions: ruleAction(onSegmentMembership) },
+  JOIN: { actions: ruleAction(onRepeatedJoin) },
+  COPY: { actions: ruleAction(onCopyChunkRequest) },
+  REFUSED: { actions: ruleAction(onRefusedByPeer) },
+  RETIRED: { target: 'retired', actions: ruleAction(retireSegment) },
+  WRITE: { actions: ruleAction(onWriteBatch) },
+  READ_PAGE: { actions: ruleAction(onReadPageRequest) },
+  APPLY_NEXT: { actions: ruleAction(applyNextRecord) },
   GOSSIP: { actions: ruleAction(onGossipRequest) },
   RECOVERY_READ: { actions: ruleAction(onRecoveryReadRequest) },
-  TRUNCATE: { actions: ruleAction(truncate) },
+  TRUNCATE: { actions: ruleAction(onTruncateRequest) },
 } as const;
 
 /**
@@ -164,7 +191,7 @@ const everywhere = {
  * Those that catch up or are complete take writes and answer reads: whether a read is allowed is decided
  * by SCL, never by the state.
  */
-const machineFrom = (initial: 'complete' | 'absent') =>
+const createSegmentMachine = (initial: 'complete' | 'absent') =>
   setup({
     types: {} as { context: Segment; events: SegmentEvent; input: SegmentInput },
     actions: protocolActions,
@@ -175,78 +202,78 @@ const machineFrom = (initial: 'complete' | 'absent') =>
     states: {
       absent: {
         on: {
-          FOUND: { target: 'complete', actions: ruleAction(found) },
-          JOIN: { target: 'hydrating', actions: ruleAction(join) },
+          FOUND: { target: 'complete', actions: ruleAction(initializeSegment) },
+          JOIN: { target: 'hydrating', actions: ruleAction(startHydration) },
         },
       },
       hydrating: {
         on: {
-          ...leaving,
-          MEMBERSHIP: { actions: ruleAction(adoptMembership) },
-          WRITE: { actions: ruleAction(receive) },
-          DISK_DONE: { actions: ruleAction(persist) },
-          READ_PAGE: { actions: ruleAction(refuseHydrating) },
-          JOIN: { actions: ruleAction(joinAgain) },
-          POINTS: { actions: ruleAction(meetWriter) },
-          COPY_PART: { actions: ruleAction(partComes) },
-          PART_DONE: { actions: ruleAction(partDone) },
-          COPY_AGAIN: { actions: ruleAction(copyAgain) },
-          COPIED: { target: 'catchingUp', actions: ruleAction(copied) },
+          ...commonTransitions,
+          MEMBERSHIP: { actions: ruleAction(onSegmentMembership) },
+          WRITE: { actions: ruleAction(onWriteBatch) },
+          DISK_DONE: { actions: ruleAction(onWritePersisted) },
+          READ_PAGE: { actions: ruleAction(refuseReadWhileHydrating) },
+          JOIN: { actions: ruleAction(onRepeatedJoin) },
+          POINTS: { actions: ruleAction(onPointsWhileHydrating) },
+          COPY_PART: { actions: ruleAction(onCopyChunkResponse) },
+          PART_DONE: { actions: ruleAction(onChunkCopied) },
+          COPY_AGAIN: { actions: ruleAction(retryCopyFromNextPeer) },
+          COPIED: { target: 'catchingUp', actions: ruleAction(finishHydration) },
         },
       },
       complete: {
         on: {
-          ...everywhere,
-          DISK_DONE: { actions: ruleAction(diskDone(persistFill)) },
-          GOSSIP_FILL: { actions: ruleAction(receiveFill) },
-          FOUND: { actions: ruleAction(foundAgain) },
-          GOSSIP_TICK: { actions: ruleAction(gossip) },
-          ...upkeep,
+          ...servingTransitions,
+          DISK_DONE: { actions: ruleAction(dispatchDiskDone(onGossipFillPersisted)) },
+          GOSSIP_FILL: { actions: ruleAction(onGossipFill) },
+          FOUND: { actions: ruleAction(onRepeatedSegmentInit) },
+          GOSSIP_TICK: { actions: ruleAction(onGossipTick) },
+          ...maintenanceTransitions,
         },
       },
       catchingUp: {
         on: {
-          ...everywhere,
-          DISK_DONE: { actions: ruleAction(diskDone(persistFillToCatchUp)) },
-          GOSSIP_FILL: { actions: ruleAction(receiveFillToCatchUp) },
-          GOSSIP_TICK: { actions: ruleAction(gossipToCatchUp) },
-          ...upkeep,
-          CAUGHT_UP: { target: 'complete', actions: ruleAction(caughtUp) },
+          ...servingTransitions,
+          DISK_DONE: { actions: ruleAction(dispatchDiskDone(onCatchUpFillPersisted)) },
+          GOSSIP_FILL: { actions: ruleAction(onCatchUpGossipFill) },
+          GOSSIP_TICK: { actions: ruleAction(onCatchUpGossipTick) },
+          ...maintenanceTransitions,
+          CAUGHT_UP: { target: 'complete', actions: ruleAction(onSegmentCaughtUp) },
         },
       },
       retired: {
         on: {
-          ...leaving,
+          ...commonTransitions,
           WRITE: { actions: ruleAction(refuseWrite) },
-          READ_PAGE: { actions: ruleAction(refuseRetired) },
+          READ_PAGE: { actions: ruleAction(refuseReadWhileRetired) },
           GOSSIP: { actions: ruleAction(onGossipRequest) },
-          RETIRE_AGAIN: { actions: ruleAction(wishAgain) },
+          RETIRE_AGAIN: { actions: ruleAction(retryEraseRequest) },
         },
       },
       down: {
         on: {
-          CORRUPT: { actions: ruleAction(lazyBlockRepair.forward('damage')) },
+          CORRUPT: { actions: ruleAction(lazyBlockRepair.forward('corruptStoredPage')) },
           HOST_UP: [
             {
               guard: ({ context }) => context.retired,
               target: 'retired',
-              actions: ruleAction(wishAgain),
+              actions: ruleAction(retryEraseRequest),
             },
             {
               guard: ({ context }) => context.hydration !== null,
               target: 'hydrating',
-              actions: ruleAction(goOnCopying),
+              actions: ruleAction(resumeHydration),
             },
-            { target: 'catchingUp', actions: ruleAction(hostUp) },
+            { target: 'catchingUp', actions: ruleAction(onHostUp) },
           ],
-          LOST: { target: 'absent', actions: ruleAction(lost) },
+          LOST: { target: 'absent', actions: ruleAction(onSegmentLost) },
         },
       },
     },
   });
 
 /** A member that its group begins with. */
-export const segmentMachine = machineFrom('complete');
+export const segmentMachine = createSegmentMachine('complete');
 
 /** A member that is added later. */
-export const laterSegmentMachine = machineFrom('absent');
+export const addedSegmentMachine = createSegmentMachine('absent');

@@ -5,110 +5,131 @@ import type { Page } from '../../database/pages/page.ts';
 import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { DiskDone, ReadPage, ReadPageResponse, ReadRefused } from '../messages/messages.ts';
+import type {
+  DiskDoneMessage,
+  ReadPageRequest,
+  ReadPageResponse,
+  ReadRefusedMessage,
+} from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
-import { mutated } from '../settings/mutations.ts';
-import { isAsWritten } from './block-check.ts';
-import { chainOf, indexAt, versionAt } from './rebuild-page.ts';
-import { cloneSegment, isKnownBad, type Rebuild, type Segment } from './segment.ts';
-import { diskJob } from './segment-background.ts';
-import { learnt, staleness } from './segment-epochs.ts';
+import { hasMutation } from '../settings/mutations.ts';
+import { checksumMatches } from './block-check.ts';
+import { pageRecordsBetween, pageVersionAt, versionIndexAt } from './rebuild-page.ts';
+import { cloneSegment, isKnownBadBlock, type PageRebuild, type Segment } from './segment.ts';
+import { diskRequestFor } from './segment-background.ts';
+import { adoptEpochAndTruncations, findStaleEpochReason } from './segment-epochs.ts';
 import { requestMembershipIfNewer } from './segment-membership.ts';
 import { startBlockRepair } from './segment-scrub.ts';
 
 /** "Apply the next record of this read", one timer for each read under way. */
-export interface ApplyNext {
+export interface ApplyNextRecordTimer {
   readonly type: 'APPLY_NEXT';
   readonly read: number;
 }
 
 /** The rows of a leaf; other pages have none to show. */
-export const rowsOf = ({ body }: Page): readonly Row[] => (body.kind === 'leaf' ? body.rows : []);
+export const leafRowsOf = ({ body }: Page): readonly Row[] =>
+  body.kind === 'leaf' ? body.rows : [];
 
 /**
  * A page as of a read point (SIGMOD'17 §4.2.3, '18 §3.4). Accepted only of somebody who is up to date,
  * and only between the floor and what this segment is complete to; the group's tail at the read point
  * stands for the latter, so that an idle group can be read.
  */
-export function startRead(segment: Segment, delivery: Delivery<ReadPage>): RuleResult<Segment> {
+export function onReadPageRequest(
+  segment: Segment,
+  delivery: Delivery<ReadPageRequest>,
+): RuleResult<Segment> {
   const { message, from } = delivery;
-  const reason = staleness(segment, message.epochs);
-  if (reason !== null) return refuse(segment, message, from, reason);
-  const learning: Effect[] = [...requestMembershipIfNewer(segment, from, message.epochs)];
-  const [next, effects] = rebuild(learnt(segment, message, learning), delivery);
-  return [next, learning.length > 0 ? [...learning, ...effects] : effects];
+  const reason = findStaleEpochReason(segment, message.epochs);
+  if (reason !== null) return refuseRead(segment, message, from, reason);
+  const epochEffects: Effect[] = [...requestMembershipIfNewer(segment, from, message.epochs)];
+  const [next, effects] = startPageRebuild(
+    adoptEpochAndTruncations(segment, message, epochEffects),
+    delivery,
+  );
+  return [next, epochEffects.length > 0 ? [...epochEffects, ...effects] : effects];
 }
 
 /** Why a page cannot be answered, though its asker is up to date. */
-function whatLacks(segment: Segment, { tail, readPoint }: ReadPage): ReadRefused['reason'] | null {
+function findReadRefusalReason(
+  segment: Segment,
+  { tail, readPoint }: ReadPageRequest,
+): ReadRefusedMessage['reason'] | null {
   if (segment.kind === 'tail') return 'tail';
-  if (segment.scl < tail && !mutated(segment.mutations, 'answer-behind')) return 'behind';
+  if (segment.scl < tail && !hasMutation(segment.mutations, 'answer-behind')) return 'behind';
   return readPoint < segment.floor ? 'below-floor' : null;
 }
 
-function rebuild(
+function startPageRebuild(
   segment: Segment,
-  { message, from, atUs }: Delivery<ReadPage>,
+  { message, from, atUs }: Delivery<ReadPageRequest>,
 ): RuleResult<Segment> {
   const { request, page, readPoint } = message;
-  const lacks = whatLacks(segment, message);
-  if (lacks !== null) return refuse(segment, message, from, lacks);
+  const reason = findReadRefusalReason(segment, message);
+  if (reason !== null) return refuseRead(segment, message, from, reason);
   const index = page - segment.firstPage;
-  const cached = segment.built.find((each) => each.no === page && each.lsn <= readPoint);
-  const at = indexAt(segment.pages[index], readPoint);
-  if (at === -1) return refuse(segment, message, from, 'below-floor');
-  const stored = versionAt(segment, index, readPoint);
+  const cached = segment.pageCache.find((each) => each.no === page && each.lsn <= readPoint);
+  const versionIndex = versionIndexAt(segment.pages[index], readPoint);
+  if (versionIndex === -1) return refuseRead(segment, message, from, 'below-floor');
+  const stored = pageVersionAt(segment, index, readPoint);
   const hit = cached !== undefined && cached.lsn >= stored.lsn;
-  if (!hit && isKnownBad(segment, page, stored.lsn))
-    return refuse(segment, message, from, 'corrupt');
+  if (!hit && isKnownBadBlock(segment, page, stored.lsn))
+    return refuseRead(segment, message, from, 'corrupt');
   const base = hit ? cached : stored;
-  const read: Rebuild = {
-    id: segment.nextRead,
+  const read: PageRebuild = {
+    id: segment.nextReadId,
     request,
     instance: from,
     readPoint,
     base,
-    written: hit ? null : (segment.pages[index]?.written[at] ?? null),
+    original: hit ? null : (segment.pages[index]?.originals[versionIndex] ?? null),
     image: base,
-    left: chainOf(segment, index, base.lsn, readPoint),
-    done: [],
+    remaining: pageRecordsBetween(segment, index, base.lsn, readPoint),
+    applied: [],
     hit,
     phase: hit ? 'applying' : 'reading base',
     startedUs: atUs,
   };
   const next = cloneSegment(segment);
-  next.nextRead++;
+  next.nextReadId++;
   next.reads = [...segment.reads, read];
-  if (hit) return proceed(next, read, [baseNote(next, read)]);
-  return [next, [send(segment.host, diskJob(segment, { kind: 'read', read: read.id }))]];
+  if (hit) return continueRebuild(next, read, [basePageNote(next, read)]);
+  return [next, [send(segment.host, diskRequestFor(segment, { kind: 'read', read: read.id }))]];
 }
 
 /** A new member is asked for a page before it has its pages. */
-export const refuseHydrating = (
+export const refuseReadWhileHydrating = (
   segment: Segment,
-  { message, from }: Delivery<ReadPage>,
-): RuleResult<Segment> => refuse(segment, message, from, 'hydrating');
+  { message, from }: Delivery<ReadPageRequest>,
+): RuleResult<Segment> => refuseRead(segment, message, from, 'hydrating');
 
 /** A replaced member is asked for a page by somebody who has not heard of that. */
-export const refuseRetired = (
+export const refuseReadWhileRetired = (
   segment: Segment,
-  { message, from }: Delivery<ReadPage>,
-): RuleResult<Segment> => refuse(segment, message, from, 'stale-membership-epoch');
+  { message, from }: Delivery<ReadPageRequest>,
+): RuleResult<Segment> => refuseRead(segment, message, from, 'stale-membership-epoch');
 
-const refuse = (
+const refuseRead = (
   segment: Segment,
-  message: ReadPage,
+  message: ReadPageRequest,
   instance: string,
-  reason: ReadRefused['reason'],
-): RuleResult<Segment> => [segment, refusal(segment, message, instance, reason)];
+  reason: ReadRefusedMessage['reason'],
+): RuleResult<Segment> => [segment, readRefusalEffects(segment, message, instance, reason)];
 
-function refusal(
+function readRefusalEffects(
   { id, epochs }: Segment,
-  { request, page }: Pick<ReadPage, 'request' | 'page'>,
+  { request, page }: Pick<ReadPageRequest, 'request' | 'page'>,
   instance: string,
-  reason: ReadRefused['reason'],
+  reason: ReadRefusedMessage['reason'],
 ): readonly Effect[] {
-  const refused: ReadRefused = { type: 'READ_REFUSED', request, segment: id, reason, epochs };
+  const refused: ReadRefusedMessage = {
+    type: 'READ_REFUSED',
+    request,
+    segment: id,
+    reason,
+    epochs,
+  };
   return [
     send(instance, refused),
     note({ type: 'page-refused', segment: id, instance, page, reason }),
@@ -119,41 +140,43 @@ function refusal(
  * The stored version has come from the disk: if it has the sum it was written with, records can be
  * applied to it. A bad block is never returned (SIGMOD'17 §3.3).
  */
-export function baseRead(
+export function onBasePageRead(
   segment: Segment,
-  { message, atUs }: Delivery<DiskDone>,
+  { message, atUs }: Delivery<DiskDoneMessage>,
 ): RuleResult<Segment> {
   const { job } = message;
   const read = job.kind === 'read' ? segment.reads.find(({ id }) => id === job.read) : undefined;
   if (read === undefined) return [segment, []];
-  const isSound = read.written === null || isAsWritten(read.base, read.written);
-  if (!isSound && !mutated(segment.mutations, 'no-checksum'))
+  const isIntact = read.original === null || checksumMatches(read.base, read.original);
+  if (!isIntact && !hasMutation(segment.mutations, 'no-checksum'))
     return refuseCorruptBase(segment, read, atUs);
   if (read.readPoint < segment.floor) return refuseBelowFloor(segment, read);
-  const applying = rebuildOf(read);
+  const applying = cloneRebuild(read);
   applying.phase = 'applying';
-  return proceed(replaced(segment, applying), applying, [baseNote(segment, applying)]);
+  return continueRebuild(updateRebuild(segment, applying), applying, [
+    basePageNote(segment, applying),
+  ]);
 }
 
-function refuseCorruptBase(segment: Segment, read: Rebuild, atUs: Micros): RuleResult<Segment> {
+function refuseCorruptBase(segment: Segment, read: PageRebuild, atUs: Micros): RuleResult<Segment> {
   const next = cloneSegment(segment);
   next.reads = segment.reads.filter(({ id }) => id !== read.id);
   const effects: Effect[] = [];
   const index = read.base.no - segment.firstPage;
   startBlockRepair(next, index, read.base.lsn, 'read', atUs, effects);
   const request = { request: read.request, page: read.base.no };
-  return [next, [...effects, ...refusal(segment, request, read.instance, 'corrupt')]];
+  return [next, [...effects, ...readRefusalEffects(segment, request, read.instance, 'corrupt')]];
 }
 
 /** What the read needs was collected while the disk was busy: its reader had been given up. */
-function refuseBelowFloor(segment: Segment, read: Rebuild): RuleResult<Segment> {
+function refuseBelowFloor(segment: Segment, read: PageRebuild): RuleResult<Segment> {
   const next = cloneSegment(segment);
   next.reads = segment.reads.filter(({ id }) => id !== read.id);
   const request = { request: read.request, page: read.base.no };
-  return [next, refusal(segment, request, read.instance, 'below-floor')];
+  return [next, readRefusalEffects(segment, request, read.instance, 'below-floor')];
 }
 
-const baseNote = (segment: Segment, read: Rebuild): Effect =>
+const basePageNote = (segment: Segment, read: PageRebuild): Effect =>
   note({
     type: 'page-base',
     segment: segment.id,
@@ -162,20 +185,23 @@ const baseNote = (segment: Segment, read: Rebuild): Effect =>
     lsn: read.base.lsn,
     readPoint: read.readPoint,
     hit: read.hit,
-    records: read.left.map(({ lsn }) => lsn),
-    rows: rowsOf(read.base),
+    records: read.remaining.map(({ lsn }) => lsn),
+    rows: leafRowsOf(read.base),
   });
 
 /** One record settles on the page: an event of its own, so that it can be seen and stepped. */
-export function applyNext(segment: Segment, { message }: Delivery<ApplyNext>): RuleResult<Segment> {
+export function applyNextRecord(
+  segment: Segment,
+  { message }: Delivery<ApplyNextRecordTimer>,
+): RuleResult<Segment> {
   const read = segment.reads.find(({ id }) => id === message.read);
-  const record = read?.left[0];
+  const record = read?.remaining[0];
   if (read === undefined || record === undefined) return [segment, []];
   const image = applyDelta(read.image, read.image.no, record.lsn, record.delta);
-  const applied = rebuildOf(read);
+  const applied = cloneRebuild(read);
   applied.image = image;
-  applied.left = read.left.slice(1);
-  applied.done = [...read.done, record];
+  applied.remaining = read.remaining.slice(1);
+  applied.applied = [...read.applied, record];
   const appliedNote = note({
     type: 'record-applied',
     segment: segment.id,
@@ -183,43 +209,47 @@ export function applyNext(segment: Segment, { message }: Delivery<ApplyNext>): R
     page: image.no,
     lsn: record.lsn,
     what: describeDelta(record.delta),
-    before: rowsOf(read.image),
-    after: rowsOf(image),
-    left: applied.left.length,
+    before: leafRowsOf(read.image),
+    after: leafRowsOf(image),
+    left: applied.remaining.length,
   });
-  return proceed(replaced(segment, applied), applied, [appliedNote]);
+  return continueRebuild(updateRebuild(segment, applied), applied, [appliedNote]);
 }
 
-function replaced(segment: Segment, read: Rebuild): Mutable<Segment> {
+function updateRebuild(segment: Segment, read: PageRebuild): Mutable<Segment> {
   const next = cloneSegment(segment);
   next.reads = segment.reads.map((each) => (each.id === read.id ? read : each));
   return next;
 }
 
-const rebuildOf = (read: Rebuild): Mutable<Rebuild> => ({
+const cloneRebuild = (read: PageRebuild): Mutable<PageRebuild> => ({
   id: read.id,
   request: read.request,
   instance: read.instance,
   readPoint: read.readPoint,
   base: read.base,
-  written: read.written,
+  original: read.original,
   image: read.image,
-  left: read.left,
-  done: read.done,
+  remaining: read.remaining,
+  applied: read.applied,
   hit: read.hit,
   phase: read.phase,
   startedUs: read.startedUs,
 });
 
 /** Applies the next record after the time that takes, or answers when none is left. */
-function proceed(segment: Mutable<Segment>, read: Rebuild, effects: Effect[]): RuleResult<Segment> {
-  if (read.left.length > 0) {
-    const next: ApplyNext = { type: 'APPLY_NEXT', read: read.id };
+function continueRebuild(
+  segment: Mutable<Segment>,
+  read: PageRebuild,
+  effects: Effect[],
+): RuleResult<Segment> {
+  if (read.remaining.length > 0) {
+    const next: ApplyNextRecordTimer = { type: 'APPLY_NEXT', read: read.id };
     effects.push(arm(`apply #${read.id}`, { table: 'applyRecord' }, next));
     return [segment, effects];
   }
   const { image, hit, readPoint, request, instance } = read;
-  const applied = read.done.length;
+  const applied = read.applied.length;
   const response: ReadPageResponse = {
     type: 'PAGE',
     request,
@@ -242,13 +272,13 @@ function proceed(segment: Mutable<Segment>, read: Rebuild, effects: Effect[]): R
     }),
   );
   segment.reads = segment.reads.filter(({ id }) => id !== read.id);
-  segment.built = withBuilt(segment, image);
+  segment.pageCache = addToPageCache(segment, image);
   return [segment, effects];
 }
 
 /** Keeps the built page, the newest image of each page only, the longest unused goes. */
-function withBuilt({ built, builtLimit }: Segment, image: Page): readonly Page[] {
-  const existing = built.find(({ no }) => no === image.no);
-  const keep = existing !== undefined && existing.lsn > image.lsn ? existing : image;
-  return [keep, ...built.filter(({ no }) => no !== image.no)].slice(0, builtLimit);
+function addToPageCache({ pageCache, pageCacheSize }: Segment, image: Page): readonly Page[] {
+  const existing = pageCache.find(({ no }) => no === image.no);
+  const newest = existing !== undefined && existing.lsn > image.lsn ? existing : image;
+  return [newest, ...pageCache.filter(({ no }) => no !== image.no)].slice(0, pageCacheSize);
 }

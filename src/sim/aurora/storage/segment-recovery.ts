@@ -1,13 +1,13 @@
 import { type Delivery, type RuleResult, send } from '../../engine/effect.ts';
 import type {
-  RecoveryRead,
-  RecoveryState,
-  Truncate,
-  Truncated,
+  RecoveryReadRequest,
+  RecoveryReadResponse,
+  TruncateRequest,
+  TruncateResponse,
 } from '../messages/recovery-messages.ts';
 import type { Segment } from './segment.ts';
-import { inBackground } from './segment-background.ts';
-import { asWriterBids } from './segment-epochs.ts';
+import { scheduleBackgroundWork } from './segment-background.ts';
+import { withWriterEpochCheck } from './segment-epochs.ts';
 
 /**
  * Somebody who opens the volume asks what this segment holds. It adopts the new epoch and answers at
@@ -16,21 +16,21 @@ import { asWriterBids } from './segment-epochs.ts';
  */
 export function onRecoveryReadRequest(
   segment: Segment,
-  delivery: Delivery<RecoveryRead>,
+  delivery: Delivery<RecoveryReadRequest>,
 ): RuleResult<Segment> {
   const { message, from } = delivery;
-  return asWriterBids(segment, delivery, (next, effects) => {
-    effects.push(send(from, stateOf(next, message.epochs, message.above)));
-    return inBackground(next, effects);
+  return withWriterEpochCheck(segment, delivery, (next, effects) => {
+    effects.push(send(from, buildRecoveryResponse(next, message.epochs, message.above)));
+    return scheduleBackgroundWork(next, effects);
   });
 }
 
-function stateOf(
+function buildRecoveryResponse(
   segment: Segment,
-  epochs: RecoveryRead['epochs'],
-  above: RecoveryRead['above'],
-): RecoveryState {
-  const { id, group, scl, vdl, log, ahead } = segment;
+  epochs: RecoveryReadRequest['epochs'],
+  above: RecoveryReadRequest['above'],
+): RecoveryReadResponse {
+  const { id, group, scl, vdl, log, aboveGap } = segment;
   // Below its hint a segment may have a hole, and records beyond it that count one by one.
   const from = Math.min(above ?? vdl, vdl, scl);
   const first = log.firstIndex(({ lsn }) => lsn > from);
@@ -42,16 +42,19 @@ function stateOf(
     scl,
     hint: vdl,
     tail: log.at(first)?.prevSegmentLsn ?? scl,
-    records: [...log.slice(first), ...ahead.filter(({ lsn }) => lsn > from)],
+    records: [...log.slice(first), ...aboveGap.filter(({ lsn }) => lsn > from)],
   };
 }
 
 /** What the recovery annuls, on record here from now on (SIGMOD'18 §2.4). */
-export function truncate(segment: Segment, delivery: Delivery<Truncate>): RuleResult<Segment> {
-  return asWriterBids(segment, delivery, (next, effects) => {
+export function onTruncateRequest(
+  segment: Segment,
+  delivery: Delivery<TruncateRequest>,
+): RuleResult<Segment> {
+  return withWriterEpochCheck(segment, delivery, (next, effects) => {
     const { id, group, scl, epochs } = next;
-    const response: Truncated = { type: 'TRUNCATED', segment: id, group, epochs, scl };
+    const response: TruncateResponse = { type: 'TRUNCATED', segment: id, group, epochs, scl };
     effects.push(send(delivery.from, response));
-    return inBackground(next, effects);
+    return scheduleBackgroundWork(next, effects);
   });
 }

@@ -5,30 +5,31 @@ import type { Lsn } from '../../database/ids.ts';
 import { emptyPage } from '../../database/pages/page.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
 import type { Delivery, Effect } from '../../engine/effect.ts';
-import { seatsOf } from '../access/seats.ts';
-import { settings } from '../integration/trial.testkit.ts';
-import type { Ack, DiskDone, GossipFill } from '../messages/messages.ts';
+import { createGroupRouting } from '../access/seats.ts';
+import { testInstanceSettings } from '../integration/trial.testkit.ts';
+import type { DiskDoneMessage, GossipFillMessage, WriteAckMessage } from '../messages/messages.ts';
 import type { BackgroundStep } from '../messages/messages-upkeep.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import { ENGINE_VERSION } from '../settings/engine-version.ts';
-import { FIRST_EPOCHS } from '../volume/epochs.ts';
-import { firstMembership } from '../volume/membership.ts';
+import { INITIAL_EPOCHS } from '../volume/epochs.ts';
+import { initialMembership } from '../volume/membership.ts';
 import type { LogRecord } from '../volume/record.ts';
 import { SLOTS, type Slot, segmentId } from '../volume/topology.ts';
 import { newWriter, type Writer } from '../writer/writer.ts';
-import { acknowledge } from '../writer/writer-acks.ts';
-import { soundImage } from './rebuild-page.ts';
+import { onAck } from '../writer/writer-acks.ts';
+import { materializePage } from './rebuild-page.ts';
 import { newSegment, type Segment } from './segment.ts';
-import { ackOf } from './segment-background.ts';
-import { giveBlock } from './segment-block-repair.ts';
-import { coalesce, collect } from './segment-collect.ts';
-import { onGossipRequest, persistFill } from './segment-gossip.ts';
-import { hold } from './segment-hold.ts';
-import { storedAs } from './stored-page.ts';
+import { createWriteAck } from './segment-background.ts';
+import { onFetchBlockRequest } from './segment-block-repair.ts';
+import { coalesceNextPage, collectGarbage } from './segment-collect.ts';
+import { onGossipFillPersisted, onGossipRequest } from './segment-gossip.ts';
+import { storeRecords } from './segment-hold.ts';
+import { newStoredPage } from './stored-page.ts';
 
 const PAGES = 4;
 
-const membership = (group: number) => firstMembership({ quorumModel: '4/6', mutations: [] }, group);
+const membership = (group: number) =>
+  initialMembership({ quorumModel: '4/6', mutations: [] }, group);
 
 /** A segment of an empty volume. */
 const empty = (group = 0, slot: Slot = 'a'): Segment =>
@@ -40,9 +41,14 @@ const empty = (group = 0, slot: Slot = 'a'): Segment =>
     firstPage: group * PAGES,
     pages: Array.from({ length: PAGES }, (_, i) => emptyPage(group * PAGES + i)),
     lsn: 0,
-    builtLimit: 4,
+    pageCacheSize: 4,
     mutations: [],
-    upkeep: { engine: ENGINE_VERSION, backupEveryUs: 0, scrubEveryUs: 0, repairRoundUs: 200_000 },
+    maintenance: {
+      engine: ENGINE_VERSION,
+      backupEveryUs: 0,
+      scrubEveryUs: 0,
+      repairRoundUs: 200_000,
+    },
   });
 
 /** A chain of records with given LSNs, each of which puts a row on one of the group's pages. */
@@ -76,7 +82,8 @@ function chainOf(lsns: readonly Lsn[], group = 0, pageOf: (lsn: Lsn) => number =
   });
 }
 
-const held = ({ log, ahead }: Segment): readonly Lsn[] => [...log, ...ahead].map(({ lsn }) => lsn);
+const held = ({ log, aboveGap }: Segment): readonly Lsn[] =>
+  [...log, ...aboveGap].map(({ lsn }) => lsn);
 const delivery = <M extends { readonly type: string }>(message: M, atUs = 0): Delivery<M> =>
   ({
     type: message.type,
@@ -89,7 +96,7 @@ const delivery = <M extends { readonly type: string }>(message: M, atUs = 0): De
   }) as Delivery<M>;
 
 /** The host lets a background step run. */
-const turn = (step: BackgroundStep, atUs = 0): Delivery<DiskDone> =>
+const turn = (step: BackgroundStep, atUs = 0): Delivery<DiskDoneMessage> =>
   delivery({ type: 'DISK_DONE', job: { kind: 'background', step }, tookUs: 0 }, atUs);
 
 describe('a segment', () => {
@@ -97,50 +104,54 @@ describe('a segment', () => {
 
   it('is complete to the last record that follows without a gap', () => {
     const [a, b, c, d, e] = records as [LogRecord, LogRecord, LogRecord, LogRecord, LogRecord];
-    let segment = hold(empty(), [b]);
+    let segment = storeRecords(empty(), [b]);
     expect([segment.scl, held(segment)]).toEqual([0, [5]]);
-    segment = hold(segment, [d]);
+    segment = storeRecords(segment, [d]);
     expect([segment.scl, held(segment)]).toEqual([0, [5, 10]]);
-    segment = hold(segment, [a]);
+    segment = storeRecords(segment, [a]);
     expect([segment.scl, held(segment)]).toEqual([5, [3, 5, 10]]);
-    segment = hold(segment, [c, e]);
-    expect([segment.scl, held(segment), segment.ahead]).toEqual([14, [3, 5, 9, 10, 14], []]);
+    segment = storeRecords(segment, [c, e]);
+    expect([segment.scl, held(segment), segment.aboveGap]).toEqual([14, [3, 5, 9, 10, 14], []]);
   });
 
   it('ends up the same however often, in whatever order and company its records come', () => {
     const some = chainOf(Array.from({ length: 30 }, (_, i) => 3 * i + (i % 2) + 1));
-    const one = hold(empty(), some);
+    const one = storeRecords(empty(), some);
     const batches = fc.array(fc.subarray(some), { maxLength: 12 });
     const order = fc.array(fc.nat(), { minLength: some.length, maxLength: some.length });
     fc.assert(
       fc.property(batches, order, (extra, keys) => {
         const shuffled = some.toSorted((a, b) => (keys[a.lsn % 30] ?? 0) - (keys[b.lsn % 30] ?? 0));
         let segment = empty();
-        for (const batch of extra) segment = hold(segment, batch);
-        for (const record of shuffled) segment = hold(segment, [record]);
-        expect({ ...segment, steps: [] }).toEqual({ ...one, steps: [] });
+        for (const batch of extra) segment = storeRecords(segment, batch);
+        for (const record of shuffled) segment = storeRecords(segment, [record]);
+        expect({ ...segment, stepCounts: [] }).toEqual({ ...one, stepCounts: [] });
       }),
     );
   });
 
   it('does not change when it is given what it has', () => {
-    const once = hold(empty(), records);
-    const twice = hold(once, records);
+    const once = storeRecords(empty(), records);
+    const twice = storeRecords(once, records);
     expect(twice.log).toBe(once.log);
-    expect({ ...twice, steps: [] }).toEqual({ ...once, steps: [] });
+    expect({ ...twice, stepCounts: [] }).toEqual({ ...once, stepCounts: [] });
   });
 
   it('goes on at once with what waited above base pages that close its gap', () => {
     const [, , , , e] = records as [LogRecord, LogRecord, LogRecord, LogRecord, LogRecord];
-    const peer = { ...hold(empty(0, 'b'), records.slice(0, 4)), allCompleteTo: 10, pgmrpl: 10 };
-    const [folded] = collect(peer, turn('collect'));
+    const peer = {
+      ...storeRecords(empty(0, 'b'), records.slice(0, 4)),
+      allCompleteTo: 10,
+      pgmrpl: 10,
+    };
+    const [folded] = collectGarbage(peer, turn('collect'));
     expect([folded.floor, folded.log.length]).toEqual([10, 0]);
-    const fill: GossipFill = {
+    const fill: GossipFillMessage = {
       type: 'GOSSIP_FILL',
       segment: '0/b',
       scl: 10,
       folded: 10,
-      epochs: FIRST_EPOCHS,
+      epochs: INITIAL_EPOCHS,
       ranges: [],
       records: [],
       blocks: {
@@ -149,9 +160,9 @@ describe('a segment', () => {
         pages: folded.pages.map(({ versions }) => versions[0] ?? emptyPage(0)),
       },
     };
-    const done: DiskDone = { type: 'DISK_DONE', job: { kind: 'fill', fill }, tookUs: 0 };
-    const [next] = persistFill(hold(empty(), [e]), delivery(done));
-    expect([next.floor, next.scl, next.ahead]).toEqual([10, 14, []]);
+    const done: DiskDoneMessage = { type: 'DISK_DONE', job: { kind: 'fill', fill }, tookUs: 0 };
+    const [next] = onGossipFillPersisted(storeRecords(empty(), [e]), delivery(done));
+    expect([next.floor, next.scl, next.aboveGap]).toEqual([10, 14, []]);
   });
 });
 
@@ -167,7 +178,7 @@ describe('coalescing and collecting', () => {
     fc.assert(
       fc.property(page, fc.array(step, { maxLength: 30 }), (pages, steps) => {
         const all = chainOf(lsns, 0, (lsn) => pages[lsn - 1] ?? 0);
-        const plain = (upTo: Lsn): Segment => hold(empty(), all.slice(0, upTo));
+        const plain = (upTo: Lsn): Segment => storeRecords(empty(), all.slice(0, upTo));
         let segment = empty();
         for (const each of steps) {
           segment = after(segment, each, all);
@@ -175,13 +186,15 @@ describe('coalescing and collecting', () => {
         }
         for (let point = segment.floor; point <= segment.scl; point++)
           for (let i = 0; i < PAGES; i++)
-            expect(soundImage(segment, i, point)).toEqual(soundImage(plain(point), i, point));
-        segment.pages.forEach(({ versions, chain, head }, i) => {
+            expect(materializePage(segment, i, point)).toEqual(
+              materializePage(plain(point), i, point),
+            );
+        segment.pages.forEach(({ versions, chainLength, headLsn }, i) => {
           const newest = versions[versions.length - 1]?.lsn ?? 0;
-          expect(chain).toBe(
+          expect(chainLength).toBe(
             all.filter((r) => r.page === i && r.lsn > newest && r.lsn <= segment.scl).length,
           );
-          expect(head).toBe(soundImage(segment, i, segment.scl)?.lsn);
+          expect(headLsn).toBe(materializePage(segment, i, segment.scl)?.lsn);
         });
       }),
     );
@@ -195,22 +208,26 @@ describe('coalescing and collecting', () => {
   function after(segment: Segment, step: Step, all: readonly LogRecord[]): Segment {
     switch (step.kind) {
       case 'take':
-        return hold(segment, all.slice(segment.scl, segment.scl + step.count));
+        return storeRecords(segment, all.slice(segment.scl, segment.scl + step.count));
       case 'coalesce':
-        return coalesce({ ...segment, coalescing: [step.index] }, turn('coalesce'))[0];
+        return coalesceNextPage({ ...segment, coalesceQueue: [step.index] }, turn('coalesce'))[0];
       case 'collect': {
         const target = Math.max(segment.pgmrpl, segment.scl - step.behind);
         const known = { ...segment, pgmrpl: target, allCompleteTo: target };
-        return collect(known, turn('collect'))[0];
+        return collectGarbage(known, turn('collect'))[0];
       }
     }
   }
 
   it('never drop log that a member lacks before it has lacked it for a minute', () => {
-    const segment = { ...hold(empty(), chainOf([1, 2, 3, 4])), pgmrpl: 4, allCompleteTo: 1 };
-    const [first] = collect(segment, turn('collect', 0));
-    const [early] = collect(first, turn('collect', 59_000_000));
-    const [late] = collect(early, turn('collect', 60_000_000));
+    const segment = {
+      ...storeRecords(empty(), chainOf([1, 2, 3, 4])),
+      pgmrpl: 4,
+      allCompleteTo: 1,
+    };
+    const [first] = collectGarbage(segment, turn('collect', 0));
+    const [early] = collectGarbage(first, turn('collect', 59_000_000));
+    const [late] = collectGarbage(early, turn('collect', 60_000_000));
     expect([first.floor, early.floor, late.floor]).toEqual([1, 1, 4]);
     expect(late.log.length).toBe(0);
   });
@@ -223,8 +240,8 @@ function goldenWriter(records: readonly LogRecord[]): Writer {
     role: 'writer',
     id: 'W',
     lsn: 0,
-    settings: settings({ allocationLimit: 20 }),
-    groups: [0, 1, 2].map((id) => seatsOf(membership(id), 'W', 2)),
+    settings: testInstanceSettings({ allocationLimit: 20 }),
+    groups: [0, 1, 2].map((id) => createGroupRouting(membership(id), 'W', 2)),
     replicas: [],
     db: openDatabase(layout, { nextTxn: 1, vdl: 0 }),
   });
@@ -272,9 +289,12 @@ describe('the golden trace through real segments and the writer', () => {
         [1, 1, 'ef', '555531', '666460', 5, 6, 6, 6, [3, 6]],
       ];
     const store = (id: string, record: readonly LogRecord[]): void => {
-      const segment = hold(segments.get(id)!, record);
+      const segment = storeRecords(segments.get(id)!, record);
       segments.set(id, segment);
-      const [next, effects] = acknowledge(writer, delivery<Ack>(ackOf(segment, record)));
+      const [next, effects] = onAck(
+        writer,
+        delivery<WriteAckMessage>(createWriteAck(segment, record)),
+      );
       writer = next;
       answered.push(...lsnsAnswered(effects));
     };
@@ -295,11 +315,11 @@ describe('the golden trace through real segments and the writer', () => {
 
 describe('a page that was mended with an image from above the floor', () => {
   const collected = (segment: Segment, lsn: Lsn) =>
-    collect({ ...segment, pgmrpl: lsn, allCompleteTo: lsn }, turn('collect'))[0];
-  const whole = collected(hold(empty(), chainOf([1, 2, 5, 6, 9])), 2);
-  const image = soundImage(whole, 1, 9) ?? emptyPage(1);
-  const mended = hold(
-    { ...whole, pages: whole.pages.with(1, storedAs(image)) },
+    collectGarbage({ ...segment, pgmrpl: lsn, allCompleteTo: lsn }, turn('collect'))[0];
+  const whole = collected(storeRecords(empty(), chainOf([1, 2, 5, 6, 9])), 2);
+  const image = materializePage(whole, 1, 9) ?? emptyPage(1);
+  const mended = storeRecords(
+    { ...whole, pages: whole.pages.with(1, newStoredPage(image)) },
     chainOf([1, 2, 5, 6, 9, 13]).slice(-1),
   );
   const handedOn = (segment: Segment) => {
@@ -307,20 +327,22 @@ describe('a page that was mended with an image from above the floor', () => {
       type: 'GOSSIP',
       segment: '0/b',
       scl: 0,
-      epochs: FIRST_EPOCHS,
+      epochs: INITIAL_EPOCHS,
       ranges: [],
     } as const;
     return onGossipRequest(segment, delivery(asked))[1];
   };
 
   it('is not there as of before, while one that was never used is empty', () => {
-    expect(soundImage(mended, 1, 6)).toBeNull();
-    expect(soundImage(mended, 3, 6)).toEqual(emptyPage(3));
+    expect(materializePage(mended, 1, 6)).toBeNull();
+    expect(materializePage(mended, 3, 6)).toEqual(emptyPage(3));
   });
 
   it('is handed to no peer as of the floor', () => {
     const asked = { type: 'FETCH_BLOCK', segment: '0/b', page: 1, lsn: 1 } as const;
-    expect(giveBlock(mended, delivery(asked))[1]).toMatchObject([{ message: { image: null } }]);
+    expect(onFetchBlockRequest(mended, delivery(asked))[1]).toMatchObject([
+      { message: { image: null } },
+    ]);
     expect(handedOn(mended)).toMatchObject([{ message: { blocks: null } }]);
   });
 

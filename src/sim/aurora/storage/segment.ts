@@ -4,30 +4,30 @@ import { AppendLog } from '../../engine/containers/append-log.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { Mark } from '../messages/messages-upkeep.ts';
+import type { VdlTimestamp } from '../messages/messages-upkeep.ts';
 import type { EngineVersion } from '../settings/engine-version.ts';
 import type { MutationName } from '../settings/mutations.ts';
 import type { Epochs, TruncationRange } from '../volume/epochs.ts';
-import { type Membership, membersOf, placeOf } from '../volume/membership.ts';
+import { findSlotAssignment, type Membership, membersOf } from '../volume/membership.ts';
 import type { SegmentKind } from '../volume/quorum-model.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 import type { HostId, SegmentId } from '../volume/topology.ts';
-import { type StoredPage, storedAs } from './stored-page.ts';
+import { newStoredPage, type StoredPage } from './stored-page.ts';
 
 /** The filling of a new member; survives a restart of its host. */
-interface Hydration {
+interface HydrationState {
   /** Peers to copy from, the present one first. */
   readonly sources: readonly SegmentId[];
   /** Parts that are here, of so many. */
-  readonly part: number;
-  readonly parts: number;
-  readonly partUs: Micros;
+  readonly chunk: number;
+  readonly chunks: number;
+  readonly chunkUs: Micros;
   /** Since when the present part is coming; null while its source has not answered. */
   readonly sinceUs: Micros | null;
 }
 
 /** A page on its way to an instance: built from a version and the records above it. */
-export interface Rebuild {
+export interface PageRebuild {
   readonly id: number;
   readonly request: number;
   readonly instance: ActorId;
@@ -35,10 +35,10 @@ export interface Rebuild {
   /** The stored or cached version it starts from. */
   readonly base: Page;
   /** The stored version as it was written; null for one from memory. */
-  readonly written: Page | null;
+  readonly original: Page | null;
   readonly image: Page;
-  readonly left: readonly LogRecord[];
-  readonly done: readonly LogRecord[];
+  readonly remaining: readonly LogRecord[];
+  readonly applied: readonly LogRecord[];
   /** The base was in the cache of built pages: no disk was touched. */
   readonly hit: boolean;
   readonly phase: 'reading base' | 'applying';
@@ -46,7 +46,7 @@ export interface Rebuild {
 }
 
 /** How often a segment does what can wait; 0 for never. And by whose rules. */
-export interface Upkeep {
+export interface MaintenanceSettings {
   readonly engine: EngineVersion;
   readonly backupEveryUs: Micros;
   readonly scrubEveryUs: Micros;
@@ -54,14 +54,14 @@ export interface Upkeep {
 }
 
 /** How far the group's log is in the object store, as far as this segment knows (SIGMOD'17 §3.3). */
-interface SegmentBackup {
+interface SegmentBackupState {
   readonly upTo: Lsn;
   /** A turn is due. */
-  readonly due: boolean;
+  readonly armed: boolean;
   /** When the VDL got where, as far as the store has not confirmed it. */
-  readonly marks: readonly Mark[];
+  readonly vdlTimestamps: readonly VdlTimestamp[];
   /** Page versions up to here were staged. */
-  readonly blocksTo: Lsn;
+  readonly blocksUpTo: Lsn;
 }
 
 /** A stored version that failed its check. */
@@ -73,11 +73,11 @@ export interface BadBlock {
   readonly attempts: number;
 }
 
-interface SegmentScrub {
-  readonly due: boolean;
+interface SegmentScrubState {
+  readonly armed: boolean;
   /** SCL when everything stored was last found sound; 0 when it has to be looked at again. */
-  readonly soundAt: Lsn;
-  readonly bad: readonly BadBlock[];
+  readonly verifiedScl: Lsn;
+  readonly badBlocks: readonly BadBlock[];
 }
 
 /**
@@ -103,7 +103,7 @@ export interface Segment {
   readonly writer: ActorId;
   readonly firstPage: PageNo;
   /** The copying of pages to a new member; null once it has them, and for all others. */
-  readonly hydration: Hydration | null;
+  readonly hydration: HydrationState | null;
   /** Others have taken its place: it serves nobody any more. */
   readonly retired: boolean;
 
@@ -114,14 +114,14 @@ export interface Segment {
   /** Records in (floor, scl], in order, without a gap. */
   readonly log: AppendLog<LogRecord>;
   /** Records above the first gap, in order. */
-  readonly ahead: readonly LogRecord[];
+  readonly aboveGap: readonly LogRecord[];
   readonly pages: readonly StoredPage[];
 
   /** Most recently used first. In memory: lost when the host goes down. */
-  readonly built: readonly Page[];
-  readonly builtLimit: number;
-  readonly reads: readonly Rebuild[];
-  readonly nextRead: number;
+  readonly pageCache: readonly Page[];
+  readonly pageCacheSize: number;
+  readonly reads: readonly PageRebuild[];
+  readonly nextReadId: number;
 
   /** No read below this will come (SIGMOD'17 §4.2.3). */
   readonly pgmrpl: Lsn;
@@ -134,21 +134,21 @@ export interface Segment {
   readonly peerScl: readonly Lsn[];
   /** SCL at the last gossip tick: only what is older than a tick is worth asking about. */
   readonly gossipTarget: Lsn;
-  readonly gossiping: boolean;
+  readonly gossipArmed: boolean;
   /** Gossip ticks in a row that taught nothing. */
-  readonly quietTicks: number;
-  readonly collecting: boolean;
+  readonly idleTicks: number;
+  readonly gcArmed: boolean;
   /** What a full peer is known to have folded into base pages; of use to a tail. */
-  readonly folded: Lsn;
+  readonly fullPeerFloor: Lsn;
   /** Since when a peer's lag has kept log from being dropped. */
-  readonly heldSinceUs: Micros | null;
+  readonly gcBlockedSinceUs: Micros | null;
   /** Page indexes waiting to be coalesced. */
-  readonly coalescing: readonly number[];
-  readonly upkeep: Upkeep;
-  readonly backup: SegmentBackup;
-  readonly scrub: SegmentScrub;
+  readonly coalesceQueue: readonly number[];
+  readonly maintenance: MaintenanceSettings;
+  readonly backup: SegmentBackupState;
+  readonly scrub: SegmentScrubState;
   /** How often each of the eight steps ran (SIGMOD'17 Fig. 4). */
-  readonly steps: readonly number[];
+  readonly stepCounts: readonly number[];
 }
 
 export interface SegmentInput {
@@ -160,16 +160,16 @@ export interface SegmentInput {
   /** Every page of the group as of `lsn`. */
   readonly pages: readonly Page[];
   readonly lsn: Lsn;
-  readonly builtLimit: number;
+  readonly pageCacheSize: number;
   readonly mutations: readonly MutationName[];
-  readonly upkeep: Upkeep;
+  readonly maintenance: MaintenanceSettings;
 }
 
 /** A segment that holds the volume's first content and no log yet. */
 export function newSegment(input: SegmentInput): Segment {
-  const { id, host, membership, writer, firstPage, lsn, builtLimit } = input;
+  const { id, host, membership, writer, firstPage, lsn, pageCacheSize } = input;
   const peers = peersOf(membership, id);
-  const kind = placeOf(membership, id)?.kind ?? 'full';
+  const kind = findSlotAssignment(membership, id)?.kind ?? 'full';
   const pages = kind === 'full' ? input.pages : [];
   return {
     id,
@@ -188,28 +188,28 @@ export function newSegment(input: SegmentInput): Segment {
     scl: lsn,
     floor: lsn,
     log: AppendLog.empty(),
-    ahead: [],
-    pages: pages.map(storedAs),
-    built: [],
-    builtLimit,
+    aboveGap: [],
+    pages: pages.map(newStoredPage),
+    pageCache: [],
+    pageCacheSize,
     reads: [],
-    nextRead: 1,
+    nextReadId: 1,
     pgmrpl: lsn,
     vdl: lsn,
     vdlAtUs: 0,
     allCompleteTo: lsn,
     peerScl: peers.map(() => lsn),
     gossipTarget: lsn,
-    gossiping: false,
-    quietTicks: 0,
-    collecting: false,
-    folded: lsn,
-    heldSinceUs: null,
-    coalescing: [],
-    upkeep: input.upkeep,
-    backup: { upTo: lsn, due: false, marks: [], blocksTo: lsn },
-    scrub: { due: false, soundAt: lsn, bad: [] },
-    steps: [0, 0, 0, 0, 0, 0, 0, 0],
+    gossipArmed: false,
+    idleTicks: 0,
+    gcArmed: false,
+    fullPeerFloor: lsn,
+    gcBlockedSinceUs: null,
+    coalesceQueue: [],
+    maintenance: input.maintenance,
+    backup: { upTo: lsn, armed: false, vdlTimestamps: [], blocksUpTo: lsn },
+    scrub: { armed: false, verifiedScl: lsn, badBlocks: [] },
+    stepCounts: [0, 0, 0, 0, 0, 0, 0, 0],
   };
 }
 
@@ -232,35 +232,36 @@ export function cloneSegment(segment: Segment): Mutable<Segment> {
     scl: segment.scl,
     floor: segment.floor,
     log: segment.log,
-    ahead: segment.ahead,
+    aboveGap: segment.aboveGap,
     pages: segment.pages,
-    built: segment.built,
-    builtLimit: segment.builtLimit,
+    pageCache: segment.pageCache,
+    pageCacheSize: segment.pageCacheSize,
     reads: segment.reads,
-    nextRead: segment.nextRead,
+    nextReadId: segment.nextReadId,
     pgmrpl: segment.pgmrpl,
     vdl: segment.vdl,
     vdlAtUs: segment.vdlAtUs,
     allCompleteTo: segment.allCompleteTo,
     peerScl: segment.peerScl,
     gossipTarget: segment.gossipTarget,
-    gossiping: segment.gossiping,
-    quietTicks: segment.quietTicks,
-    collecting: segment.collecting,
-    folded: segment.folded,
-    heldSinceUs: segment.heldSinceUs,
-    coalescing: segment.coalescing,
-    upkeep: segment.upkeep,
+    gossipArmed: segment.gossipArmed,
+    idleTicks: segment.idleTicks,
+    gcArmed: segment.gcArmed,
+    fullPeerFloor: segment.fullPeerFloor,
+    gcBlockedSinceUs: segment.gcBlockedSinceUs,
+    coalesceQueue: segment.coalesceQueue,
+    maintenance: segment.maintenance,
     backup: segment.backup,
     scrub: segment.scrub,
-    steps: segment.steps,
+    stepCounts: segment.stepCounts,
   };
 }
 
 /** A segment that holds nothing at all. */
-export function emptied(segment: Segment): Segment {
-  const { id, host, membership, writer, firstPage, builtLimit, mutations, upkeep } = segment;
-  const input = { id, host, membership, writer, firstPage, builtLimit, mutations, upkeep };
+export function clearSegment(segment: Segment): Segment {
+  const { id, host, membership, writer, firstPage, pageCacheSize, mutations, maintenance } =
+    segment;
+  const input = { id, host, membership, writer, firstPage, pageCacheSize, mutations, maintenance };
   return { ...newSegment({ ...input, pages: [], lsn: 0 }), epochs: segment.epochs };
 }
 
@@ -269,7 +270,7 @@ export const peersOf = (membership: Membership, id: SegmentId): readonly Segment
   membersOf(membership).filter((each) => each !== id);
 
 /** Names of the eight steps of a storage node, as indexes into `steps`. */
-export const STEP = {
+export const STORAGE_STEP = {
   receive: 0,
   persist: 1,
   sort: 2,
@@ -281,12 +282,16 @@ export const STEP = {
 } as const;
 
 /** The counts of the eight steps with one more of this step. */
-export function counted(steps: readonly number[], step: number): readonly number[] {
+export function incrementStepCount(steps: readonly number[], step: number): readonly number[] {
   const next = steps.slice();
   next[step] = (next[step] ?? 0) + 1;
   return next;
 }
 
 /** Whether a stored version has failed its check before, and waits for a peer's. */
-export const isKnownBad = ({ scrub: { bad } }: Segment, page: PageNo, lsn: number): boolean =>
-  bad.length > 0 && bad.some((each) => each.page === page && each.lsn === lsn);
+export const isKnownBadBlock = (
+  { scrub: { badBlocks } }: Segment,
+  page: PageNo,
+  lsn: number,
+): boolean =>
+  badBlocks.length > 0 && badBlocks.some((each) => each.page === page && each.lsn === lsn);

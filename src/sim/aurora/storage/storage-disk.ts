@@ -8,47 +8,48 @@ import {
 } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { Disk, DiskDone } from '../messages/messages.ts';
+import type { DiskDoneMessage, DiskRequest } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
-import { cloneStorageNode, type StorageNode, type WaitingJob } from './storage-node.ts';
+import { cloneStorageNode, type QueuedDiskJob, type StorageNode } from './storage-node.ts';
 
 const DISK_TIMER = 'disk';
 const BACKGROUND_TIMER = 'background';
 
 /** With so many reads and writes waiting, background work is put off (protocol choice). */
-const BUSY_QUEUE = 4;
+const BUSY_QUEUE_LENGTH = 4;
 /** Put-off work looks again after this long. */
-const PUT_OFF_US = 5_000;
+const DEFERRAL_RETRY_US = 5_000;
 /** Background work that waited so long may wait no longer (protocol choice). */
 const MAX_DEFERRAL_US = 500_000;
 /** What a throttled read or write takes longer. */
-const THROTTLE_US = 2_000;
+const THROTTLE_DELAY_US = 2_000;
 
 /** Step 2 begins: the job waits for the disk. Only the head is timed. */
-export function enqueue(
+export function enqueueDiskJob(
   node: StorageNode,
-  { message, atUs }: Delivery<Disk>,
+  { message, atUs }: Delivery<DiskRequest>,
 ): RuleResult<StorageNode> {
   const next = cloneStorageNode(node);
-  const waiting: WaitingJob = { disk: message, sinceUs: atUs };
+  const waiting: QueuedDiskJob = { request: message, sinceUs: atUs };
   if (message.job.kind === 'background') {
     next.background = [...node.background, waiting];
-    return [next, node.background.length === 0 ? [soon()] : NO_EFFECTS];
+    return [next, node.background.length === 0 ? [armBackgroundTimer()] : NO_EFFECTS];
   }
   next.queue = node.queue.toSpliced(node.queue.length, 0, waiting);
-  return [next, node.queue.length === 0 ? [timed(message, node.throttling)] : NO_EFFECTS];
+  return [next, node.queue.length === 0 ? [armDiskTimer(message, node.throttling)] : NO_EFFECTS];
 }
 
-const soon = (): Effect => arm(BACKGROUND_TIMER, { table: 'persist' }, signal('BACKGROUND_READY'));
+const armBackgroundTimer = (): Effect =>
+  arm(BACKGROUND_TIMER, { table: 'persist' }, signal('BACKGROUND_READY'));
 
-function timed({ job }: Disk, throttled: boolean): Effect {
+function armDiskTimer({ job }: DiskRequest, throttled: boolean): Effect {
   const table = job.kind === 'read' ? 'pageRead' : 'persist';
-  const delay = throttled ? { table, extraUs: THROTTLE_US } : { table };
+  const delay = throttled ? { table, extraUs: THROTTLE_DELAY_US } : { table };
   return arm(DISK_TIMER, delay, signal('DISK_READY'));
 }
 
 /** The head of the queue is done: its segment hears of it, and the next job starts. */
-export function finish(
+export function finishDiskJob(
   node: StorageNode,
   { atUs }: Delivery<Signal<'DISK_READY'>>,
 ): RuleResult<StorageNode> {
@@ -57,43 +58,43 @@ export function finish(
   if (head === undefined) return [node, NO_EFFECTS];
   const next = cloneStorageNode(node);
   next.queue = node.queue.slice(1);
-  if (following === undefined) return [next, [done(head, atUs)]];
-  return [next, [done(head, atUs), timed(following.disk, node.throttling)]];
+  if (following === undefined) return [next, [sendDiskDone(head, atUs)]];
+  return [next, [sendDiskDone(head, atUs), armDiskTimer(following.request, node.throttling)]];
 }
 
-function done({ disk, sinceUs }: WaitingJob, atUs: Micros): Effect {
-  const message: DiskDone = { type: 'DISK_DONE', job: disk.job, tookUs: atUs - sinceUs };
-  return send(disk.segment, message);
+function sendDiskDone({ request, sinceUs }: QueuedDiskJob, atUs: Micros): Effect {
+  const message: DiskDoneMessage = { type: 'DISK_DONE', job: request.job, tookUs: atUs - sinceUs };
+  return send(request.segment, message);
 }
 
 /**
  * The turn of what can wait. It yields to reads and writes; when it has waited too long, they are slowed
  * down until it is done, so that to the writer this host is one slow member among six (SIGMOD'17 §3.3).
  */
-export function backgroundTurn(
+export function runBackgroundJob(
   node: StorageNode,
   { atUs }: Delivery<Signal<'BACKGROUND_READY'>>,
 ): RuleResult<StorageNode> {
   const { id: host, queue, background } = node;
   const head = background[0];
   if (head === undefined) return [node, NO_EFFECTS];
-  const busy = queue.length >= BUSY_QUEUE;
-  const late = atUs - head.sinceUs >= MAX_DEFERRAL_US;
+  const busy = queue.length >= BUSY_QUEUE_LENGTH;
+  const isOverdue = atUs - head.sinceUs >= MAX_DEFERRAL_US;
   const waiting = background.length;
   const next = cloneStorageNode(node);
   next.deferring = busy;
   const effects: Effect[] = [];
   if (busy && !node.deferring)
     effects.push(note({ type: 'background-deferred', host, waiting, queue: queue.length }));
-  if (busy && !late && !node.throttling) {
-    effects.push(arm(BACKGROUND_TIMER, PUT_OFF_US, signal('BACKGROUND_READY')));
+  if (busy && !isOverdue && !node.throttling) {
+    effects.push(arm(BACKGROUND_TIMER, DEFERRAL_RETRY_US, signal('BACKGROUND_READY')));
     return [next, effects];
   }
   next.background = background.slice(1);
-  next.throttling = next.background.length > 0 && (node.throttling || (busy && late));
+  next.throttling = next.background.length > 0 && (node.throttling || (busy && isOverdue));
   if (next.throttling !== node.throttling)
     effects.push(note({ type: 'throttled', host, on: next.throttling, waiting: waiting - 1 }));
-  effects.push(done(head, atUs));
-  if (next.background.length > 0) effects.push(soon());
+  effects.push(sendDiskDone(head, atUs));
+  if (next.background.length > 0) effects.push(armBackgroundTimer());
   return [next, effects];
 }

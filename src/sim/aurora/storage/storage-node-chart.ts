@@ -9,35 +9,43 @@ import {
   send,
 } from '../../engine/effect.ts';
 import { type Signal, type SignalDelivery, signal } from '../../engine/signal.ts';
-import type { Disk } from '../messages/messages.ts';
-import type { Found, Host } from '../messages/messages-growth.ts';
+import type { DiskRequest } from '../messages/messages.ts';
+import type { HostSegmentRequest, InitSegmentMessage } from '../messages/messages-growth.ts';
 import type {
-  Carry,
-  Join,
-  Patched,
-  Ready,
+  HostPatchedMessage,
+  HostReplacementRequest,
+  JoinGroupMessage,
   SegmentErasedMessage,
+  SegmentReadyMessage,
 } from '../messages/messages-membership.ts';
 import { note } from '../notes/note.ts';
-import { CONTROL, type SegmentId } from '../volume/topology.ts';
-import { backgroundTurn, enqueue, finish } from './storage-disk.ts';
-import { cloneStorageNode, type HostChange, newNode, type StorageNode } from './storage-node.ts';
+import { CONTROL_PLANE_ID, type SegmentId } from '../volume/topology.ts';
+import { enqueueDiskJob, finishDiskJob, runBackgroundJob } from './storage-disk.ts';
+import {
+  cloneStorageNode,
+  type HostFaultSignal,
+  newStorageNode,
+  type StorageNode,
+} from './storage-node.ts';
 
 /** How long a node takes from power to serving, simulated. */
 const RESTART_US = 50_000;
 
 /** A segment of a new group is to live here: power and disk reach it from now on. */
-function host(node: StorageNode, { message }: Delivery<Host>): RuleResult<StorageNode> {
+function hostNewSegment(
+  node: StorageNode,
+  { message }: Delivery<HostSegmentRequest>,
+): RuleResult<StorageNode> {
   const { segment, founding } = message;
-  const found: Found = { type: 'FOUND', founding };
-  return [withSegment(node, segment), [send(segment, found)]];
+  const init: InitSegmentMessage = { type: 'FOUND', founding };
+  return [withSegment(node, segment), [send(segment, init)]];
 }
 
 /** Power lost: what waited in memory or had not reached the disk is gone; the disk itself stays. */
-function crash(node: StorageNode): RuleResult<StorageNode> {
+function crashNode(node: StorageNode): RuleResult<StorageNode> {
   const segmentSignals = node.segments.map((segment) => send(segment, signal('HOST_DOWN')));
   return [
-    newNode(node.id, node.segments),
+    newStorageNode(node.id, node.segments),
     [disarm('*'), ...segmentSignals, note({ type: 'node', host: node.id, state: 'down' })],
   ];
 }
@@ -54,9 +62,12 @@ function powerUp(node: StorageNode): RuleResult<StorageNode> {
 }
 
 /** A new member of a group is to be carried: the segment begins to fill itself. */
-function carry(node: StorageNode, { message }: Delivery<Carry>): RuleResult<StorageNode> {
+function hostReplacementSegment(
+  node: StorageNode,
+  { message }: Delivery<HostReplacementRequest>,
+): RuleResult<StorageNode> {
   const { segment, order } = message;
-  const join: Join = { type: 'JOIN', order };
+  const join: JoinGroupMessage = { type: 'JOIN', order };
   return [withSegment(node, segment), [send(segment, join)]];
 }
 
@@ -75,19 +86,19 @@ function onSegmentErased(
 }
 
 /** The machine is lost for good, with its disks and everything on them. */
-function lose(node: StorageNode): RuleResult<StorageNode> {
+function destroyNode(node: StorageNode): RuleResult<StorageNode> {
   const segmentSignals = node.segments.map((segment) => send(segment, signal('LOST')));
   return [
-    newNode(node.id, []),
+    newStorageNode(node.id, []),
     [disarm('*'), ...segmentSignals, note({ type: 'node', host: node.id, state: 'lost' })],
   ];
 }
 
 /** Taken down for a patch: it restarts at once, and says when its segments are complete again. */
-function takeDown(node: StorageNode): RuleResult<StorageNode> {
+function restartForPatch(node: StorageNode): RuleResult<StorageNode> {
   const segmentSignals = node.segments.map((segment) => send(segment, signal('HOST_DOWN')));
   return [
-    { ...newNode(node.id, node.segments), patching: node.segments },
+    { ...newStorageNode(node.id, node.segments), patching: node.segments },
     [
       disarm('*'),
       ...segmentSignals,
@@ -98,46 +109,49 @@ function takeDown(node: StorageNode): RuleResult<StorageNode> {
 }
 
 /** A segment is complete again: after a patch the control plane waits for all of them. */
-function ready(node: StorageNode, { message }: Delivery<Ready>): RuleResult<StorageNode> {
+function onSegmentReady(
+  node: StorageNode,
+  { message }: Delivery<SegmentReadyMessage>,
+): RuleResult<StorageNode> {
   const { patching } = node;
   if (patching === null) return [node, NO_EFFECTS];
-  const left = patching.filter((each) => each !== message.segment);
-  return patchedIfAll({ ...node, patching: left });
+  const remaining = patching.filter((each) => each !== message.segment);
+  return finishPatchIfReady({ ...node, patching: remaining });
 }
 
-function patchedIfAll(node: StorageNode): RuleResult<StorageNode> {
+function finishPatchIfReady(node: StorageNode): RuleResult<StorageNode> {
   if (node.patching === null || node.patching.length > 0) return [node, NO_EFFECTS];
-  const patched: Patched = { type: 'PATCHED', host: node.id };
-  return [{ ...node, patching: null }, [send(CONTROL, patched)]];
+  const patched: HostPatchedMessage = { type: 'PATCHED', host: node.id };
+  return [{ ...node, patching: null }, [send(CONTROL_PLANE_ID, patched)]];
 }
 
 const reportHealthy = (node: StorageNode): RuleResult<StorageNode> => [
   node,
-  [send(CONTROL, signal('HEALTHY'))],
+  [send(CONTROL_PLANE_ID, signal('HEALTHY'))],
 ];
 
 /** Serving again, with the segments as the disk has them. */
-function started(node: StorageNode): RuleResult<StorageNode> {
+function onNodeStarted(node: StorageNode): RuleResult<StorageNode> {
   const segmentSignals = node.segments.map((segment) => send(segment, signal('HOST_UP')));
-  const changes = node.onceUp.map((change) => send(node.id, signal(change)));
+  const changes = node.deferredSignals.map((change) => send(node.id, signal(change)));
   const next = cloneStorageNode(node);
-  next.onceUp = [];
-  const [last, patched] = patchedIfAll(next);
+  next.deferredSignals = [];
+  const [last, patched] = finishPatchIfReady(next);
   const up = note({ type: 'node', host: node.id, state: 'up' });
   return [last, [...segmentSignals, up, ...changes, ...patched]];
 }
 
-const remember = <T extends HostChange>(change: T) =>
+const deferUntilUp = <T extends HostFaultSignal>(change: T) =>
   ruleAction<StorageNode, Delivery<Signal<T>>>((node) => {
     const next = cloneStorageNode(node);
-    next.onceUp = [...node.onceUp, change];
+    next.deferredSignals = [...node.deferredSignals, change];
     return [next, NO_EFFECTS];
   });
 
 /** Brought back whole: what was done to it while it was starting is undone. */
-function forget(node: StorageNode): RuleResult<StorageNode> {
+function clearDeferredChanges(node: StorageNode): RuleResult<StorageNode> {
   const next = cloneStorageNode(node);
-  next.onceUp = [];
+  next.deferredSignals = [];
   return [next, NO_EFFECTS];
 }
 
@@ -149,15 +163,15 @@ const reportState =
     [note({ type: 'node', host: node.id, state })],
   ];
 
-const on = <T extends string>(state: NodeStateChange) =>
+const reportStateAction = <T extends string>(state: NodeStateChange) =>
   ruleAction<StorageNode, Delivery<Signal<T>>>(reportState(state));
 
 export type StorageNodeEvent =
-  | Delivery<Disk>
-  | Delivery<Host>
-  | Delivery<Carry>
+  | Delivery<DiskRequest>
+  | Delivery<HostSegmentRequest>
+  | Delivery<HostReplacementRequest>
   | Delivery<SegmentErasedMessage>
-  | Delivery<Ready>
+  | Delivery<SegmentReadyMessage>
   | SignalDelivery<
       | 'DISK_READY'
       | 'BACKGROUND_READY'
@@ -185,27 +199,32 @@ export const storageNodeMachine = setup({
     up: {
       type: 'parallel',
       on: {
-        DISK: { actions: ruleAction(enqueue) },
-        DISK_READY: { actions: ruleAction(finish) },
-        BACKGROUND_READY: { actions: ruleAction(backgroundTurn) },
-        HOST: { actions: ruleAction(host) },
-        CARRY: { actions: ruleAction(carry) },
+        DISK: { actions: ruleAction(enqueueDiskJob) },
+        DISK_READY: { actions: ruleAction(finishDiskJob) },
+        BACKGROUND_READY: { actions: ruleAction(runBackgroundJob) },
+        HOST: { actions: ruleAction(hostNewSegment) },
+        CARRY: { actions: ruleAction(hostReplacementSegment) },
         GONE: { actions: ruleAction(onSegmentErased) },
-        READY: { actions: ruleAction(ready) },
+        READY: { actions: ruleAction(onSegmentReady) },
         HEALTH_CHECK: { actions: ruleAction(reportHealthy) },
-        CRASH: { target: 'down', actions: ruleAction(crash) },
-        LOSE: { target: 'lost', actions: ruleAction(lose) },
-        TAKE_DOWN: { target: 'restarting', actions: ruleAction(takeDown) },
+        CRASH: { target: 'down', actions: ruleAction(crashNode) },
+        LOSE: { target: 'lost', actions: ruleAction(destroyNode) },
+        TAKE_DOWN: { target: 'restarting', actions: ruleAction(restartForPatch) },
       },
       states: {
         speed: {
           initial: 'normal',
           states: {
-            normal: { on: { SLOW: { target: 'slow', actions: on<'SLOW'>('slow') } } },
+            normal: {
+              on: { SLOW: { target: 'slow', actions: reportStateAction<'SLOW'>('slow') } },
+            },
             slow: {
               on: {
-                NORMAL: { target: 'normal', actions: on<'NORMAL'>('normal speed') },
-                RESTORE: { target: 'normal', actions: on<'RESTORE'>('normal speed') },
+                NORMAL: { target: 'normal', actions: reportStateAction<'NORMAL'>('normal speed') },
+                RESTORE: {
+                  target: 'normal',
+                  actions: reportStateAction<'RESTORE'>('normal speed'),
+                },
               },
             },
           },
@@ -214,12 +233,20 @@ export const storageNodeMachine = setup({
           initial: 'connected',
           states: {
             connected: {
-              on: { ISOLATE: { target: 'isolated', actions: on<'ISOLATE'>('isolated') } },
+              on: {
+                ISOLATE: { target: 'isolated', actions: reportStateAction<'ISOLATE'>('isolated') },
+              },
             },
             isolated: {
               on: {
-                CONNECT: { target: 'connected', actions: on<'CONNECT'>('connected') },
-                RESTORE: { target: 'connected', actions: on<'RESTORE'>('connected') },
+                CONNECT: {
+                  target: 'connected',
+                  actions: reportStateAction<'CONNECT'>('connected'),
+                },
+                RESTORE: {
+                  target: 'connected',
+                  actions: reportStateAction<'RESTORE'>('connected'),
+                },
               },
             },
           },
@@ -229,19 +256,19 @@ export const storageNodeMachine = setup({
     down: {
       on: {
         RESTORE: { target: 'restarting', actions: ruleAction(powerUp) },
-        LOSE: { target: 'lost', actions: ruleAction(lose) },
+        LOSE: { target: 'lost', actions: ruleAction(destroyNode) },
       },
     },
     restarting: {
       on: {
-        STARTED: { target: 'up', actions: ruleAction(started) },
-        RESTORE: { actions: ruleAction(forget) },
-        SLOW: { actions: remember('SLOW') },
-        NORMAL: { actions: remember('NORMAL') },
-        ISOLATE: { actions: remember('ISOLATE') },
-        CONNECT: { actions: remember('CONNECT') },
-        CRASH: { target: 'down', actions: ruleAction(crash) },
-        LOSE: { target: 'lost', actions: ruleAction(lose) },
+        STARTED: { target: 'up', actions: ruleAction(onNodeStarted) },
+        RESTORE: { actions: ruleAction(clearDeferredChanges) },
+        SLOW: { actions: deferUntilUp('SLOW') },
+        NORMAL: { actions: deferUntilUp('NORMAL') },
+        ISOLATE: { actions: deferUntilUp('ISOLATE') },
+        CONNECT: { actions: deferUntilUp('CONNECT') },
+        CRASH: { target: 'down', actions: ruleAction(crashNode) },
+        LOSE: { target: 'lost', actions: ruleAction(destroyNode) },
       },
     },
     lost: { on: { RESTORE: { target: 'restarting', actions: ruleAction(powerUp) } } },

@@ -11,12 +11,12 @@ import { err, ok, type Result } from '../../engine/result.ts';
 import { signal } from '../../engine/signal.ts';
 import { millis, seconds } from '../../engine/time.ts';
 import { isSegment } from '../cluster/cluster.ts';
-import type { Reply } from '../messages/messages.ts';
-import type { Crash, SimulatedFault } from '../messages/messages-faults.ts';
-import { disconnected, NOTHING } from '../messages/reply.ts';
-import { playsBy } from '../settings/engine-version.ts';
+import type { QueryReply } from '../messages/messages.ts';
+import type { CrashMessage, SimulatedFault } from '../messages/messages-faults.ts';
+import { EMPTY_REPLY, replyWithDisconnect } from '../messages/reply.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
 import { hostIds, hostOfSegment, type SegmentId } from '../volume/topology.ts';
-import type { Doing, Server } from './server.ts';
+import type { Server, SystemStatementOf } from './server.ts';
 
 const MILLION = 1_000_000;
 const MAX_NAMED_TARGETS = 6;
@@ -25,7 +25,7 @@ const MAX_NAMED_TARGETS = 6;
 export function executeCrashQuery(
   { id, role, settings }: Server,
   session: SessionId,
-  { what }: Doing<'crash'>,
+  { what }: SystemStatementOf<'crash'>,
 ): Result<readonly Effect[]> {
   if (what === 'dispatcher' && role === 'replica')
     return err(
@@ -33,24 +33,24 @@ export function executeCrashQuery(
     );
   const message = `The connection was lost: ${id} crashed as requested and will restart automatically.`;
   const engineOnly =
-    what !== 'node' && playsBy(settings.engine, 'cache survives an engine restart');
-  const crash: Crash = { type: 'CRASH', ...(engineOnly && { engineOnly }) };
-  return ok([disconnected(session, message), send(id, crash), send(id, signal('RESTORE'))]);
+    what !== 'node' && engineHasRule(settings.engine, 'cache survives an engine restart');
+  const crash: CrashMessage = { type: 'CRASH', ...(engineOnly && { engineOnly }) };
+  return ok([replyWithDisconnect(session, message), send(id, crash), send(id, signal('RESTORE'))]);
 }
 
 /** The instance chooses whom a fault meets; its client has the network do it. */
-export function simulate(
+export function executeSimulateQuery(
   server: Server,
   session: SessionId,
-  { fault: requested, ppm, seconds: forS }: Doing<'simulate'>,
+  { fault: requested, ppm, seconds: durationS }: SystemStatementOf<'simulate'>,
   random: number,
 ): Result<readonly Effect[]> {
-  const isOfReplicas = requested.is === 'replica-failure';
-  const all = isOfReplicas
-    ? replicasNamed(server, requested.replica)
-    : segmentsIn(server, requested.in);
-  if (!all.ok) return all;
-  const targets = isOfReplicas ? all.value : share(all.value, ppm, random);
+  const targetsReplicas = requested.is === 'replica-failure';
+  const candidates = targetsReplicas
+    ? findTargetReplicas(server, requested.replica)
+    : findTargetSegments(server, requested.in);
+  if (!candidates.ok) return candidates;
+  const targets = targetsReplicas ? candidates.value : sampleTargets(candidates.value, ppm, random);
   const [fromMs, toMs] = 'fromMs' in requested ? [requested.fromMs, requested.toMs] : [0, 0];
   const fault: SimulatedFault = {
     is: requested.is,
@@ -59,29 +59,35 @@ export function simulate(
       requested.is
     ],
     delayUs: [millis(fromMs), millis(toMs)],
-    forUs: seconds(forS),
+    forUs: seconds(durationS),
   };
-  const placed = (id: ActorId): string =>
+  const targetLabel = (id: ActorId): string =>
     isSegment(id) ? `${id} on ${hostOfSegment(server.settings.hostsPerZone, id)}` : id;
-  const names = targets.length > MAX_NAMED_TARGETS ? '' : ` (${formatList(targets.map(placed))})`;
-  const which = `${targets.length} of ${all.value.length} segments${names}`;
-  const what = {
+  const names =
+    targets.length > MAX_NAMED_TARGETS ? '' : ` (${formatList(targets.map(targetLabel))})`;
+  const targetsText = `${targets.length} of ${candidates.value.length} segments${names}`;
+  const effectText = {
     'replica-failure': `${ppm / 10_000}% of the writer’s messages to ${formatList(targets)} are blocked`,
-    'disk-failure': `requests to ${which} are blocked`,
-    'disk-congestion': `requests to ${which} take ${fromMs} to ${toMs} ms longer`,
+    'disk-failure': `requests to ${targetsText} are blocked`,
+    'disk-congestion': `requests to ${targetsText} take ${fromMs} to ${toMs} ms longer`,
   }[requested.is];
-  const reply: Reply =
+  const reply: QueryReply =
     ppm === 0
       ? {
-          ...NOTHING,
+          ...EMPTY_REPLY,
           session,
           result: messageResult('No fault was injected, because the failure rate is 0%.'),
         }
-      : { ...NOTHING, session, result: messageResult(`For ${forS} s, ${what}.`), fault };
+      : {
+          ...EMPTY_REPLY,
+          session,
+          result: messageResult(`For ${durationS} s, ${effectText}.`),
+          fault,
+        };
   return ok([send(clientOfSession(session), reply)]);
 }
 
-function replicasNamed(server: Server, name: string | null): Result<readonly ActorId[]> {
+function findTargetReplicas(server: Server, name: string | null): Result<readonly ActorId[]> {
   const all =
     server.role === 'writer'
       ? server.replicas.map(({ id }) => id).toSorted()
@@ -92,20 +98,20 @@ function replicasNamed(server: Server, name: string | null): Result<readonly Act
   return err(`Replica ${name} does not exist. Available replicas: ${all.join(', ')}.`);
 }
 
-function segmentsIn(
+function findTargetSegments(
   { groups, settings }: Server,
   disks: DiskFaultTarget,
 ): Result<readonly SegmentId[]> {
   const members = [...groups].map((group) => group.members);
   if (disks === null) return ok(members.flat());
-  const { of, index } = disks;
+  const { of: unit, index } = disks;
   const hosts = hostIds(settings.hostsPerZone);
-  const count = of === 'disk' ? members.length : hosts.length;
+  const count = unit === 'disk' ? members.length : hosts.length;
   if (index >= count)
     return err(
-      `There is no ${of} ${index}: the highest index is ${count - 1}. See SHOW VOLUME STATUS.`,
+      `There is no ${unit} ${index}: the highest index is ${count - 1}. See SHOW VOLUME STATUS.`,
     );
-  if (of === 'disk') return ok(members[index] ?? []);
+  if (unit === 'disk') return ok(members[index] ?? []);
   const hosted = members
     .flat()
     .filter((id) => hostOfSegment(settings.hostsPerZone, id) === hosts[index]);
@@ -115,11 +121,11 @@ function segmentsIn(
 }
 
 /** So many in a million of them, at random and at least one, in their order. */
-function share(all: readonly ActorId[], ppm: number, random: number): readonly ActorId[] {
+function sampleTargets(all: readonly ActorId[], ppm: number, random: number): readonly ActorId[] {
   const count = Math.max(1, Math.round((all.length * ppm) / MILLION));
-  const drawn = all
-    .map((id, i) => ({ id, lot: deriveRandom(random, i + 1) }))
-    .sort((a, b) => a.lot - b.lot);
-  const selected = new Set(drawn.slice(0, count).map(({ id }) => id));
+  const shuffled = all
+    .map((id, i) => ({ id, sortKey: deriveRandom(random, i + 1) }))
+    .sort((a, b) => a.sortKey - b.sortKey);
+  const selected = new Set(shuffled.slice(0, count).map(({ id }) => id));
   return all.filter((id) => selected.has(id));
 }

@@ -5,4 +5,7 @@ import type { Writer } from '../writer/writer.ts';
 /** An instance that serves statements. */
 export type Server = Writer | Replica;
 
-export type Doing<D extends SystemStatement['does']> = Extract<SystemStatement, { does: D }>;
+export type SystemStatementOf<D extends SystemStatement['does']> = Extract<
+  SystemStatement,
+  { does: D }
+>;

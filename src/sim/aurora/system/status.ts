@@ -10,18 +10,18 @@ import type { Table } from '../../database/statements/table.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import { ok, type Result } from '../../engine/result.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { StatusQuery } from '../access/status-query.ts';
+import type { ReplicaStatusQuery } from '../access/status-query.ts';
 import { hostIds } from '../volume/topology.ts';
 import type { ReplicaLink, Writer } from '../writer/writer.ts';
 import type { Server } from './server.ts';
-import { hasAnswered, isProbeComplete } from './status-probe.ts';
+import { hasAnsweredProbe, isProbeComplete } from './status-probe.ts';
 
-const NAME: ColumnType = { kind: 'varchar', length: 100 };
+const NAME_COLUMN_TYPE: ColumnType = { kind: 'varchar', length: 100 };
 const COLUMNS: Readonly<Record<string, ColumnType>> = {
-  SERVER_ID: NAME,
+  SERVER_ID: NAME_COLUMN_TYPE,
   // Kept as a whole number of its last digit: microseconds.
   REPLICA_LAG_IN_MILLISECONDS: { kind: 'decimal', digits: 15, scale: 3 },
-  SESSION_ID: NAME,
+  SESSION_ID: NAME_COLUMN_TYPE,
   LAST_UPDATE_TIMESTAMP: { kind: 'datetime', fraction: 6 },
 };
 
@@ -40,7 +40,12 @@ const REPLICA_HOST_STATUS: Table = {
   collated: true,
 };
 
-const rowOf = (id: ActorId, role: Server['role'], atUs: Micros | null, lagUs: Micros | null) => [
+const hostStatusRow = (
+  id: ActorId,
+  role: Server['role'],
+  atUs: Micros | null,
+  lagUs: Micros | null,
+) => [
   id,
   lagUs,
   role === 'writer' ? 'MASTER_SESSION_ID' : `session of ${id}`,
@@ -48,11 +53,11 @@ const rowOf = (id: ActorId, role: Server['role'], atUs: Micros | null, lagUs: Mi
 ];
 
 /** What a replica told is out of date after so long. */
-const STALE_US = 1_000_000;
+const FEEDBACK_STALE_US = 1_000_000;
 
 /** What it told last; later, for how long it has not had the whole stream. */
-function lagOf({ feedback, silentSinceUs }: ReplicaLink, atUs: Micros): Micros | null {
-  const isFresh = atUs - (silentSinceUs ?? feedback?.atUs ?? 0) < STALE_US;
+function reportedLagUs({ feedback, silentSinceUs }: ReplicaLink, atUs: Micros): Micros | null {
+  const isFresh = atUs - (silentSinceUs ?? feedback?.atUs ?? 0) < FEEDBACK_STALE_US;
   return isFresh ? (feedback?.lagUs ?? null) : atUs - (silentSinceUs ?? atUs);
 }
 
@@ -60,51 +65,58 @@ function lagOf({ feedback, silentSinceUs }: ReplicaLink, atUs: Micros): Micros |
 function hostStatusRows(
   server: Server,
   atUs: Micros,
-  pending: StatusQuery | undefined,
+  pending: ReplicaStatusQuery | undefined,
 ): readonly (readonly Value[])[] {
   if (server.role === 'replica') {
-    const { id, writer, lagUs, writerVdlAtUs, contactUs } = server;
-    if (!pending) return [rowOf(writer, 'writer', null, 0), rowOf(id, 'replica', atUs, lagUs)];
+    const { id, writer, lagUs, writerVdlAtUs, lastContactUs } = server;
+    if (!pending)
+      return [hostStatusRow(writer, 'writer', null, 0), hostStatusRow(id, 'replica', atUs, lagUs)];
     const localRow = isProbeComplete(server, pending)
-      ? rowOf(id, 'replica', atUs, recentLag(lagUs, writerVdlAtUs, atUs))
-      : rowOf(id, 'replica', contactUs, atUs - contactUs);
-    return [rowOf(writer, 'writer', contactUs, 0), localRow];
+      ? hostStatusRow(id, 'replica', atUs, recentLagUs(lagUs, writerVdlAtUs, atUs))
+      : hostStatusRow(id, 'replica', lastContactUs, atUs - lastContactUs);
+    return [hostStatusRow(writer, 'writer', lastContactUs, 0), localRow];
   }
   const replicas = server.replicas
     .map((link) =>
       pending
-        ? probedRow(server, link, pending, atUs)
-        : rowOf(link.id, 'replica', link.feedback?.atUs ?? null, lagOf(link, atUs)),
+        ? probedReplicaRow(server, link, pending, atUs)
+        : hostStatusRow(link.id, 'replica', link.feedback?.atUs ?? null, reportedLagUs(link, atUs)),
     )
     .toSorted(([a], [b]) => Number(String(a).slice(1)) - Number(String(b).slice(1)));
-  return [rowOf(server.id, 'writer', atUs, 0), ...replicas];
+  return [hostStatusRow(server.id, 'writer', atUs, 0), ...replicas];
 }
 
 /** The lag measured when a replica applied the VDL reached at `vdlAtUs`; 0 once it has been idle for a while. */
-const recentLag = (lagUs: Micros, vdlAtUs: Micros, atUs: Micros): Micros =>
-  atUs - (vdlAtUs + lagUs) < STALE_US ? lagUs : 0;
+const recentLagUs = (lagUs: Micros, vdlAtUs: Micros, atUs: Micros): Micros =>
+  atUs - (vdlAtUs + lagUs) < FEEDBACK_STALE_US ? lagUs : 0;
 
 /** A replica that did not answer keeps the timestamp of its last contact, and its lag counts from then. */
-function probedRow(
+function probedReplicaRow(
   { vdlAtUs }: Writer,
   link: ReplicaLink,
-  pending: StatusQuery,
+  pending: ReplicaStatusQuery,
   atUs: Micros,
 ): readonly Value[] {
   const { id, feedback, silentSinceUs } = link;
-  if (feedback === undefined) return rowOf(id, 'replica', null, atUs - (silentSinceUs ?? atUs));
-  if (hasAnswered(link, pending))
-    return rowOf(id, 'replica', feedback.atUs, recentLag(feedback.lagUs ?? 0, vdlAtUs, atUs));
+  if (feedback === undefined)
+    return hostStatusRow(id, 'replica', null, atUs - (silentSinceUs ?? atUs));
+  if (hasAnsweredProbe(link, pending))
+    return hostStatusRow(
+      id,
+      'replica',
+      feedback.atUs,
+      recentLagUs(feedback.lagUs ?? 0, vdlAtUs, atUs),
+    );
   // Feedback from a replica that no longer receives the stream does not count as contact.
   const contactUs = Math.min(feedback.atUs, silentSinceUs ?? feedback.atUs);
-  return rowOf(id, 'replica', contactUs, atUs - contactUs);
+  return hostStatusRow(id, 'replica', contactUs, atUs - contactUs);
 }
 
-export function replicaStatus(
+export function selectReplicaHostStatus(
   server: Server,
   select: Select,
   atUs: Micros,
-  pending: StatusQuery | undefined,
+  pending: ReplicaStatusQuery | undefined,
 ): Result<QueryResult> {
   const checks = planFilters(REPLICA_HOST_STATUS, select.where);
   if (!checks.ok) return checks;
@@ -117,7 +129,7 @@ export function replicaStatus(
 }
 
 /** What a fault can be aimed at: a disk is a protection group there. */
-export const volumeStatus = ({ groups, settings }: Server): Result<QueryResult> =>
+export const showVolumeStatus = ({ groups, settings }: Server): Result<QueryResult> =>
   ok({
     kind: 'rows',
     columns: ['Variable_name', 'Value'],

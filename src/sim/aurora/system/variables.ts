@@ -9,36 +9,39 @@ import type { SystemVariable } from '../../database/statements/system.ts';
 import { DEFAULT_LOCK_WAIT_TIMEOUT_S } from '../../database/transactions/lock-wait.ts';
 import { err, ok, type Result } from '../../engine/result.ts';
 import type { Micros } from '../../engine/time.ts';
-import { playsBy } from '../settings/engine-version.ts';
-import type { Doing, Server } from './server.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
+import type { Server, SystemStatementOf } from './server.ts';
 
 /** What an instance knows of a session; of none, what a new one begins with. */
-function sessionAt(server: Server, id: SessionId | null) {
-  const fresh = {
-    database: server.settings.firstDatabase,
+function sessionSettings(server: Server, id: SessionId | null) {
+  const defaults = {
+    database: server.settings.defaultDatabase,
     isolation: DEFAULT_ISOLATION,
     allowsReadCommitted: false,
     lastId: 0,
     lockWaitS: null,
     level: '',
   };
-  if (id === null) return fresh;
-  if (server.role === 'writer') return { ...fresh, ...get(server.db.sessions, id) };
+  if (id === null) return defaults;
+  if (server.role === 'writer') return { ...defaults, ...get(server.db.sessions, id) };
   const isThisSession = (each: { readonly id: SessionId }): boolean => each.id === id;
   return {
-    ...fresh,
+    ...defaults,
     ...server.sessions.find(isThisSession),
-    ...server.forwarders.find(isThisSession),
+    ...server.forwardingSessions.find(isThisSession),
   };
 }
 
 /** Those that mean something here, by name. */
-function variablesOf(server: Server, id: SessionId | null): ReadonlyMap<string, Value | boolean> {
-  const { isolation, allowsReadCommitted, lockWaitS, level } = sessionAt(server, id);
+function systemVariables(
+  server: Server,
+  id: SessionId | null,
+): ReadonlyMap<string, Value | boolean> {
+  const { isolation, allowsReadCommitted, lockWaitS, level } = sessionSettings(server, id);
   const isReplica = server.role === 'replica';
   return new Map(
     Object.entries({
-      ...(playsBy(server.settings.engine, 'replicas stay at repeatable read') && {
+      ...(engineHasRule(server.settings.engine, 'replicas stay at repeatable read') && {
         aurora_read_replica_read_committed: allowsReadCommitted,
       }),
       aurora_replica_read_consistency: level.toUpperCase(),
@@ -62,14 +65,14 @@ function variablesOf(server: Server, id: SessionId | null): ReadonlyMap<string, 
   );
 }
 
-function variableIn(
+function readVariable(
   server: Server,
   id: SessionId,
   { name, global }: SystemVariable,
 ): Result<Value> {
   // MySQL 5.7 called it so.
-  const today = name === 'tx_isolation' ? 'transaction_isolation' : name;
-  const found = variablesOf(server, global ? null : id).get(today);
+  const canonicalName = name === 'tx_isolation' ? 'transaction_isolation' : name;
+  const found = systemVariables(server, global ? null : id).get(canonicalName);
   if (found !== undefined) return ok(typeof found === 'boolean' ? Number(found) : found);
   return err(
     `Variable ${name} is not simulated. Run SHOW VARIABLES to list the simulated variables.`,
@@ -79,19 +82,19 @@ function variableIn(
 export function selectVariables(
   server: Server,
   id: SessionId,
-  statement: Doing<'select-variables'>,
+  statement: SystemStatementOf<'select-variables'>,
   atUs: Micros,
 ): Result<QueryResult> {
   const columns: SelectValues['columns'][number][] = [];
   for (const { value, as } of statement.columns) {
     const resolved =
       typeof value === 'object' && value?.is === 'variable'
-        ? variableIn(server, id, value)
+        ? readVariable(server, id, value)
         : ok(value);
     if (!resolved.ok) return resolved;
     columns.push({ value: resolved.value, as });
   }
-  const { database, lastId } = sessionAt(server, id);
+  const { database, lastId } = sessionSettings(server, id);
   return ok(
     selectValuesResult(
       evaluateSelectValues({ kind: 'values', columns }, database, { atUs, lastId }),
@@ -102,9 +105,9 @@ export function selectVariables(
 export function showVariables(
   server: Server,
   id: SessionId,
-  { like, global }: Doing<'show-variables'>,
+  { like, global }: SystemStatementOf<'show-variables'>,
 ): Result<QueryResult> {
-  const rows = [...variablesOf(server, global ? null : id)]
+  const rows = [...systemVariables(server, global ? null : id)]
     .filter(([name]) => matchesLike(name, like, true))
     .map(([name, value]) => [name, typeof value === 'boolean' ? (value ? 'ON' : 'OFF') : value]);
   // No rows would say that MySQL has none.

@@ -1,5 +1,5 @@
 /** Whose message or deed an event of a chart is. */
-export type Sender =
+export type EventSender =
   | 'person'
   | 'clock'
   | 'self'
@@ -12,10 +12,10 @@ export type Sender =
   | 'store'
   | 'restored';
 
-type Senders = Readonly<Partial<Record<Sender, string>>>;
+type EventsBySender = Readonly<Partial<Record<EventSender, string>>>;
 
 /** By machine and by sender, the events that come from there. Held against scripted runs. */
-const SENT: Readonly<Record<string, Senders>> = {
+const EVENTS_BY_MACHINE: Readonly<Record<string, EventsBySender>> = {
   'storage node': {
     person: 'CRASH RESTORE SLOW NORMAL ISOLATE CONNECT LOSE',
     clock: 'DISK_READY BACKGROUND_READY STARTED',
@@ -80,8 +80,11 @@ const SENT: Readonly<Record<string, Senders>> = {
 };
 
 /** Who sends an event to actors of a machine; those named first are told first. */
-export function sendersOf(machine: string, event: string): readonly Sender[] {
-  const senders = Object.entries(SENT[machine] ?? {}) as readonly (readonly [Sender, string])[];
+export function sendersOfEvent(machine: string, event: string): readonly EventSender[] {
+  const senders = Object.entries(EVENTS_BY_MACHINE[machine] ?? {}) as readonly (readonly [
+    EventSender,
+    string,
+  ])[];
   return senders
     .filter(([, events]) => events.split(' ').includes(event))
     .map(([sender]) => sender);

@@ -1,20 +1,26 @@
 import { unavailableZones } from '../cluster/zones.ts';
 import { AZS, type Az, nextReplicaId } from '../volume/topology.ts';
-import { lowestReadPoint } from '../writer/read-floor.ts';
-import { allocationCeiling } from '../writer/writer.ts';
+import { minReadPoint } from '../writer/read-floor.ts';
+import { maxAllocatableLsn } from '../writer/writer.ts';
 import type { ClusterView, HostView, ZoneView } from './view.ts';
-import { controlIn, instanceIds, instanceIn, type World, writerIn } from './view-actors.ts';
+import {
+  getControlPlane,
+  getCurrentWriter,
+  getInstance,
+  instanceIds,
+  type World,
+} from './view-actors.ts';
 import { flightViews } from './view-flights.ts';
-import { clientViews, instanceView, rebuildViews, transactionViews } from './view-instances.ts';
+import { clientViews, instanceView, pageRebuildViews, transactionViews } from './view-instances.ts';
 import { serviceViews } from './view-services.ts';
 import { groupView, hostView } from './view-storage.ts';
 
 export type { World } from './view-actors.ts';
 
 /** Everything that may be shown of the present moment, as plain data. Pure. */
-export function viewOf(world: World): ClusterView {
-  const { cluster, simulated } = world.network;
-  const { context: writer } = writerIn(world);
+export function buildClusterView(world: World): ClusterView {
+  const { cluster, injectedFaults } = world.network;
+  const { context: writer } = getCurrentWriter(world);
   const hosts = cluster.hosts.map((id) => hostView(world, id));
   const { volume, counters } = writer;
   const flights = flightViews(world);
@@ -25,12 +31,12 @@ export function viewOf(world: World): ClusterView {
       allocated: writer.prevVolumeLsn,
       vcl: volume.vcl,
       vdl: volume.vdl,
-      allocationLimit: allocationCeiling(writer),
+      allocationLimit: maxAllocatableLsn(writer),
       epoch: writer.epoch,
-      geometryEpoch: controlIn(world).context.geometryEpoch,
+      geometryEpoch: getControlPlane(world).context.geometryEpoch,
       model: cluster.config.quorumModel,
-      ranges: controlIn(world).context.ranges,
-      pgmrpl: lowestReadPoint(writer),
+      ranges: getControlPlane(world).context.ranges,
+      pgmrpl: minReadPoint(writer),
     },
     zones: AZS.map((az) => zoneView(world, az, hosts)),
     instances,
@@ -38,33 +44,33 @@ export function viewOf(world: World): ClusterView {
     groups: [...writer.groups].map((group) => groupView(world, group)),
     flights,
     transactions: transactionViews(world),
-    rebuilds: rebuildViews(world),
+    rebuilds: pageRebuildViews(world),
     clients: clientViews(world),
     ...serviceViews(world, instances),
     counters: {
       events: world.count,
       messages: flights.length,
-      commits: commitsReturned(world),
+      commits: totalCommits(world),
       batches: counters.batches,
       lost: flights.filter(({ lost }) => lost !== null).length,
     },
-    ...(simulated.length > 0 && {
-      simulated: simulated.map(({ fault, untilUs }) => ({ is: fault.is, untilUs })),
+    ...(injectedFaults.length > 0 && {
+      simulated: injectedFaults.map(({ fault, untilUs }) => ({ is: fault.is, untilUs })),
     }),
   };
 }
 
 /** By everybody who is or was the writer. */
-const commitsReturned = (world: World): number =>
+const totalCommits = (world: World): number =>
   instanceIds(world).reduce((sum, id) => {
-    const { context } = instanceIn(world, id);
+    const { context } = getInstance(world, id);
     return sum + (context.role === 'writer' ? context.counters.commits : context.commits);
   }, 0);
 
 function zoneView(world: World, az: Az, hosts: readonly HostView[]): ZoneView {
-  const here = hosts.filter((host) => host.az === az);
-  const down = here.filter(({ state }) => state !== 'up').length;
-  const state = down === 0 ? 'up' : down === here.length ? 'down' : 'partly down';
+  const zoneHosts = hosts.filter((host) => host.az === az);
+  const down = zoneHosts.filter(({ state }) => state !== 'up').length;
+  const state = down === 0 ? 'up' : down === zoneHosts.length ? 'down' : 'partly down';
   const cause = world.network.outages.includes(az) ? 'outage' : 'partition';
   return {
     az,

@@ -1,11 +1,11 @@
 import type { AuroraMessage } from '../aurora-happening.ts';
-import type { Ack } from '../messages/messages.ts';
+import type { WriteAckMessage } from '../messages/messages.ts';
 import type { LogRecord } from '../volume/record.ts';
-import { partsOf } from '../volume/topology.ts';
+import { parseSegmentId } from '../volume/topology.ts';
 import type { FlightKind, FlightView } from './view.ts';
-import { orderContent } from './view-orders.ts';
+import { controlMessageContent } from './view-orders.ts';
 
-const KINDS: Readonly<Record<string, FlightKind>> = {
+const FLIGHT_KIND_BY_TYPE: Readonly<Record<string, FlightKind>> = {
   QUERY: 'query',
   RAW: 'query',
   REPLY: 'reply',
@@ -62,15 +62,15 @@ const KINDS: Readonly<Record<string, FlightKind>> = {
 };
 
 /** What a message is to those who watch; undefined for what nobody outside a host sees. */
-export const flightKind = (type: string): FlightKind | undefined => KINDS[type];
+export const flightKindOf = (type: string): FlightKind | undefined => FLIGHT_KIND_BY_TYPE[type];
 
 /** What a message carries. */
-export type Content = Pick<
+export type MessageContent = Pick<
   FlightView,
   'group' | 'first' | 'last' | 'count' | 'undoes' | 'txns' | 'page' | 'label'
 >;
 
-const NOTHING: Content = {
+const EMPTY_CONTENT: MessageContent = {
   group: null,
   first: null,
   last: null,
@@ -82,25 +82,25 @@ const NOTHING: Content = {
 };
 
 /** What can be told of a message by itself, without the state of anybody. */
-export function contentOf(message: AuroraMessage, from: string): Content {
+export function messageContent(message: AuroraMessage, from: string): MessageContent {
   switch (message.type) {
     case 'WRITE': {
       const { group, records } = message;
-      return ofRecords(records, group);
+      return recordsContent(records, group);
     }
     case 'STREAM':
-      return ofRecords(message.records, null);
+      return recordsContent(message.records, null);
     case 'ACK':
-      return ofAck(message);
+      return ackContent(message);
     case 'READ_PAGE': {
       const { page, readPoint } = message;
-      return { ...NOTHING, page, last: readPoint, label: `page ${page}` };
+      return { ...EMPTY_CONTENT, page, last: readPoint, label: `page ${page}` };
     }
     case 'PAGE': {
       const { page } = message;
-      const { group } = partsOf(message.segment);
+      const { group } = parseSegmentId(message.segment);
       return {
-        ...NOTHING,
+        ...EMPTY_CONTENT,
         group,
         page: page.no,
         last: page.lsn,
@@ -109,30 +109,35 @@ export function contentOf(message: AuroraMessage, from: string): Content {
     }
     case 'GOSSIP': {
       const { scl, segment } = message;
-      return { ...NOTHING, group: partsOf(segment).group, last: scl, label: `${scl}?` };
+      return {
+        ...EMPTY_CONTENT,
+        group: parseSegmentId(segment).group,
+        last: scl,
+        label: `${scl}?`,
+      };
     }
     case 'GOSSIP_FILL': {
       const { records, segment } = message;
-      return ofRecords(records, partsOf(segment).group);
+      return recordsContent(records, parseSegmentId(segment).group);
     }
     case 'READ_REFUSED':
-      return { ...NOTHING, label: message.reason };
+      return { ...EMPTY_CONTENT, label: message.reason };
     case 'STAGE': {
       const { records, group } = message;
-      return ofRecords(records, group);
+      return recordsContent(records, group);
     }
     case 'FETCH_BLOCK':
     case 'BLOCK': {
       const { page, lsn, segment } = message;
-      const { group } = partsOf(segment);
-      return { ...NOTHING, group, page, last: lsn, label: `page ${page}` };
+      const { group } = parseSegmentId(segment);
+      return { ...EMPTY_CONTENT, group, page, last: lsn, label: `page ${page}` };
     }
     default:
-      return { ...NOTHING, ...(orderContent(message) ?? { label: from }) };
+      return { ...EMPTY_CONTENT, ...(controlMessageContent(message) ?? { label: from }) };
   }
 }
 
-function ofRecords(records: readonly LogRecord[], group: number | null): Content {
+function recordsContent(records: readonly LogRecord[], group: number | null): MessageContent {
   const first = records[0]?.lsn ?? null;
   const last = records[records.length - 1]?.lsn ?? null;
   const txns = [...new Set(records.map(({ txn }) => txn).filter((txn) => txn !== 0))];
@@ -143,7 +148,7 @@ function ofRecords(records: readonly LogRecord[], group: number | null): Content
   return { group, first, last, count, undoes, txns, page: null, label };
 }
 
-function ofAck({ group, scl, got }: Ack): Content {
+function ackContent({ group, scl, got }: WriteAckMessage): MessageContent {
   const [first = scl] = got;
-  return { ...NOTHING, group, first, last: got.at(-1) ?? scl, count: got.length };
+  return { ...EMPTY_CONTENT, group, first, last: got.at(-1) ?? scl, count: got.length };
 }

@@ -2,54 +2,60 @@ import type { AnyStateMachine, StateValue } from 'xstate';
 import { startMachine } from '../../engine/charts/driver.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Kernel } from '../../engine/kernel/kernel.ts';
-import { birthOf } from '../aurora.ts';
-import type { Aurora } from '../aurora-happening.ts';
+import { actorSpecFor } from '../aurora.ts';
+import type { AuroraSystem } from '../aurora-happening.ts';
 import type { ObjectStore } from '../backup/object-store.ts';
 import type { RestoredVolume } from '../backup/restored-volume.ts';
 import type { Client } from '../client/client-connection.ts';
 import { type Cluster, isSegment } from '../cluster/cluster.ts';
-import type { Control } from '../control/control-state.ts';
+import type { ControlPlaneState } from '../control/control-state.ts';
 import type { Instance } from '../instance/instance.ts';
-import { candidateOf } from '../instance/recovery-claim.ts';
+import { newRecoveringWriter } from '../instance/recovery-claim.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Segment } from '../storage/segment.ts';
 import type { StorageNode } from '../storage/storage-node.ts';
-import { CONTROL, RESTORED, type SegmentId, STORE, WRITER } from '../volume/topology.ts';
+import {
+  CONTROL_PLANE_ID,
+  INITIAL_WRITER_ID,
+  OBJECT_STORE_ID,
+  RESTORED_INSTANCE_ID,
+  type SegmentId,
+} from '../volume/topology.ts';
 import type { Writer } from '../writer/writer.ts';
 
-export type World = Kernel<Aurora>;
+export type World = Kernel<AuroraSystem>;
 
 /** An actor's chart state, as a path for people and as words to test, with what it knows. */
-export interface Seen<C> {
+export interface ActorState<C> {
   readonly context: C;
   readonly chart: string;
   /** The outermost state. */
   readonly state: string;
 }
 
-const unborn = new WeakMap<Cluster, Map<ActorId, Seen<unknown>>>();
+const initialStateCache = new WeakMap<Cluster, Map<ActorId, ActorState<unknown>>>();
 
 /** An actor as it is, or as it will begin when it is first heard of. */
-function seen(world: World, id: ActorId): Seen<unknown> {
+function getActorState(world: World, id: ActorId): ActorState<unknown> {
   const actor = world.actor(id);
-  if (actor !== undefined) return described(actor.snapshot.value, actor.context);
+  if (actor !== undefined) return toActorState(actor.snapshot.value, actor.context);
   const { cluster } = world.network;
-  let byActor = unborn.get(cluster);
+  let byActor = initialStateCache.get(cluster);
   if (byActor === undefined) {
     byActor = new Map();
-    unborn.set(cluster, byActor);
+    initialStateCache.set(cluster, byActor);
   }
-  let first = byActor.get(id);
-  if (first === undefined) {
-    const { machine, input } = birthOf(cluster, id);
+  let initial = byActor.get(id);
+  if (initial === undefined) {
+    const { machine, input } = actorSpecFor(cluster, id);
     const { snapshot, context } = startMachine(machine, input);
-    first = described(snapshot.value, context);
-    byActor.set(id, first);
+    initial = toActorState(snapshot.value, context);
+    byActor.set(id, initial);
   }
-  return first;
+  return initial;
 }
 
-const described = (value: StateValue, context: unknown): Seen<unknown> => ({
+const toActorState = (value: StateValue, context: unknown): ActorState<unknown> => ({
   context,
   chart: chartPath(value),
   state: typeof value === 'string' ? value : (Object.keys(value)[0] ?? ''),
@@ -65,7 +71,7 @@ export interface MachineState {
 export function machineStateOf(world: World, id: ActorId): MachineState {
   const actor = world.actor(id);
   if (actor !== undefined) return { machine: actor.machine, value: actor.snapshot.value };
-  const { machine, input } = birthOf(world.network.cluster, id);
+  const { machine, input } = actorSpecFor(world.network.cluster, id);
   return { machine, value: startMachine(machine, input).snapshot.value };
 }
 
@@ -73,71 +79,74 @@ export function machineStateOf(world: World, id: ActorId): MachineState {
 function chartPath(value: StateValue): string {
   if (typeof value === 'string') return value;
   const parts = Object.entries(value).map(([name, inner]) =>
-    inner === undefined ? name : `${name} › ${leaves(inner)}`,
+    inner === undefined ? name : `${name} › ${leafStatesText(inner)}`,
   );
   return parts.join(' · ');
 }
 
-function leaves(value: StateValue): string {
+function leafStatesText(value: StateValue): string {
   if (typeof value === 'string') return value;
   return Object.values(value)
-    .map((inner) => (inner === undefined ? '' : leaves(inner)))
+    .map((inner) => (inner === undefined ? '' : leafStatesText(inner)))
     .join(' · ');
 }
 
 /** Instances that there are, the one that began as the writer first. */
 export function instanceIds(world: World): readonly ActorId[] {
-  const control = world.actor(CONTROL)?.context as Control | undefined;
-  return control?.instances ?? [WRITER, ...world.network.cluster.replicas];
+  const control = world.actor(CONTROL_PLANE_ID)?.context as ControlPlaneState | undefined;
+  return control?.instances ?? [INITIAL_WRITER_ID, ...world.network.cluster.replicas];
 }
 
 /** An instance in whichever part it plays now. */
-export const instanceIn = (world: World, id: ActorId): Seen<Instance> =>
-  seen(world, id) as Seen<Instance>;
+export const getInstance = (world: World, id: ActorId): ActorState<Instance> =>
+  getActorState(world, id) as ActorState<Instance>;
 
 /**
  * The writer of the newest volume epoch, whatever state it is in. Older ones that live on are zombies:
- * they are found by `instanceIn`, never here.
+ * they are found by `getInstance`, never here.
  */
-export function writerIn(world: World): Seen<Writer> {
-  let newest: Seen<Writer> | null = null;
+export function getCurrentWriter(world: World): ActorState<Writer> {
+  let newest: ActorState<Writer> | null = null;
   for (const id of instanceIds(world)) {
-    const found = instanceIn(world, id);
+    const found = getInstance(world, id);
     if (!isWriter(found)) continue;
     if (newest === null || found.context.epoch > newest.context.epoch) newest = found;
   }
-  return newest ?? standIn(world);
+  return newest ?? placeholderWriter(world);
 }
 
-const standIns = new WeakMap<Instance, Writer>();
+const placeholderWriters = new WeakMap<Instance, Writer>();
 
 /** Between two writers there may be none: what the newest reader would begin with stands for it. */
-function standIn(world: World): Seen<Writer> {
-  const readers = instanceIds(world).map((id) => replicaIn(world, id));
-  const newest = readers.reduce((a, b) => (b.context.vdl > a.context.vdl ? b : a));
-  let writer = standIns.get(newest.context);
+function placeholderWriter(world: World): ActorState<Writer> {
+  const replicas = instanceIds(world).map((id) => getReplica(world, id));
+  const newest = replicas.reduce((a, b) => (b.context.vdl > a.context.vdl ? b : a));
+  let writer = placeholderWriters.get(newest.context);
   if (writer === undefined) {
-    writer = candidateOf(newest.context, newest.context.cache);
-    standIns.set(newest.context, writer);
+    writer = newRecoveringWriter(newest.context, newest.context.cache);
+    placeholderWriters.set(newest.context, writer);
   }
   return { context: writer, chart: newest.chart, state: newest.state };
 }
 
-const isWriter = (found: Seen<Instance>): found is Seen<Writer> => found.context.role === 'writer';
+const isWriter = (found: ActorState<Instance>): found is ActorState<Writer> =>
+  found.context.role === 'writer';
 
 /** An instance that reads. */
-export const replicaIn = (world: World, id: ActorId): Seen<Replica> =>
-  seen(world, id) as Seen<Replica>;
-export const controlIn = (world: World): Seen<Control> => seen(world, CONTROL) as Seen<Control>;
-export const storeIn = (world: World): Seen<ObjectStore> => seen(world, STORE) as Seen<ObjectStore>;
-export const restoredIn = (world: World): Seen<RestoredVolume> =>
-  seen(world, RESTORED) as Seen<RestoredVolume>;
-export const nodeIn = (world: World, id: ActorId): Seen<StorageNode> =>
-  seen(world, id) as Seen<StorageNode>;
-export const segmentIn = (world: World, id: SegmentId): Seen<Segment> =>
-  seen(world, id) as Seen<Segment>;
-export const clientIn = (world: World, id: ActorId): Seen<Client> =>
-  seen(world, id) as Seen<Client>;
+export const getReplica = (world: World, id: ActorId): ActorState<Replica> =>
+  getActorState(world, id) as ActorState<Replica>;
+export const getControlPlane = (world: World): ActorState<ControlPlaneState> =>
+  getActorState(world, CONTROL_PLANE_ID) as ActorState<ControlPlaneState>;
+export const getObjectStore = (world: World): ActorState<ObjectStore> =>
+  getActorState(world, OBJECT_STORE_ID) as ActorState<ObjectStore>;
+export const getRestoredVolume = (world: World): ActorState<RestoredVolume> =>
+  getActorState(world, RESTORED_INSTANCE_ID) as ActorState<RestoredVolume>;
+export const getStorageNode = (world: World, id: ActorId): ActorState<StorageNode> =>
+  getActorState(world, id) as ActorState<StorageNode>;
+export const getSegment = (world: World, id: SegmentId): ActorState<Segment> =>
+  getActorState(world, id) as ActorState<Segment>;
+export const clientIn = (world: World, id: ActorId): ActorState<Client> =>
+  getActorState(world, id) as ActorState<Client>;
 
 /** Clients that have been heard of, the application's first. */
 export const clientIds = (world: World): readonly ActorId[] =>

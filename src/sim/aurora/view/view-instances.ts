@@ -3,38 +3,38 @@ import { cachedPages, type PageCache } from '../../database/pages/page-cache.ts'
 import { oldestReadPoint } from '../../database/purge.ts';
 import { commitLsnOf } from '../../database/reads/commit-history.ts';
 import type { Session, SessionWait } from '../../database/session.ts';
-import { forEachEntry as eachEntry, get } from '../../database/sorted-map.ts';
+import { forEachEntry, get } from '../../database/sorted-map.ts';
 import { isAtUndoLimit } from '../../database/transactions/undo-space.ts';
 import type { ActorId } from '../../engine/effect.ts';
-import type { PendingRead } from '../access/page-fetch.ts';
+import type { PendingPageRead } from '../access/page-fetch.ts';
 import { isSegment } from '../cluster/cluster.ts';
-import { simulatedAt } from '../cluster/simulated.ts';
+import { worstFaultAffecting } from '../cluster/simulated.ts';
 import { lazyInstancePatching } from '../instance/patching.ts';
 import type { Replica, ReplicaSession } from '../replica/replica.ts';
-import { statusOf } from '../replica/replica-status.ts';
-import { oldestReadPoint as oldestOfReplica } from '../replica/replica-stream.ts';
-import type { Rebuild, Segment } from '../storage/segment.ts';
-import { rowsOf } from '../storage/segment-read.ts';
+import { replicaStatusOf } from '../replica/replica-status.ts';
+import { oldestReadPoint as oldestReplicaReadPoint } from '../replica/replica-stream.ts';
+import type { PageRebuild, Segment } from '../storage/segment.ts';
+import { leafRowsOf } from '../storage/segment-read.ts';
 import { zoneOfInstance } from '../volume/topology.ts';
-import { allocationCeiling, type Writer } from '../writer/writer.ts';
+import { maxAllocatableLsn, type Writer } from '../writer/writer.ts';
 import type {
   CachedPageView,
   ClientView,
   InstanceView,
-  RebuildView,
+  PageRebuildView,
   SessionView,
   TransactionView,
 } from './view.ts';
 import {
   clientIds,
   clientIn,
-  controlIn,
-  instanceIn,
-  segmentIn,
+  getControlPlane,
+  getCurrentWriter,
+  getInstance,
+  getSegment,
   type World,
-  writerIn,
 } from './view-actors.ts';
-import { recoveryView, undoLeft } from './view-recovery.ts';
+import { pendingRollbackCount, recoveryView } from './view-recovery.ts';
 
 /** The pages of a cache, most recently used first. */
 function cacheView(
@@ -43,8 +43,8 @@ function cacheView(
   vdl: number,
 ): readonly CachedPageView[] {
   return cachedPages(cache)
-    .map((page) => ({ page, used: get(cache.pages, page.no)?.used ?? 0 }))
-    .sort((a, b) => b.used - a.used)
+    .map((page) => ({ page, lastUsed: get(cache.pages, page.no)?.used ?? 0 }))
+    .sort((a, b) => b.lastUsed - a.lastUsed)
     .map(({ page: { no, lsn, body } }) => ({
       page: no,
       group: Math.floor(no / pagesPerGroup),
@@ -54,13 +54,13 @@ function cacheView(
     }));
 }
 
-const readsView = (reads: readonly PendingRead[]): InstanceView['pendingReads'] =>
+const pendingReadViews = (reads: readonly PendingPageRead[]): InstanceView['pendingReads'] =>
   reads.flatMap(({ page, readPoint, attempts }) =>
     attempts.map(({ segment }) => ({ page, readPoint, segment })),
   );
 
 /** How much of the network an instance reaches. */
-function linksOf(world: World, id: ActorId): Pick<InstanceView, 'isolated' | 'cutFrom'> {
+function connectivityOf(world: World, id: ActorId): Pick<InstanceView, 'isolated' | 'cutFrom'> {
   const { isolated, blocked } = world.network;
   return {
     isolated: isolated.includes(id),
@@ -70,32 +70,39 @@ function linksOf(world: World, id: ActorId): Pick<InstanceView, 'isolated' | 'cu
 
 /** An instance as it may be shown, in whichever part it plays. */
 export function instanceView(world: World, id: ActorId): InstanceView {
-  const { context, chart, state } = instanceIn(world, id);
+  const { context, chart, state } = getInstance(world, id);
   const isNew =
     state === 'absent' ||
-    (state === 'restarting' && context.boot === LAUNCH_BOOT && wasCreated(world, id));
-  const how: How = {
+    (state === 'restarting' && context.boot === BOOT_COUNT_AT_LAUNCH && isNewlyCreated(world, id));
+  const common: CommonInstanceFields = {
     chart,
-    state: SERVES[state] ?? 'open',
+    state: STATE_BY_CHART_STATE[state] ?? 'open',
     ...(isNew && { isNew }),
-    ...linksOf(world, id),
+    ...connectivityOf(world, id),
   };
   return context.role === 'writer'
-    ? writerView(world, context, how)
-    : { ...readerView(world, context, how), ...simulatedAt(world.network.simulated, [id]) };
+    ? writerView(world, context, common)
+    : {
+        ...replicaView(world, context, common),
+        ...worstFaultAffecting(world.network.injectedFaults, [id]),
+      };
 }
 
 /** An instance's boot counter starts at 1, and its launch raises it. */
-const LAUNCH_BOOT = 2;
+const BOOT_COUNT_AT_LAUNCH = 2;
 
 /** True for a writer that a failover created (W2, W3, …), or an added replica that has not registered yet. */
-const wasCreated = (world: World, id: ActorId): boolean =>
-  /^W\d/.test(id) || controlIn(world).context.launches.some(({ instance }) => instance === id);
+const isNewlyCreated = (world: World, id: ActorId): boolean =>
+  /^W\d/.test(id) ||
+  getControlPlane(world).context.launches.some(({ instance }) => instance === id);
 
-type How = Pick<InstanceView, 'chart' | 'state' | 'isNew' | 'isolated' | 'cutFrom'>;
+type CommonInstanceFields = Pick<
+  InstanceView,
+  'chart' | 'state' | 'isNew' | 'isolated' | 'cutFrom'
+>;
 
 /** Chart states in which an instance does not serve its clients; in the others it is open. */
-const SERVES: Readonly<Record<string, InstanceView['state']>> = {
+const STATE_BY_CHART_STATE: Readonly<Record<string, InstanceView['state']>> = {
   recovering: 'recovering',
   attaching: 'attaching',
   fenced: 'fenced',
@@ -104,21 +111,21 @@ const SERVES: Readonly<Record<string, InstanceView['state']>> = {
   down: 'down',
 };
 
-function writerView(world: World, writer: Writer, how: How): InstanceView {
+function writerView(world: World, writer: Writer, common: CommonInstanceFields): InstanceView {
   const { db, volume, commits, counters, reads } = writer;
   return {
     id: writer.id,
-    role: roleOf(world, writer, how),
+    role: writerRoleOf(world, writer, common),
     az: zoneOfInstance(writer.id),
-    ...how,
+    ...common,
     epoch: writer.epoch,
     tier: 0,
-    refusedBy: how.state === 'fenced' ? controlIn(world).context.volumeEpoch : null,
-    recovery: recoveryView(world, writer, how.chart),
-    ...(writer.patch && lazyInstancePatching.module.patchView(writer, world.position.timeUs)),
+    refusedBy: common.state === 'fenced' ? getControlPlane(world).context.volumeEpoch : null,
+    recovery: recoveryView(world, writer, common.chart),
+    ...(writer.patch && lazyInstancePatching.module.patchViewOf(writer, world.position.timeUs)),
     ...undoHeldBy(writer),
     ...undoOverflow(writer),
-    undoLeft: undoLeft(writer),
+    undoLeft: pendingRollbackCount(writer),
     oldestReadView: oldestReadPoint(db) ?? volume.vdl,
     cacheCapacity: db.cache.capacity,
     cache: cacheView(db.cache, db.layout.pagesPerGroup, volume.vdl),
@@ -130,22 +137,26 @@ function writerView(world: World, writer: Writer, how: How): InstanceView {
     hits: counters.hits,
     misses: counters.misses,
     waitingCommits: [...commits].map(({ txn, lsn, sinceUs }) => ({ txn, lsn, sinceUs })),
-    pendingReads: readsView(reads),
-    sessions: writerSessions(writer),
+    pendingReads: pendingReadViews(reads),
+    sessions: writerSessionViews(writer),
     status: null,
-    stalled: stallSentence(writer),
+    stalled: stallMessage(writer),
   };
 }
 
 /** A writer that was replaced is a zombie as long as it takes itself for the writer. */
-function roleOf(world: World, { epoch }: Writer, { state }: How): InstanceView['role'] {
-  if (epoch === controlIn(world).context.volumeEpoch) return 'writer';
+function writerRoleOf(
+  world: World,
+  { epoch }: Writer,
+  { state }: CommonInstanceFields,
+): InstanceView['role'] {
+  if (epoch === getControlPlane(world).context.volumeEpoch) return 'writer';
   return state === 'open' ? 'zombie' : 'replica';
 }
 
-function writerSessions(writer: Writer): readonly SessionView[] {
+function writerSessionViews(writer: Writer): readonly SessionView[] {
   const out: SessionView[] = [];
-  eachEntry(writer.db.sessions, (id, session) => {
+  forEachEntry(writer.db.sessions, (id, session) => {
     const wait = session.waiting?.wait;
     const heldBy = wait?.reason === 'row-lock' ? wait.holder : null;
     const txn = session.txn?.id ?? null;
@@ -170,7 +181,7 @@ function sessionState(
     return { state: 'waiting for durability', detail: `commit record at LSN ${commit.lsn}` };
   if (work === null) return { state: 'idle', detail: '' };
   if (writer.stalled.includes(id))
-    return { state: 'stalled', detail: `LSN allocation limit ${allocationCeiling(writer)}` };
+    return { state: 'stalled', detail: `LSN allocation limit ${maxAllocatableLsn(writer)}` };
   if (read !== undefined) return { state: 'reading a page', detail: `page ${read.page}` };
   if (waiting?.wait.reason === 'row-lock') {
     const { key, table, holder } = waiting.wait;
@@ -187,8 +198,8 @@ function sessionState(
 function undoHeldBy({ db, replicas, volume }: Writer): Pick<InstanceView, 'undoHeldBy'> {
   if (!db.waiting.some((id) => get(db.sessions, id)?.waiting?.wait.reason === 'undo-full'))
     return {};
-  const holding = replicas.filter(({ attached, readPoint }) => attached && readPoint < volume.vdl);
-  return { undoHeldBy: holding.map(({ id }) => id) };
+  const blockers = replicas.filter(({ attached, readPoint }) => attached && readPoint < volume.vdl);
+  return { undoHeldBy: blockers.map(({ id }) => id) };
 }
 
 function undoOverflow({ db }: Writer): Pick<InstanceView, 'undoOverflow'> {
@@ -196,11 +207,11 @@ function undoOverflow({ db }: Writer): Pick<InstanceView, 'undoOverflow'> {
   return entries === 0 ? {} : { undoOverflow: { entries, limit, isAtLimit: isAtUndoLimit(db) } };
 }
 
-function stallSentence(writer: Writer): string | null {
+function stallMessage(writer: Writer): string | null {
   if (writer.stalled.length > 0)
-    return `The writer cannot allocate an LSN above ${allocationCeiling(writer)} until the VDL advances.`;
+    return `The writer cannot allocate an LSN above ${maxAllocatableLsn(writer)} until the VDL advances.`;
   const waits: string[] = [];
-  eachEntry(writer.db.sessions, (_, { waiting }) => {
+  forEachEntry(writer.db.sessions, (_, { waiting }) => {
     if (waiting !== null && !waiting.over) waits.push(waiting.wait.reason);
   });
   if (waits.includes('cache-full'))
@@ -210,37 +221,37 @@ function stallSentence(writer: Writer): string | null {
   return null;
 }
 
-function readerView(world: World, replica: Replica, how: How): InstanceView {
+function replicaView(world: World, replica: Replica, common: CommonInstanceFields): InstanceView {
   return {
     id: replica.id,
     role: 'replica',
     az: zoneOfInstance(replica.id),
-    ...how,
+    ...common,
     epoch: replica.epoch,
     tier: 1,
     refusedBy: null,
     recovery: null,
     undoLeft: 0,
-    oldestReadView: oldestOfReplica(replica),
+    oldestReadView: oldestReplicaReadPoint(replica),
     cacheCapacity: replica.cache.capacity,
     cache: cacheView(replica.cache, replica.settings.pagesPerGroup, replica.vdl),
     readPoint: replica.vdl,
-    highestReceived: replica.highest,
+    highestReceived: replica.highestLsn,
     lagUs: replica.lagUs,
     applied: replica.applied,
     skipped: replica.skipped,
     hits: replica.hits,
     misses: replica.misses,
     waitingCommits: [],
-    pendingReads: readsView(replica.reads),
-    sessions: replica.sessions.map((each) => readerSession(replica, each)),
-    status: statusOf(replica, world.position.timeUs),
+    pendingReads: pendingReadViews(replica.reads),
+    sessions: replica.sessions.map((each) => replicaSessionView(replica, each)),
+    status: replicaStatusOf(replica, world.position.timeUs),
     stalled: null,
   };
 }
 
-function readerSession(
-  { forwarders }: Replica,
+function replicaSessionView(
+  { forwardingSessions }: Replica,
   { id: session, work, view, txn }: ReplicaSession,
 ): SessionView {
   if (work !== null)
@@ -251,36 +262,40 @@ function readerSession(
       heldBy: null,
       detail: `read view at LSN ${view}`,
     };
-  const held = txn?.view ?? null;
-  const detail = held === null ? '' : `transaction open, read view at LSN ${held}`;
-  const waits = forwarders.find(({ id }) => id === session)?.held;
-  const state = waits
-    ? (`waiting for the ${waits.request ? 'writer' : 'stream'}` as const)
+  const readViewLsn = txn?.view ?? null;
+  const detail = readViewLsn === null ? '' : `transaction open, read view at LSN ${readViewLsn}`;
+  const pendingForward = forwardingSessions.find(({ id }) => id === session)?.pending;
+  const state = pendingForward
+    ? (`waiting for the ${pendingForward.request ? 'writer' : 'stream'}` as const)
     : 'idle';
   return { session, state, txn: txn?.writerTxn ?? null, heldBy: null, detail };
 }
 
 /** Transactions that are open or wait for durability, as the log knows them. */
 export function transactionViews(world: World): readonly TransactionView[] {
-  const { context: writer } = writerIn(world);
-  const found = new Map<number, TransactionView>();
-  eachEntry(writer.db.sessions, (session, { txn }) => {
+  const { context: writer } = getCurrentWriter(world);
+  const views = new Map<number, TransactionView>();
+  forEachEntry(writer.db.sessions, (session, { txn }) => {
     if (txn?.id === null || txn === null) return;
     if (commitLsnOf(writer.db.history, txn.id) !== null) return;
-    found.set(txn.id, { ...blank(txn.id, session), state: 'active' });
+    views.set(txn.id, { ...emptyTransactionView(txn.id, session), state: 'active' });
   });
   for (const { txn, session, lsn } of writer.commits)
-    found.set(txn, { ...blank(txn, session), commitLsn: lsn, state: 'waiting for durability' });
+    views.set(txn, {
+      ...emptyTransactionView(txn, session),
+      commitLsn: lsn,
+      state: 'waiting for durability',
+    });
   for (const { txn, lsn, group } of writer.volume.pending) {
-    const existing = found.get(txn);
+    const existing = views.get(txn);
     if (existing === undefined) continue;
     const groups = existing.groups.includes(group) ? existing.groups : [...existing.groups, group];
-    found.set(txn, { ...existing, first: existing.first ?? lsn, last: lsn, groups });
+    views.set(txn, { ...existing, first: existing.first ?? lsn, last: lsn, groups });
   }
-  return [...found.values()];
+  return [...views.values()];
 }
 
-const blank = (txn: number, session: number | null): TransactionView => ({
+const emptyTransactionView = (txn: number, session: number | null): TransactionView => ({
   txn,
   session,
   state: 'active',
@@ -291,20 +306,20 @@ const blank = (txn: number, session: number | null): TransactionView => ({
 });
 
 /** Pages being built somewhere right now. */
-export function rebuildViews(world: World): readonly RebuildView[] {
+export function pageRebuildViews(world: World): readonly PageRebuildView[] {
   return world
     .actorIds()
     .filter(isSegment)
     .flatMap((id) => {
-      const { context } = segmentIn(world, id);
-      return context.reads.map((read) => rebuildView(world, context, read));
+      const { context } = getSegment(world, id);
+      return context.reads.map((read) => pageRebuildView(world, context, read));
     });
 }
 
-function rebuildView(world: World, segment: Segment, read: Rebuild): RebuildView {
+function pageRebuildView(world: World, segment: Segment, read: PageRebuild): PageRebuildView {
   const timer = `apply #${read.id}`;
-  const due = world.pending.find((f) => f.timer === timer && f.to === segment.id);
-  const listed = (records: Rebuild['left']): RebuildView['left'] =>
+  const applyTimer = world.pending.find((f) => f.timer === timer && f.to === segment.id);
+  const toRecordViews = (records: PageRebuild['remaining']): PageRebuildView['left'] =>
     records.map(({ lsn, delta }) => ({
       lsn,
       what: describeDelta(delta),
@@ -320,11 +335,11 @@ function rebuildView(world: World, segment: Segment, read: Rebuild): RebuildView
     hit: read.hit,
     phase: read.phase,
     startedUs: read.startedUs,
-    nextUs: due?.atUs ?? read.startedUs,
-    left: listed(read.left),
-    done: listed(read.done),
+    nextUs: applyTimer?.atUs ?? read.startedUs,
+    left: toRecordViews(read.remaining),
+    done: toRecordViews(read.applied),
     pageLsn: read.image.lsn,
-    rows: rowsOf(read.image),
+    rows: leafRowsOf(read.image),
     kind: read.image.body.kind,
   };
 }
@@ -335,7 +350,7 @@ export function clientViews(world: World): readonly ClientView[] {
     const { context, chart } = clientIn(world, id);
     return {
       id,
-      kind: context.application ? 'application' : 'console',
+      kind: context.isApplication ? 'application' : 'console',
       endpoint: context.endpoint,
       chart,
       waitingSinceUs: context.sinceUs,

@@ -61,7 +61,7 @@ interface RebuildRecord {
 }
 
 /** A page being built from redo on a storage node, record by record (SIGMOD'17 §4.2.3, '18 §3.4). */
-export interface RebuildView {
+export interface PageRebuildView {
   readonly segment: SegmentId;
   readonly host: HostId;
   readonly instance: ActorId;

@@ -1,13 +1,18 @@
 import type { AuroraMessage } from '../aurora-happening.ts';
 import type { FlightView } from './view.ts';
 
-type About = Pick<FlightView, 'group' | 'label'>;
+type ControlMessageContent = Pick<FlightView, 'group' | 'label'>;
 
-const rangeText = ({ above, upTo }: { readonly above: number; readonly upTo: number }): string =>
-  `truncate ${above + 1}–${upTo}`;
+const truncationLabel = ({
+  above,
+  upTo,
+}: {
+  readonly above: number;
+  readonly upTo: number;
+}): string => `truncate ${above + 1}–${upTo}`;
 
 /** What messages of recovery and of the control plane are about, in a word or two; null for all others. */
-export function orderContent(message: AuroraMessage): About | null {
+export function controlMessageContent(message: AuroraMessage): ControlMessageContent | null {
   switch (message.type) {
     case 'RECOVERY_READ': {
       const { group, epochs } = message;
@@ -20,7 +25,7 @@ export function orderContent(message: AuroraMessage): About | null {
     case 'TRUNCATE': {
       const { group, ranges } = message;
       const range = ranges[ranges.length - 1];
-      return { group, label: range ? rangeText(range) : 'truncate' };
+      return { group, label: range ? truncationLabel(range) : 'truncate' };
     }
     case 'REFUSED': {
       const { group, reason } = message;
@@ -42,7 +47,7 @@ function controlMessageLabel(message: AuroraMessage): string | null {
     case 'VOLUME_REFUSED':
       return 'stale epoch';
     case 'RECORD_RANGE':
-      return rangeText(message.range);
+      return truncationLabel(message.range);
     case 'TRUNCATED':
       return 'truncated';
     case 'RANGE_RECORDED':

@@ -1,20 +1,20 @@
 import { forEachEntry } from '../../database/sorted-map.ts';
 import type { ActorId } from '../../engine/effect.ts';
-import { failoverOrder } from '../control/failover-order.ts';
-import { readSet, writeSet } from '../volume/membership.ts';
-import { minQuorumSize, type Quorum, satisfies } from '../volume/quorum.ts';
+import { sortByFailoverPriority } from '../control/failover-order.ts';
+import { readQuorumOf, writeQuorumOf } from '../volume/membership.ts';
+import { minQuorumSize, type Quorum, satisfiesQuorum } from '../volume/quorum.ts';
 import type { SegmentId } from '../volume/topology.ts';
 import type {
-  ControlView,
+  ControlPlaneView,
   EndpointView,
   RecoveryPhase,
   RecoveryView,
 } from '../volume/view-change.ts';
-import { recountsQuorums } from '../writer/recovery.ts';
-import type { GroupPoll } from '../writer/recovery-state.ts';
+import { recountsQuorumsOnRetry } from '../writer/recovery.ts';
+import type { GroupRecoveryPoll } from '../writer/recovery-state.ts';
 import type { Writer, WriterGroup } from '../writer/writer.ts';
 import type { InstanceView } from './view.ts';
-import { controlIn, type World } from './view-actors.ts';
+import { getControlPlane, type World } from './view-actors.ts';
 
 const PHASES: readonly RecoveryPhase[] = [
   'claiming',
@@ -28,7 +28,7 @@ const PHASES: readonly RecoveryPhase[] = [
 const QUORUM_WAIT_PHASES: readonly RecoveryPhase[] = ['polling', 'truncating', 'completing'];
 
 /** Whether an instance is about to take the next step. */
-const goesOn = (world: World, id: ActorId): boolean =>
+const hasPhaseTimer = (world: World, id: ActorId): boolean =>
   world.pending.some(({ timer, to }) => to === id && (timer === 'phase' || timer === 'grace'));
 
 /** How far an instance has come with opening the volume; null when it is not about to. */
@@ -38,44 +38,44 @@ export function recoveryView(world: World, writer: Writer, chart: string): Recov
   if (recovery === null || phase === undefined) return null;
   const groups = recovery.polls.flatMap((poll, id) => {
     const group = writer.groups.at(id);
-    return group === undefined ? [] : [groupView(group, poll, phase)];
+    return group === undefined ? [] : [recoveryGroupView(group, poll, phase)];
   });
   return {
     phase,
     sinceUs: recovery.sinceUs,
-    epoch: phase === 'claiming' ? recovery.expected + 1 : epoch,
+    epoch: phase === 'claiming' ? recovery.expectedEpoch + 1 : epoch,
     groups,
     hangs:
-      !recountsQuorums(writer) &&
+      !recountsQuorumsOnRetry(writer) &&
       QUORUM_WAIT_PHASES.includes(phase) &&
       groups.every(({ complete }) => complete) &&
-      !goesOn(world, writer.id),
-    vcl: recovery.found?.vcl ?? null,
-    vdl: recovery.found?.vdl ?? null,
+      !hasPhaseTimer(world, writer.id),
+    vcl: recovery.points?.vcl ?? null,
+    vdl: recovery.points?.vdl ?? null,
     range: recovery.range,
   };
 }
 
-function groupView(
+function recoveryGroupView(
   group: WriterGroup,
-  poll: GroupPoll,
+  poll: GroupRecoveryPoll,
   phase: RecoveryPhase,
 ): RecoveryView['groups'][number] {
   const quorum: Quorum<SegmentId> =
-    phase === 'polling' ? readSet(group.membership) : writeSet(group.membership);
+    phase === 'polling' ? readQuorumOf(group.membership) : writeQuorumOf(group.membership);
   const answered = respondersInPhase(group, poll, phase);
   return {
     id: group.id,
     answered,
     needed: minQuorumSize(quorum),
-    complete: satisfies(quorum, (member) => answered.includes(member)),
+    complete: satisfiesQuorum(quorum, (member) => answered.includes(member)),
   };
 }
 
 /** Members whose answer to the present step is in. */
 function respondersInPhase(
   { members, points }: WriterGroup,
-  { responses, truncated }: GroupPoll,
+  { responses, truncated }: GroupRecoveryPoll,
   phase: RecoveryPhase,
 ): readonly SegmentId[] {
   switch (phase) {
@@ -91,21 +91,25 @@ function respondersInPhase(
 }
 
 /** Transactions that a crash cut off and that are not undone yet. */
-export function undoLeft({ db }: Writer): number {
-  let left = 0;
+export function pendingRollbackCount({ db }: Writer): number {
+  let count = 0;
   forEachEntry(db.sessions, (session) => {
-    if (session < 0) left++;
+    if (session < 0) count++;
   });
-  return left;
+  return count;
 }
 
-type Watching = Pick<ControlView, 'failover' | 'failoverOrder' | 'suspects' | 'launching'>;
+type FailureDetectionView = Pick<
+  ControlPlaneView,
+  'failover' | 'failoverOrder' | 'suspects' | 'launching'
+>;
 
 /** Whom the control plane misses, and how far it has come with replacing the writer. */
-export function watchView(world: World): Watching {
-  const { failover, detection, instances, lastHeartbeatUs, launches } = controlIn(world).context;
+export function failureDetectionView(world: World): FailureDetectionView {
+  const { failover, detection, instances, lastHeartbeatUs, launches } =
+    getControlPlane(world).context;
   const nowUs = world.position.timeUs;
-  const isMissed = (_: ActorId, i: number): boolean =>
+  const isHeartbeatLate = (_: ActorId, i: number): boolean =>
     nowUs - (lastHeartbeatUs[i] ?? 0) > 2 * detection.heartbeatUs;
   return {
     failover: failover && {
@@ -116,15 +120,15 @@ export function watchView(world: World): Watching {
       phaseSinceUs: failover.phaseSinceUs,
       ...(failover.isBlocked && { isBlocked: true }),
     },
-    failoverOrder: failoverOrder(instances),
-    suspects: detection.on ? instances.filter(isMissed) : [],
+    failoverOrder: sortByFailoverPriority(instances),
+    suspects: detection.on ? instances.filter(isHeartbeatLate) : [],
     ...(launches.length > 0 && { launching: launches.map(({ instance }) => instance) }),
   };
 }
 
 /** Where the cluster endpoint leads. */
 export function endpointView(world: World, instances: readonly InstanceView[]): EndpointView {
-  const { writer, endpointSinceUs } = controlIn(world).context;
+  const { writer, endpointSinceUs } = getControlPlane(world).context;
   const target = instances.find(({ id }) => id === writer);
   return {
     writer,

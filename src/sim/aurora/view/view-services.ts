@@ -1,34 +1,34 @@
-import type { ControlView } from '../volume/view-change.ts';
+import type { ControlPlaneView } from '../volume/view-change.ts';
 import type { ClusterView, InstanceView } from './view.ts';
-import { controlIn, type World, writerIn } from './view-actors.ts';
-import { restoredView, storeView } from './view-backup.ts';
-import { changesView, suspectedHosts } from './view-members.ts';
-import { endpointView, watchView } from './view-recovery.ts';
+import { getControlPlane, getCurrentWriter, type World } from './view-actors.ts';
+import { objectStoreView, restoredVolumeView } from './view-backup.ts';
+import { maintenanceView, suspectedHosts } from './view-members.ts';
+import { endpointView, failureDetectionView } from './view-recovery.ts';
 
-type Services = Pick<ClusterView, 'control' | 'endpoint' | 'store' | 'restored'>;
+type ServiceViews = Pick<ClusterView, 'control' | 'endpoint' | 'store' | 'restored'>;
 
 /** What stands beside the cluster: control plane, endpoint, backup, a restored volume. */
-export function serviceViews(world: World, instances: readonly InstanceView[]): Services {
-  const { vdl } = writerIn(world).context.volume;
-  const { chart, state } = controlIn(world);
-  const watch = watchView(world);
+export function serviceViews(world: World, instances: readonly InstanceView[]): ServiceViews {
+  const { vdl } = getCurrentWriter(world).context.volume;
+  const { chart, state } = getControlPlane(world);
+  const detection = failureDetectionView(world);
   return {
     control: {
       state: state === 'unavailable' ? 'unavailable' : 'available',
       chart,
-      ...watch,
-      suspects: [...watch.suspects, ...suspectedHosts(world)],
-      ...changesView(world),
-      growing: growingIn(world),
+      ...detection,
+      suspects: [...detection.suspects, ...suspectedHosts(world)],
+      ...maintenanceView(world),
+      growing: volumeGrowthView(world),
     },
     endpoint: endpointView(world, instances),
-    store: storeView(world, vdl),
-    restored: restoredView(world),
+    store: objectStoreView(world, vdl),
+    restored: restoredVolumeView(world),
   };
 }
 
 /** The group that is being founded, and the geometry epoch it will bring. */
-function growingIn(world: World): ControlView['growing'] {
-  const { growth, geometryEpoch } = controlIn(world).context;
+function volumeGrowthView(world: World): ControlPlaneView['growing'] {
+  const { growth, geometryEpoch } = getControlPlane(world).context;
   return growth === null ? null : { group: growth.group, epoch: geometryEpoch + 1 };
 }

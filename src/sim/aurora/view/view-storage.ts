@@ -1,20 +1,38 @@
-import { simulatedAt } from '../cluster/simulated.ts';
-import type { Write } from '../messages/messages.ts';
+import { worstFaultAffecting } from '../cluster/simulated.ts';
+import type { WriteBatchMessage } from '../messages/messages.ts';
 import type { Segment } from '../storage/segment.ts';
-import { percentCopied } from '../storage/segment-hydrate.ts';
-import { type Membership, placeOf, placesHeld, readSet, writeSet } from '../volume/membership.ts';
-import { minQuorumSize, satisfies } from '../volume/quorum.ts';
+import { hydrationPercent } from '../storage/segment-hydrate.ts';
+import {
+  countSlotsWhere,
+  findSlotAssignment,
+  type Membership,
+  readQuorumOf,
+  writeQuorumOf,
+} from '../volume/membership.ts';
+import { minQuorumSize, satisfiesQuorum } from '../volume/quorum.ts';
 import type { GroupId, LogRecord, LsnRange } from '../volume/record.ts';
-import { type HostId, partsOf, type SegmentId, type Slot, zoneOfHost } from '../volume/topology.ts';
-import { lettered, quorumText } from '../volume/view-quorum.ts';
+import {
+  type HostId,
+  parseSegmentId,
+  type SegmentId,
+  type Slot,
+  zoneOfHost,
+} from '../volume/topology.ts';
+import { formatQuorum, toMemberLetters } from '../volume/view-quorum.ts';
 import type { WriterGroup } from '../writer/writer.ts';
-import type { GroupView, HostView, MeterView, SegmentView } from './view.ts';
-import { controlIn, nodeIn, type Seen, segmentIn, type World } from './view-actors.ts';
-import { damageOf } from './view-backup.ts';
-import { placeView, stateOf } from './view-members.ts';
+import type { GroupView, HostView, QuorumMeterView, SegmentView } from './view.ts';
+import {
+  type ActorState,
+  getControlPlane,
+  getSegment,
+  getStorageNode,
+  type World,
+} from './view-actors.ts';
+import { corruptPageViews } from './view-backup.ts';
+import { quorumSlotView, segmentStateOf } from './view-members.ts';
 
 /** LSNs that a segment's ruler shows at most. */
-const RECENT = 12;
+const MAX_RECENT_LSNS = 12;
 
 const HOST_STATES: Readonly<Record<string, HostView['state']>> = {
   down: 'down',
@@ -24,8 +42,8 @@ const HOST_STATES: Readonly<Record<string, HostView['state']>> = {
 
 /** A storage host: its power, its faults and what waits for its disk. */
 export function hostView(world: World, id: HostId): HostView {
-  const { context, chart, state } = nodeIn(world, id);
-  const { isolated, slow, dropNext, blocked, simulated } = world.network;
+  const { context, chart, state } = getStorageNode(world, id);
+  const { isolated, slow, dropNext, blocked, injectedFaults } = world.network;
   return {
     id,
     az: zoneOfHost(id),
@@ -34,11 +52,11 @@ export function hostView(world: World, id: HostId): HostView {
     isolated: isolated.includes(id),
     cutFrom: blocked.filter(({ from }) => from === id).map(({ to }) => to),
     dropNext: dropNext.includes(id),
-    patching: controlIn(world).context.repair.patching?.current === id,
+    patching: getControlPlane(world).context.repair.patching?.current === id,
     diskQueue: context.queue.length,
     chart,
     segments: context.segments,
-    ...simulatedAt(simulated, context.segments),
+    ...worstFaultAffecting(injectedFaults, context.segments),
   };
 }
 
@@ -46,37 +64,39 @@ export function hostView(world: World, id: HostId): HostView {
 export function groupView(world: World, group: WriterGroup): GroupView {
   const { config, firstLsn } = world.network.cluster;
   const { members, membership } = group;
-  const write = writeSet(membership);
-  const read = readSet(membership);
-  const { simulated } = world.network;
-  const segments = members.map((id, at) => {
-    const view = segmentView(world, group, id, at);
-    return simulated.length === 0 ? view : { ...view, ...simulatedAt(simulated, [id]) };
+  const write = writeQuorumOf(membership);
+  const read = readQuorumOf(membership);
+  const { injectedFaults } = world.network;
+  const segments = members.map((id, index) => {
+    const view = segmentView(world, group, id, index);
+    return injectedFaults.length === 0
+      ? view
+      : { ...view, ...worstFaultAffecting(injectedFaults, [id]) };
   });
   const reachable = (id: SegmentId): boolean => isReachable(world, segments[members.indexOf(id)]);
-  const places = membership.places.map((place) => placeView(world, membership, place));
+  const places = membership.places.map((place) => quorumSlotView(world, membership, place));
   const counted = places.filter(({ struck }) => !struck);
-  const writesOk = satisfies(write, reachable);
-  const readsOk = satisfies(read, reachable);
+  const writesOk = satisfiesQuorum(write, reachable);
+  const readsOk = satisfiesQuorum(read, reachable);
   return {
     id: group.id,
     pgcl: group.points.pgcl,
     tail: group.points.tail,
-    write: lettered(write),
-    read: lettered(read),
-    writeText: quorumText(lettered(write)),
-    readText: quorumText(lettered(read)),
+    write: toMemberLetters(write),
+    read: toMemberLetters(read),
+    writeText: formatQuorum(toMemberLetters(write)),
+    readText: formatQuorum(toMemberLetters(read)),
     writesOk,
     readsOk,
     membershipEpoch: membership.epoch,
     places,
     segments,
     copies: counted.length,
-    healthy: placesHeld(membership, reachable),
+    healthy: countSlotsWhere(membership, reachable),
     health: writesOk ? 'writes continue' : readsOk ? 'writes wait' : 'data at risk',
     firstPage: group.id * config.pagesPerGroup,
     lastPage: (group.id + 1) * config.pagesPerGroup - 1,
-    meter: meterOf(world, group, segments, firstLsn, minQuorumSize(write)),
+    meter: quorumMeterView(world, group, segments, firstLsn, minQuorumSize(write)),
   };
 }
 
@@ -88,42 +108,43 @@ function isReachable(world: World, segment: SegmentView | undefined): boolean {
 
 const UNREACHABLE_STATES: readonly SegmentView['state'][] = ['down', 'absent', 'retired'];
 
-const memo = new WeakMap<Segment, SegmentView>();
+const segmentViewCache = new WeakMap<Segment, SegmentView>();
 
-function segmentView(world: World, group: WriterGroup, id: SegmentId, at: number): SegmentView {
-  const seen = segmentIn(world, id);
-  const ackedScl = group.points.scl[at] ?? 0;
-  const state = stateOf(seen, group.membership);
-  const percent = percentCopied(seen.context, world.position.timeUs);
-  const cachedView = memo.get(seen.context);
+function segmentView(world: World, group: WriterGroup, id: SegmentId, index: number): SegmentView {
+  const actor = getSegment(world, id);
+  const ackedScl = group.points.scl[index] ?? 0;
+  const state = segmentStateOf(actor, group.membership);
+  const percent = hydrationPercent(actor.context, world.position.timeUs);
+  const cachedView = segmentViewCache.get(actor.context);
   if (
     cachedView?.ackedScl === ackedScl &&
     cachedView.state === state &&
     cachedView.percent === percent
   )
     return cachedView;
-  const slot = slotIn(group.membership, id);
-  const view = { ...freshView(seen, slot, ackedScl), state, percent };
-  memo.set(seen.context, view);
+  const slot = slotOfSegment(group.membership, id);
+  const view = { ...buildSegmentView(actor, slot, ackedScl), state, percent };
+  segmentViewCache.set(actor.context, view);
   return view;
 }
 
-const slotIn = (membership: Membership, id: SegmentId): Slot =>
-  placeOf(membership, id)?.slot ?? 'a';
+const slotOfSegment = (membership: Membership, id: SegmentId): Slot =>
+  findSlotAssignment(membership, id)?.slot ?? 'a';
 
-function freshView(
-  seen: Seen<Segment>,
+function buildSegmentView(
+  actor: ActorState<Segment>,
   slot: Slot,
   ackedScl: number,
 ): Omit<SegmentView, 'state' | 'percent'> {
-  const { context: segment, chart } = seen;
-  const { id, group, kind, host, scl, floor, log, ahead, pages, firstPage, steps } = segment;
-  const recent = log.slice(log.length - RECENT);
+  const { context: segment, chart } = actor;
+  const { id, group, kind, host, scl, floor, log, aboveGap, pages, firstPage, stepCounts } =
+    segment;
+  const recent = log.slice(log.length - MAX_RECENT_LSNS);
   return {
     id,
     group,
     slot,
-    member: partsOf(id).member,
+    member: parseSegmentId(id).member,
     host,
     az: zoneOfHost(host),
     chart,
@@ -132,64 +153,70 @@ function freshView(
     ranges: segment.ranges,
     pgmrpl: segment.pgmrpl,
     backedUpTo: segment.backup.upTo,
-    damage: damageOf(segment),
+    damage: corruptPageViews(segment),
     scl,
     floor,
-    highest: ahead[ahead.length - 1]?.lsn ?? scl,
-    ahead: rangesOf(ahead),
+    highest: aboveGap[aboveGap.length - 1]?.lsn ?? scl,
+    ahead: contiguousLsnRanges(aboveGap),
     recent: recent.map(({ lsn }) => lsn),
     undoes: recent.filter((record) => record.kind === 'clr').map(({ lsn }) => lsn),
-    hotRecords: log.length + ahead.length,
+    hotRecords: log.length + aboveGap.length,
     ackedScl,
-    pages: pages.flatMap(({ versions, head, chain }, i) =>
-      versions.length > 1 || chain > 0
-        ? [{ page: firstPage + i, lsn: versions[versions.length - 1]?.lsn ?? head, chain }]
+    pages: pages.flatMap(({ versions, headLsn, chainLength }, i) =>
+      versions.length > 1 || chainLength > 0
+        ? [
+            {
+              page: firstPage + i,
+              lsn: versions[versions.length - 1]?.lsn ?? headLsn,
+              chain: chainLength,
+            },
+          ]
         : [],
     ),
-    steps,
+    steps: stepCounts,
     gossipKnown: segment.allCompleteTo,
   };
 }
 
 /** Waiting records as runs that follow each other in the group's chain. */
-function rangesOf(records: readonly LogRecord[]): readonly LsnRange[] {
+function contiguousLsnRanges(records: readonly LogRecord[]): readonly LsnRange[] {
   const ranges: { first: number; last: number }[] = [];
   for (const { lsn, prevSegmentLsn } of records) {
-    const open = ranges[ranges.length - 1];
-    if (open !== undefined && open.last === prevSegmentLsn) open.last = lsn;
+    const current = ranges[ranges.length - 1];
+    if (current !== undefined && current.last === prevSegmentLsn) current.last = lsn;
     else ranges.push({ first: lsn, last: lsn });
   }
   return ranges;
 }
 
 /** The newest record that has been sent, and how far it has come at each of the six. */
-function meterOf(
+function quorumMeterView(
   world: World,
   group: WriterGroup,
   segments: readonly SegmentView[],
   firstLsn: number,
   needed: number,
-): MeterView | null {
+): QuorumMeterView | null {
   const { boxcar, points } = group;
   const lsn = boxcar[0]?.prevSegmentLsn ?? points.tail;
   if (lsn <= firstLsn) return null;
-  const under = segmentsAwaitingRecord(world, group.id, lsn);
+  const awaiting = segmentsAwaitingRecord(world, group.id, lsn);
   const slots = segments.map((segment) => ({
     slot: segment.slot,
     member: segment.member,
     host: segment.host,
-    state: meterState(segment, lsn, under.has(segment.id)),
+    state: meterSlotState(segment, lsn, awaiting.has(segment.id)),
   }));
-  const states = new Map(segments.map(({ id }, at) => [id, slots[at]?.state]));
-  const acked = placesHeld(group.membership, (id) => states.get(id) === 'acked');
+  const states = new Map(segments.map(({ id }, index) => [id, slots[index]?.state]));
+  const acked = countSlotsWhere(group.membership, (id) => states.get(id) === 'acked');
   return { lsn, slots, acked, needed, durable: points.pgcl >= lsn };
 }
 
-function meterState(
+function meterSlotState(
   segment: SegmentView,
   lsn: number,
   sent: boolean,
-): MeterView['slots'][number]['state'] {
+): QuorumMeterView['slots'][number]['state'] {
   if (segment.ackedScl >= lsn) return 'acked';
   if (segment.state === 'down') return 'down';
   if (segment.scl >= lsn || segment.ahead.some(({ last }) => last >= lsn)) return 'stored';
@@ -198,16 +225,16 @@ function meterState(
 
 /** Members for which a batch with this record is in flight or waits for a disk. */
 function segmentsAwaitingRecord(world: World, group: GroupId, lsn: number): ReadonlySet<string> {
-  const flying = world.pending.flatMap(({ message, to, lost }) =>
-    lost === null && message.type === 'WRITE' && carries(message, group, lsn) ? [to] : [],
+  const inFlight = world.pending.flatMap(({ message, to, lost }) =>
+    lost === null && message.type === 'WRITE' && containsRecord(message, group, lsn) ? [to] : [],
   );
   const queued = world.network.cluster.hosts.flatMap((host) =>
-    nodeIn(world, host).context.queue.flatMap(({ disk: { job, segment } }) =>
-      job.kind === 'write' && carries(job.write, group, lsn) ? [segment] : [],
+    getStorageNode(world, host).context.queue.flatMap(({ request: { job, segment } }) =>
+      job.kind === 'write' && containsRecord(job.write, group, lsn) ? [segment] : [],
     ),
   );
-  return new Set([...flying, ...queued]);
+  return new Set([...inFlight, ...queued]);
 }
 
-const carries = (write: Write, group: GroupId, lsn: number): boolean =>
+const containsRecord = (write: WriteBatchMessage, group: GroupId, lsn: number): boolean =>
   write.group === group && write.records.some((record) => record.lsn === lsn);

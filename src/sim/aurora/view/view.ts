@@ -8,19 +8,19 @@ import type { Quorum } from '../volume/quorum.ts';
 import type { GroupId, LsnRange } from '../volume/record.ts';
 import type { Az, HostId, SegmentId, Slot } from '../volume/topology.ts';
 import type {
-  ControlView,
-  DamageView,
+  ControlPlaneView,
+  CorruptPageView,
   EndpointView,
-  PlaceView,
-  RangeView,
+  ObjectStoreView,
+  QuorumSlotView,
   RecoveryView,
-  RestoredView,
-  StoreView,
+  RestoredVolumeView,
+  TruncationRangeView,
 } from '../volume/view-change.ts';
 import type { PatchView } from '../writer/patch-state.ts';
-import type { FlightView, RebuildView } from './view-motion.ts';
+import type { FlightView, PageRebuildView } from './view-motion.ts';
 
-export type { FlightKind, FlightView, RebuildView } from './view-motion.ts';
+export type { FlightKind, FlightView, PageRebuildView } from './view-motion.ts';
 
 /**
  * What may be shown of a moment: plain data derived from the actors and from messages in flight.
@@ -36,21 +36,21 @@ export interface ClusterView {
   readonly groups: readonly GroupView[];
   readonly flights: readonly FlightView[];
   readonly transactions: readonly TransactionView[];
-  readonly rebuilds: readonly RebuildView[];
+  readonly rebuilds: readonly PageRebuildView[];
   readonly clients: readonly ClientView[];
   readonly endpoint: EndpointView;
-  readonly control: ControlView;
+  readonly control: ControlPlaneView;
   /** Null while nothing is backed up. */
-  readonly store: StoreView | null;
+  readonly store: ObjectStoreView | null;
   /** Null while no volume has been restored. */
-  readonly restored: RestoredView | null;
+  readonly restored: RestoredVolumeView | null;
   readonly counters: Counters;
   /** Only while there are any; whoever one of them meets says so, too. */
-  readonly simulated?: readonly SimulatedView[];
+  readonly simulated?: readonly SimulatedFaultView[];
 }
 
 /** A fault that `ALTER SYSTEM SIMULATE` has asked for. */
-interface SimulatedView {
+interface SimulatedFaultView {
   readonly is: 'replica-failure' | 'disk-failure' | 'disk-congestion';
   readonly untilUs: Micros;
 }
@@ -65,7 +65,7 @@ interface VolumeView {
   readonly geometryEpoch: number;
   readonly model: QuorumModelName;
   /** What recoveries have annulled, oldest first. */
-  readonly ranges: readonly RangeView[];
+  readonly ranges: readonly TruncationRangeView[];
   /** The lowest read point any instance may still use. */
   readonly pgmrpl: Lsn;
 }
@@ -104,7 +104,7 @@ export interface InstanceView {
   readonly isolated: boolean;
   /** Hosts and instances that hear nothing of it although it is not isolated. */
   readonly cutFrom: readonly ActorId[];
-  readonly simulated?: SimulatedView['is'];
+  readonly simulated?: SimulatedFaultView['is'];
   /** The newer epoch that it was refused for; null when nobody refused it. */
   readonly refusedBy: number | null;
   readonly recovery: RecoveryView | null;
@@ -180,7 +180,7 @@ export interface HostView {
   readonly isolated: boolean;
   /** Hosts and instances that hear nothing of it although it is not isolated. */
   readonly cutFrom: readonly ActorId[];
-  readonly simulated?: SimulatedView['is'];
+  readonly simulated?: SimulatedFaultView['is'];
   readonly dropNext: boolean;
   /** Taken down for new software, and on its way back. */
   readonly patching: boolean;
@@ -190,7 +190,7 @@ export interface HostView {
 }
 
 export interface SegmentView {
-  readonly simulated?: SimulatedView['is'];
+  readonly simulated?: SimulatedFaultView['is'];
   readonly id: SegmentId;
   readonly group: GroupId;
   /** The place in the quorum that it holds or is to take. */
@@ -207,12 +207,12 @@ export interface SegmentView {
   readonly percent: number | null;
   readonly epochs: Epochs;
   /** What it was told is annulled, oldest first. */
-  readonly ranges: readonly RangeView[];
+  readonly ranges: readonly TruncationRangeView[];
   /** Lowest read point that may still be asked for, as it knows. */
   readonly pgmrpl: Lsn;
   /** Its log and pages up to here are in the object store. */
   readonly backedUpTo: Lsn;
-  readonly damage: readonly DamageView[];
+  readonly damage: readonly CorruptPageView[];
   readonly scl: Lsn;
   /** Records up to here are only in base pages; log below is gone. */
   readonly floor: Lsn;
@@ -259,7 +259,7 @@ export interface GroupView {
   /** Raised by every step of a membership change. */
   readonly membershipEpoch: number;
   /** The six places in slot order. */
-  readonly places: readonly PlaceView[];
+  readonly places: readonly QuorumSlotView[];
   /** Members of the six places in slot order, then replacements that are on their way. */
   readonly segments: readonly SegmentView[];
   /** Places that count: six, or four while a zone is given up. */
@@ -270,10 +270,10 @@ export interface GroupView {
   readonly firstPage: PageNo;
   readonly lastPage: PageNo;
   /** The newest record of the group and who holds and has acknowledged it: the quorum meter. */
-  readonly meter: MeterView | null;
+  readonly meter: QuorumMeterView | null;
 }
 
-export interface MeterView {
+export interface QuorumMeterView {
   readonly lsn: Lsn;
   /** One for each member, in the order of the group's segments. */
   readonly slots: readonly {

@@ -13,7 +13,7 @@ export interface Epochs {
   readonly geometry: number;
 }
 
-export const FIRST_EPOCHS: Epochs = { volume: 1, membership: 1, geometry: 1 };
+export const INITIAL_EPOCHS: Epochs = { volume: 1, membership: 1, geometry: 1 };
 
 /**
  * What a recovery annulled (SIGMOD'17 §4.3, '18 §2.4): every record in (above, upTo] that was issued in

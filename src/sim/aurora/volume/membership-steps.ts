@@ -1,5 +1,11 @@
 import type { Lsn } from '../../database/ids.ts';
-import type { Membership, QuorumPlace, Reform, Replacement, ReplaceReason } from './membership.ts';
+import type {
+  Membership,
+  QuorumChange,
+  Replacement,
+  ReplaceReason,
+  SlotAssignment,
+} from './membership.ts';
 import type { GroupId } from './record.ts';
 import type { HostId, SegmentId, Slot } from './topology.ts';
 
@@ -9,31 +15,33 @@ import type { HostId, SegmentId, Slot } from './topology.ts';
  */
 
 /** The members after the first six are called g, h, … z, a2, b2, … */
-const nameOf = (number: number): string => {
-  const letter = String.fromCharCode('a'.charCodeAt(0) + (number % 26));
-  return number < 26 ? letter : `${letter}${Math.floor(number / 26) + 1}`;
+const memberName = (ordinal: number): string => {
+  const letter = String.fromCharCode('a'.charCodeAt(0) + (ordinal % 26));
+  return ordinal < 26 ? letter : `${letter}${Math.floor(ordinal / 26) + 1}`;
 };
 
 /** What the n-th member that a group ever had is called, on a given host. */
-export const memberOn = (group: GroupId, number: number, host: HostId): SegmentId =>
-  `${group}/${nameOf(number)}@${host}`;
+export const newMemberSegmentId = (group: GroupId, ordinal: number, host: HostId): SegmentId =>
+  `${group}/${memberName(ordinal)}@${host}`;
 
 /** One more name is given away, whether its bearer ever joins or not: none is used twice. */
-export const withName = (membership: Membership): Membership => ({
+export const reserveMemberName = (membership: Membership): Membership => ({
   ...membership,
   named: membership.named + 1,
 });
 
-function withPlace(
+function updateSlot(
   membership: Membership,
   slot: Slot,
-  change: (place: QuorumPlace) => QuorumPlace,
-): readonly QuorumPlace[] {
-  return membership.places.map((place) => (place.slot === slot ? change(place) : place));
+  change: (assignment: SlotAssignment) => SlotAssignment,
+): readonly SlotAssignment[] {
+  return membership.places.map((assignment) =>
+    assignment.slot === slot ? change(assignment) : assignment,
+  );
 }
 
 /** A new member is added beside the one it may replace: from now on both ways have to be met. */
-export function added(
+export function beginReplacement(
   membership: Membership,
   slot: Slot,
   segment: SegmentId,
@@ -43,53 +51,53 @@ export function added(
   return {
     ...membership,
     epoch: membership.epoch + 1,
-    places: withPlace(membership, slot, (place) => ({ ...place, replacement })),
+    places: updateSlot(membership, slot, (assignment) => ({ ...assignment, replacement })),
   };
 }
 
 /** What a new member has to hold before it counts for reads, or that it holds it. The epoch stays. */
-export function filled(
+export function setHydrationProgress(
   membership: Membership,
   slot: Slot,
   progress: { readonly joinedAt: Lsn; readonly hydrated: boolean },
 ): Membership {
   return {
     ...membership,
-    places: withPlace(membership, slot, (place) =>
-      place.replacement === null
-        ? place
-        : { ...place, replacement: { ...place.replacement, ...progress } },
+    places: updateSlot(membership, slot, (assignment) =>
+      assignment.replacement === null
+        ? assignment
+        : { ...assignment, replacement: { ...assignment.replacement, ...progress } },
     ),
   };
 }
 
 /** Forwards: the new member has the place, the old one takes no part any more. */
-export const forwards = (membership: Membership, slot: Slot): Membership => ({
+export const completeReplacement = (membership: Membership, slot: Slot): Membership => ({
   ...membership,
   epoch: membership.epoch + 1,
-  places: withPlace(membership, slot, (place) => ({
-    ...place,
-    member: place.replacement?.segment ?? place.member,
+  places: updateSlot(membership, slot, (assignment) => ({
+    ...assignment,
+    member: assignment.replacement?.segment ?? assignment.member,
     replacement: null,
   })),
 });
 
 /** Backwards: the old member keeps its place. */
-export const backwards = (membership: Membership, slot: Slot): Membership => ({
+export const cancelReplacement = (membership: Membership, slot: Slot): Membership => ({
   ...membership,
   epoch: membership.epoch + 1,
-  places: withPlace(membership, slot, (place) => ({ ...place, replacement: null })),
+  places: updateSlot(membership, slot, (assignment) => ({ ...assignment, replacement: null })),
 });
 
 /** On the way to another quorum model: writes have to meet both. */
-export const reforming = (membership: Membership, towards: Reform): Membership => ({
+export const beginQuorumChange = (membership: Membership, towards: QuorumChange): Membership => ({
   ...membership,
   epoch: membership.epoch + 1,
   towards,
 });
 
 /** Arrived at the other model. */
-export const reformed = (membership: Membership): Membership => ({
+export const completeQuorumChange = (membership: Membership): Membership => ({
   ...membership,
   epoch: membership.epoch + 1,
   model: membership.towards?.model ?? membership.model,
@@ -98,7 +106,7 @@ export const reformed = (membership: Membership): Membership => ({
 });
 
 /** The model stays as it was. */
-export const unreformed = (membership: Membership): Membership => ({
+export const cancelQuorumChange = (membership: Membership): Membership => ({
   ...membership,
   epoch: membership.epoch + 1,
   towards: null,

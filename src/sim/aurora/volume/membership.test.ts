@@ -1,14 +1,25 @@
 import { describe, expect, it } from 'vitest';
 import type { QuorumModelName } from '../settings/config.ts';
-import { firstMembership, type Membership, readSet, writeSet } from './membership.ts';
-import { satisfies } from './quorum.ts';
-import { type ModelName, readOf, slotsOf, writeOf } from './quorum-model.ts';
-import { disjointPairs, type Expression, minimalSets, namesIn, text } from './subsets.testkit.ts';
+import { initialMembership, type Membership, readQuorumOf, writeQuorumOf } from './membership.ts';
+import { satisfiesQuorum } from './quorum.ts';
+import {
+  type EffectiveQuorumModel,
+  modelReadQuorum,
+  modelWriteQuorum,
+  slotsOfModel,
+} from './quorum-model.ts';
+import {
+  disjointQuorumPairs,
+  formatMemberSet,
+  minimalQuorumSets,
+  quorumMembers,
+  type SegmentQuorum,
+} from './subsets.testkit.ts';
 import { type SegmentId, SLOTS, type Slot, segmentId } from './topology.ts';
 
 const MODELS: readonly QuorumModelName[] = ['4/6', '3/4', '2/3', '6/6', 'full-tail'];
 const first = (model: QuorumModelName): Membership =>
-  firstMembership({ quorumModel: model, mutations: [] }, 0);
+  initialMembership({ quorumModel: model, mutations: [] }, 0);
 
 /** A membership in which another member is to take over a place. */
 function adding(
@@ -41,7 +52,7 @@ const over = (membership: Membership, slot: Slot, keep: 'old' | 'new'): Membersh
 const AWAY: readonly Slot[] = ['e', 'f'];
 const reforming = (
   membership: Membership,
-  model: ModelName,
+  model: EffectiveQuorumModel,
   away: readonly Slot[],
 ): Membership => ({
   ...membership,
@@ -82,7 +93,7 @@ type Transition = readonly [Membership, Membership];
 /** A second failure in the middle of the first, and a zone given up and taken back. */
 function transitionsOf(model: QuorumModelName): readonly Transition[] {
   const start = first(model);
-  const slots = slotsOf(model);
+  const slots = slotsOfModel(model);
   const single = slots.flatMap((slot) => lifeOf(start, slot, '0/g@A3'));
   const double = slots.flatMap((one) =>
     slots
@@ -120,16 +131,16 @@ describe('the write and read sets of SIGMOD’18 §4.1', () => {
   const both = adding(two, 'e', '0/h@C4');
 
   it('print as the paper has them, epoch by epoch', () => {
-    const print = (quorum: Expression): string =>
+    const print = (quorum: SegmentQuorum): string =>
       'k' in quorum
-        ? `${quorum.k}/${quorum.of.length} of ${text(quorum.of)}`
+        ? `${quorum.k}/${quorum.of.length} of ${formatMemberSet(quorum.of)}`
         : 'and' in quorum
           ? quorum.and.map(print).join(' AND ')
           : quorum.or.map(print).join(' OR ');
     const rows = (membership: Membership) => [
       membership.epoch,
-      print(writeSet(membership)),
-      print(readSet(membership)),
+      print(writeQuorumOf(membership)),
+      print(readQuorumOf(membership)),
     ];
     expect(rows(one)).toEqual([1, '4/6 of abcdef', '3/6 of abcdef']);
     expect(rows(two)).toEqual([2, '4/6 of abcdef AND 4/6 of abcdeg', '3/6 of abcdef']);
@@ -140,16 +151,16 @@ describe('the write and read sets of SIGMOD’18 §4.1', () => {
     ]);
     expect(rows(over(two, 'f', 'new'))).toEqual([3, '4/6 of abcdeg', '3/6 of abcdeg']);
     expect(rows(over(two, 'f', 'old'))).toEqual([3, '4/6 of abcdef', '3/6 of abcdef']);
-    expect(print(writeSet(both))).toBe(
+    expect(print(writeQuorumOf(both))).toBe(
       '4/6 of abcdef AND 4/6 of abcdeg AND 4/6 of abcdfh AND 4/6 of abcdgh',
     );
-    expect(print(readSet(withAll(both, true)))).toBe(
+    expect(print(readQuorumOf(withAll(both, true)))).toBe(
       '3/6 of abcdef OR 3/6 of abcdeg OR 3/6 of abcdfh OR 3/6 of abcdgh',
     );
   });
 
   it('have 15 minimal write sets while one member changes: five of four, ten of five', () => {
-    const sets = minimalSets(writeSet(two)).map(text);
+    const sets = minimalQuorumSets(writeQuorumOf(two)).map(formatMemberSet);
     expect(sets.length).toBe(15);
     expect(sets.filter((set) => set.length === 4).toSorted()).toEqual([
       'abcd',
@@ -163,7 +174,7 @@ describe('the write and read sets of SIGMOD’18 §4.1', () => {
   });
 
   it('have 15 while two change: ABCD, eight of five, six of six', () => {
-    const sets = minimalSets(writeSet(both)).map(text);
+    const sets = minimalQuorumSets(writeQuorumOf(both)).map(formatMemberSet);
     expect([4, 5, 6].map((size) => sets.filter((set) => set.length === size).length)).toEqual([
       1, 8, 6,
     ]);
@@ -176,8 +187,8 @@ describe('a step that a write quorum of both sets has recorded', () => {
   const two = adding(one, 'f', '0/g@C3');
 
   it('leaves a writer of before two members at most that still listen to it', () => {
-    const before = namesIn(writeSet(one));
-    const deaf = minimalSets(writeSet(two)).map(
+    const before = quorumMembers(writeQuorumOf(one));
+    const deaf = minimalQuorumSets(writeQuorumOf(two)).map(
       (recorded) => before.filter((id) => !recorded.includes(id)).length,
     );
     expect(Math.max(...deaf)).toBe(2);
@@ -185,34 +196,36 @@ describe('a step that a write quorum of both sets has recorded', () => {
 
   it('needs nothing more for records written since, whichever way it ends', () => {
     for (const keep of ['new', 'old'] as const)
-      expect(disjointPairs(writeSet(two), readSet(over(two, 'f', keep)))).toEqual([]);
+      expect(disjointQuorumPairs(writeQuorumOf(two), readQuorumOf(over(two, 'f', keep)))).toEqual(
+        [],
+      );
   });
 
   it('leaves every older record on four of the new six, once the new member has it', () => {
-    const after = writeSet(over(two, 'f', 'new'));
-    for (const held of minimalSets(writeSet(one)))
-      expect(satisfies(after, (id) => id === '0/g@C3' || held.includes(id))).toBe(true);
+    const after = writeQuorumOf(over(two, 'f', 'new'));
+    for (const held of minimalQuorumSets(writeQuorumOf(one)))
+      expect(satisfiesQuorum(after, (id) => id === '0/g@C3' || held.includes(id))).toBe(true);
   });
 });
 
 describe('why a new member does not count before it is hydrated', () => {
   it('10 of 450 pairs of an old write and a read with the empty member miss each other', () => {
-    const write = writeSet(first('4/6'));
-    const early = readSet(adding(first('4/6'), 'f', '0/g@C3', true));
-    expect(minimalSets(write).length * minimalSets(early).length).toBe(450);
-    const missed = disjointPairs(write, early);
+    const write = writeQuorumOf(first('4/6'));
+    const early = readQuorumOf(adding(first('4/6'), 'f', '0/g@C3', true));
+    expect(minimalQuorumSets(write).length * minimalQuorumSets(early).length).toBe(450);
+    const missed = disjointQuorumPairs(write, early);
     expect(missed.length).toBe(10);
     expect(missed).toContain('abcf deg');
-    const late = readSet(adding(first('4/6'), 'f', '0/g@C3'));
-    expect(disjointPairs(write, late)).toEqual([]);
+    const late = readQuorumOf(adding(first('4/6'), 'f', '0/g@C3'));
+    expect(disjointQuorumPairs(write, late)).toEqual([]);
   });
 
   it('6 of 90 pairs of an old write and a 2/4 read miss each other, none with 3/4', () => {
-    const write = writeSet(first('4/6'));
-    const survivors = readSet(reformed(reforming(first('4/6'), '3/4', AWAY)));
-    expect(minimalSets(write).length * minimalSets(survivors).length).toBe(90);
-    expect(disjointPairs(write, survivors).length).toBe(6);
-    expect(disjointPairs(write, { k: 3, of: namesIn(survivors) })).toEqual([]);
+    const write = writeQuorumOf(first('4/6'));
+    const survivors = readQuorumOf(reformed(reforming(first('4/6'), '3/4', AWAY)));
+    expect(minimalQuorumSets(write).length * minimalQuorumSets(survivors).length).toBe(90);
+    expect(disjointQuorumPairs(write, survivors).length).toBe(6);
+    expect(disjointQuorumPairs(write, { k: 3, of: quorumMembers(survivors) })).toEqual([]);
   });
 });
 
@@ -224,13 +237,16 @@ const zonesOf = (slots: readonly Slot[]): readonly (readonly Slot[])[] =>
   ].map((zone) => slots.filter((slot) => zone.includes(slot)));
 
 /** Whether the rest can still do something when some are lost. */
-const can = (quorum: Expression, lost: readonly Slot[]): boolean =>
-  satisfies(quorum, (id) => !lost.some((slot) => segmentId(0, slot) === id));
+const can = (quorum: SegmentQuorum, lost: readonly Slot[]): boolean =>
+  satisfiesQuorum(quorum, (id) => !lost.some((slot) => segmentId(0, slot) === id));
 
 /** How often something survives a zone, and a zone and any one more. */
-function tolerance(model: QuorumModelName, what: (m: Membership) => Expression): readonly string[] {
+function tolerance(
+  model: QuorumModelName,
+  what: (m: Membership) => SegmentQuorum,
+): readonly string[] {
   const membership = first(model);
-  const slots = slotsOf(model);
+  const slots = slotsOfModel(model);
   const zones = zonesOf(slots).filter((zone) => zone.length > 0);
   const more = zones.flatMap((zone) =>
     slots.filter((slot) => !zone.includes(slot)).map((slot) => [...zone, slot]),
@@ -248,8 +264,8 @@ describe('what each model survives', () => {
     ['2/3', ['3 of 3', '0 of 6'], ['3 of 3', '0 of 6']],
     ['3/4', ['0 of 2', '0 of 4'], ['2 of 2', '0 of 4']],
   ] as const)('%s: a zone, and a zone and one more', (model, writes, reads) => {
-    expect(tolerance(model, writeSet)).toEqual(writes);
-    expect(tolerance(model, readSet)).toEqual(reads);
+    expect(tolerance(model, writeQuorumOf)).toEqual(writes);
+    expect(tolerance(model, readQuorumOf)).toEqual(reads);
   });
 });
 
@@ -267,36 +283,36 @@ describe('full and tail segments', () => {
   });
 
   it('let reads go on after 19 of the 20 losses of three, and writes after one', () => {
-    const readable = threes.filter((lost) => can(readSet(membership), lost));
-    const writable = threes.filter((lost) => can(writeSet(membership), lost));
+    const readable = threes.filter((lost) => can(readQuorumOf(membership), lost));
+    const writable = threes.filter((lost) => can(writeQuorumOf(membership), lost));
     expect([threes.length, readable.length]).toEqual([20, 19]);
     expect(threes.filter((lost) => !readable.includes(lost))).toEqual([['a', 'c', 'e']]);
     expect(writable).toEqual([['b', 'd', 'f']]);
   });
 
   it('would lose a write by the three full ones if any three could be read', () => {
-    const broken = firstMembership(
+    const broken = initialMembership(
       { quorumModel: 'full-tail', mutations: ['three-of-any-with-tails'] },
       0,
     );
-    expect(disjointPairs(writeSet(broken), readSet(broken))).toEqual(['ace bdf']);
-    expect(disjointPairs(writeSet(membership), readSet(membership))).toEqual([]);
+    expect(disjointQuorumPairs(writeQuorumOf(broken), readQuorumOf(broken))).toEqual(['ace bdf']);
+    expect(disjointQuorumPairs(writeQuorumOf(membership), readQuorumOf(membership))).toEqual([]);
   });
 });
 
 describe('in every configuration that a change passes through', () => {
-  const alike = (one: Expression, other: Expression, what: string): void => {
-    expect(disjointPairs(one, other), what).toEqual([]);
+  const alike = (one: SegmentQuorum, other: SegmentQuorum, what: string): void => {
+    expect(disjointQuorumPairs(one, other), what).toEqual([]);
   };
 
   it.each(MODELS)('%s: every write meets every read and every other write', (model) => {
     const seen = new Set<string>();
     for (const membership of transitionsOf(model).flat()) {
-      const key = JSON.stringify([writeSet(membership), readSet(membership)]);
+      const key = JSON.stringify([writeQuorumOf(membership), readQuorumOf(membership)]);
       if (seen.has(key)) continue;
       seen.add(key);
-      alike(writeSet(membership), readSet(membership), `${key} write and read`);
-      alike(writeSet(membership), writeSet(membership), `${key} write and write`);
+      alike(writeQuorumOf(membership), readQuorumOf(membership), `${key} write and read`);
+      alike(writeQuorumOf(membership), writeQuorumOf(membership), `${key} write and write`);
     }
     expect(seen.size).toBeGreaterThan(6);
   });
@@ -304,10 +320,10 @@ describe('in every configuration that a change passes through', () => {
   it.each(MODELS)('%s: every write before a step meets every write after it', (model) => {
     const seen = new Set<string>();
     for (const [before, after] of transitionsOf(model)) {
-      const key = JSON.stringify([writeSet(before), writeSet(after)]);
+      const key = JSON.stringify([writeQuorumOf(before), writeQuorumOf(after)]);
       if (seen.has(key)) continue;
       seen.add(key);
-      alike(writeSet(before), writeSet(after), key);
+      alike(writeQuorumOf(before), writeQuorumOf(after), key);
     }
     expect(seen.size).toBeGreaterThan(6);
   });
@@ -315,27 +331,27 @@ describe('in every configuration that a change passes through', () => {
   it('four healthy members go on writing through a change of the two others', () => {
     const both = adding(adding(first('4/6'), 'f', '0/g@C3'), 'e', '0/h@C4');
     const lost: readonly string[] = ['0/e', '0/f', '0/g@C3', '0/h@C4'];
-    expect(satisfies(writeSet(both), (id) => !lost.includes(id))).toBe(true);
+    expect(satisfiesQuorum(writeQuorumOf(both), (id) => !lost.includes(id))).toBe(true);
   });
 
   it('three copies as a write quorum would miss each other', () => {
-    const broken = firstMembership({ quorumModel: '4/6', mutations: ['three-writes'] }, 0);
-    expect(disjointPairs(writeSet(broken), writeSet(broken)).length).toBe(20);
+    const broken = initialMembership({ quorumModel: '4/6', mutations: ['three-writes'] }, 0);
+    expect(disjointQuorumPairs(writeQuorumOf(broken), writeQuorumOf(broken)).length).toBe(20);
   });
 });
 
 describe('the read set', () => {
   it.each(MODELS)('%s: is the dual of the write set', (model) => {
-    const members = slotsOf(model).map((slot) => ({
+    const members = slotsOfModel(model).map((slot) => ({
       member: segmentId(0, slot),
       kind: first(model).places.find((place) => place.slot === slot)?.kind ?? 'full',
     }));
-    const write = writeOf(model, members);
-    const read = readOf(model, members);
-    const all = namesIn(write);
+    const write = modelWriteQuorum(model, members);
+    const read = modelReadQuorum(model, members);
+    const all = quorumMembers(write);
     for (let bits = 0; bits < 2 ** all.length; bits++) {
       const has = (id: SegmentId): boolean => (bits & (1 << all.indexOf(id))) !== 0;
-      expect(satisfies(read, has)).toBe(!satisfies(write, (id) => !has(id)));
+      expect(satisfiesQuorum(read, has)).toBe(!satisfiesQuorum(write, (id) => !has(id)));
     }
   });
 });

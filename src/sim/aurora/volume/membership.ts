@@ -2,13 +2,13 @@ import type { Lsn } from '../../database/ids.ts';
 import type { ClusterConfig } from '../settings/config.ts';
 import type { Quorum } from './quorum.ts';
 import {
-  kindOf,
-  type ModelName,
-  modelFor,
-  readOf,
+  type EffectiveQuorumModel,
+  effectiveQuorumModel,
+  modelReadQuorum,
+  modelWriteQuorum,
   type SegmentKind,
-  slotsOf,
-  writeOf,
+  segmentKindOf,
+  slotsOfModel,
 } from './quorum-model.ts';
 import type { GroupId } from './record.ts';
 import { type SegmentId, SLOTS, type Slot, segmentId } from './topology.ts';
@@ -27,7 +27,7 @@ export interface Replacement {
 }
 
 /** One of the places of a quorum: who has it, and who is to have it. */
-export interface QuorumPlace {
+export interface SlotAssignment {
   readonly slot: Slot;
   readonly kind: SegmentKind;
   readonly member: SegmentId;
@@ -35,8 +35,8 @@ export interface QuorumPlace {
 }
 
 /** The quorum model that a group is on its way to, and the places that will not count in it. */
-export interface Reform {
-  readonly model: ModelName;
+export interface QuorumChange {
+  readonly model: EffectiveQuorumModel;
   readonly away: readonly Slot[];
 }
 
@@ -47,24 +47,24 @@ export interface Reform {
 export interface Membership {
   readonly group: GroupId;
   readonly epoch: number;
-  readonly model: ModelName;
-  readonly places: readonly QuorumPlace[];
+  readonly model: EffectiveQuorumModel;
+  readonly places: readonly SlotAssignment[];
   /** Places that do not count at present: those of a zone that is given up for long. */
   readonly away: readonly Slot[];
-  readonly towards: Reform | null;
+  readonly towards: QuorumChange | null;
   /** Members that the group has ever had: what the next one is called after. */
   readonly named: number;
 }
 
 /** The membership that a group begins with. */
-export function firstMembership(
+export function initialMembership(
   { quorumModel, mutations }: Pick<ClusterConfig, 'quorumModel' | 'mutations'>,
   group: GroupId,
 ): Membership {
-  const model = modelFor(quorumModel, mutations);
-  const places = slotsOf(model).map((slot) => ({
+  const model = effectiveQuorumModel(quorumModel, mutations);
+  const places = slotsOfModel(model).map((slot) => ({
     slot,
-    kind: kindOf(model, slot),
+    kind: segmentKindOf(model, slot),
     member: segmentId(group, slot),
     replacement: null,
   }));
@@ -79,76 +79,80 @@ export function membersOf({ places }: Membership): readonly SegmentId[] {
 }
 
 /** The place that a segment has or is to have; undefined when it takes no part. */
-export const placeOf = ({ places }: Membership, id: SegmentId): QuorumPlace | undefined =>
+export const findSlotAssignment = (
+  { places }: Membership,
+  id: SegmentId,
+): SlotAssignment | undefined =>
   places.find(({ member, replacement }) => member === id || replacement?.segment === id);
 
 /**
  * How many of the places that count are held by a member of which something is true: by the one who has
  * it, or by a successor that is hydrated. One that is still being filled holds none.
  */
-export function placesHeld(
+export function countSlotsWhere(
   { places, away }: Membership,
-  isTrue: (id: SegmentId) => boolean,
+  predicate: (id: SegmentId) => boolean,
 ): number {
-  let held = 0;
+  let count = 0;
   for (const { slot, member, replacement } of places) {
     if (away.includes(slot)) continue;
-    if (isTrue(member) || (replacement?.hydrated === true && isTrue(replacement.segment))) held++;
+    if (predicate(member) || (replacement?.hydrated === true && predicate(replacement.segment)))
+      count++;
   }
-  return held;
+  return count;
 }
 
 /** Members that store pages, and so can be asked for one. */
-export const isFull = (membership: Membership, id: SegmentId): boolean =>
-  placeOf(membership, id)?.kind === 'full';
+export const isFullSegment = (membership: Membership, id: SegmentId): boolean =>
+  findSlotAssignment(membership, id)?.kind === 'full';
 
 /** A later epoch, or the same one with more members that are hydrated. */
-export function isNewer(one: Membership, other: Membership): boolean {
+export function isNewerMembership(one: Membership, other: Membership): boolean {
   if (one.epoch !== other.epoch) return one.epoch > other.epoch;
-  return hydratedIn(one) > hydratedIn(other);
+  return countHydrated(one) > countHydrated(other);
 }
 
-const hydratedIn = ({ places }: Membership): number =>
+const countHydrated = ({ places }: Membership): number =>
   places.reduce((count, { replacement }) => count + (replacement?.hydrated === true ? 1 : 0), 0);
 
 /**
  * Sets of members that make a write durable: each combination of old and new members has to have a
  * write quorum of its own, so that either outcome of the change finds it (SIGMOD'18 §4.1).
  */
-export const writeSet = (membership: Membership): Quorum<SegmentId> =>
-  named(membership, indexedOf(membership).write);
+export const writeQuorumOf = (membership: Membership): Quorum<SegmentId> =>
+  cachedSegmentQuorum(membership, indexedQuorumsOf(membership).write);
 
 /**
  * Sets of members of which one at least has every durable record: those of any combination, but a member
  * being added counts only once it is hydrated (SIGMOD'18 §4.1; hydration is a protocol choice, because
  * with an empty new member 10 of 450 pairs of minimal sets would miss each other).
  */
-export const readSet = (membership: Membership): Quorum<SegmentId> =>
-  named(membership, indexedOf(membership).read);
+export const readQuorumOf = (membership: Membership): Quorum<SegmentId> =>
+  cachedSegmentQuorum(membership, indexedQuorumsOf(membership).read);
 
 /** The write set over positions in `membersOf`: what the writer counts acknowledgements by. */
-export const writeSetByIndex = (membership: Membership): Quorum<number> =>
-  indexedOf(membership).write;
+export const writeQuorumByIndex = (membership: Membership): Quorum<number> =>
+  indexedQuorumsOf(membership).write;
 
-interface Indexed {
+interface IndexedQuorums {
   readonly write: Quorum<number>;
   readonly read: Quorum<number>;
 }
 
 /** Groups in the same situation share their expressions: a volume may have very many groups. */
-const shapes = new Map<string, Indexed>();
+const quorumsByShape = new Map<string, IndexedQuorums>();
 
-function indexedOf(membership: Membership): Indexed {
-  const shape = shapeOf(membership);
-  let quorums = shapes.get(shape);
+function indexedQuorumsOf(membership: Membership): IndexedQuorums {
+  const shape = shapeKey(membership);
+  let quorums = quorumsByShape.get(shape);
   if (quorums === undefined) {
-    quorums = { write: writeByIndex(membership), read: readByIndex(membership) };
-    shapes.set(shape, quorums);
+    quorums = { write: buildWriteQuorum(membership), read: buildReadQuorum(membership) };
+    quorumsByShape.set(shape, quorums);
   }
   return quorums;
 }
 
-function shapeOf({ model, places, away, towards }: Membership): string {
+function shapeKey({ model, places, away, towards }: Membership): string {
   const marks = places.map(({ slot, kind, replacement }) =>
     [
       slot,
@@ -164,16 +168,16 @@ interface Candidate {
   readonly slot: Slot;
   readonly kind: SegmentKind;
   readonly member: number;
-  readonly counts: boolean;
+  readonly countsForReads: boolean;
 }
 
 /** For each place the positions of its member and of who is to follow. */
 function candidatesOf({ places }: Membership): readonly (readonly Candidate[])[] {
-  let added = places.length;
-  return places.map(({ slot, kind, replacement }, at) => {
-    const old: Candidate = { slot, kind, member: at, counts: true };
+  let nextIndex = places.length;
+  return places.map(({ slot, kind, replacement }, index) => {
+    const old: Candidate = { slot, kind, member: index, countsForReads: true };
     if (replacement === null) return [old];
-    return [old, { slot, kind, member: added++, counts: replacement.hydrated }];
+    return [old, { slot, kind, member: nextIndex++, countsForReads: replacement.hydrated }];
   });
 }
 
@@ -182,32 +186,40 @@ function combinations(
   choices: readonly (readonly Candidate[])[],
 ): readonly (readonly Candidate[])[] {
   return choices.reduce<readonly (readonly Candidate[])[]>(
-    (found, choice) => found.flatMap((begun) => choice.map((each) => [...begun, each])),
+    (prefixes, choice) => prefixes.flatMap((prefix) => choice.map((each) => [...prefix, each])),
     [[]],
   );
 }
 
-const without = (candidates: readonly Candidate[], away: readonly Slot[]): readonly Candidate[] =>
-  candidates.filter(({ slot }) => !away.includes(slot));
+const excludeSlots = (
+  candidates: readonly Candidate[],
+  away: readonly Slot[],
+): readonly Candidate[] => candidates.filter(({ slot }) => !away.includes(slot));
 
-function writeByIndex(membership: Membership): Quorum<number> {
+function buildWriteQuorum(membership: Membership): Quorum<number> {
   const { model, away, towards } = membership;
   const all = combinations(candidatesOf(membership));
-  const sets = all.map((members) => writeOf(model, without(members, away)));
+  const sets = all.map((members) => modelWriteQuorum(model, excludeSlots(members, away)));
   if (towards !== null)
-    sets.push(...all.map((members) => writeOf(towards.model, without(members, towards.away))));
-  return joined(sets, (and) => ({ and }));
+    sets.push(
+      ...all.map((members) => modelWriteQuorum(towards.model, excludeSlots(members, towards.away))),
+    );
+  return combineQuorums(sets, (and) => ({ and }));
 }
 
 /** The model a group is on its way to does not count for reads before the group has arrived there. */
-function readByIndex(membership: Membership): Quorum<number> {
+function buildReadQuorum(membership: Membership): Quorum<number> {
   const { model, away } = membership;
-  const hydrated = candidatesOf(membership).map((choice) => choice.filter(({ counts }) => counts));
-  const sets = combinations(hydrated).map((members) => readOf(model, without(members, away)));
-  return joined(sets, (or) => ({ or }));
+  const hydrated = candidatesOf(membership).map((choice) =>
+    choice.filter(({ countsForReads }) => countsForReads),
+  );
+  const sets = combinations(hydrated).map((members) =>
+    modelReadQuorum(model, excludeSlots(members, away)),
+  );
+  return combineQuorums(sets, (or) => ({ or }));
 }
 
-function joined(
+function combineQuorums(
   sets: readonly Quorum<number>[],
   join: (sets: readonly Quorum<number>[]) => Quorum<number>,
 ): Quorum<number> {
@@ -215,25 +227,25 @@ function joined(
   return sets.length === 1 && only !== undefined ? only : join(sets);
 }
 
-const expressions = new WeakMap<Membership, Map<Quorum<number>, Quorum<SegmentId>>>();
+const segmentQuorumCache = new WeakMap<Membership, Map<Quorum<number>, Quorum<SegmentId>>>();
 
 /** An expression over positions with the members' names in it, made once for each membership. */
-function named(membership: Membership, quorum: Quorum<number>): Quorum<SegmentId> {
-  let cache = expressions.get(membership);
+function cachedSegmentQuorum(membership: Membership, quorum: Quorum<number>): Quorum<SegmentId> {
+  let cache = segmentQuorumCache.get(membership);
   if (cache === undefined) {
     cache = new Map();
-    expressions.set(membership, cache);
+    segmentQuorumCache.set(membership, cache);
   }
   let found = cache.get(quorum);
   if (found === undefined) {
-    found = renamed(quorum, membersOf(membership));
+    found = toSegmentQuorum(quorum, membersOf(membership));
     cache.set(quorum, found);
   }
   return found;
 }
 
-function renamed(quorum: Quorum<number>, names: readonly SegmentId[]): Quorum<SegmentId> {
-  if ('k' in quorum) return { k: quorum.k, of: quorum.of.flatMap((at) => names[at] ?? []) };
-  if ('and' in quorum) return { and: quorum.and.map((part) => renamed(part, names)) };
-  return { or: quorum.or.map((part) => renamed(part, names)) };
+function toSegmentQuorum(quorum: Quorum<number>, names: readonly SegmentId[]): Quorum<SegmentId> {
+  if ('k' in quorum) return { k: quorum.k, of: quorum.of.flatMap((index) => names[index] ?? []) };
+  if ('and' in quorum) return { and: quorum.and.map((part) => toSegmentQuorum(part, names)) };
+  return { or: quorum.or.map((part) => toSegmentQuorum(part, names)) };
 }

@@ -1,20 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import { QUIET } from '../../../scenario/demonstrations/base-config.ts';
-import { hostFor } from '../control/control-hosts.ts';
-import { newRepair, type Repair, withMembership } from '../control/control-work.ts';
-import { grownPairs } from './grown-pairs.ts';
-import { firstMembership, membersOf, type QuorumPlace } from './membership.ts';
+import { chooseHostForSlot } from '../control/control-hosts.ts';
+import { newRepairState, type RepairState, withMembership } from '../control/control-work.ts';
+import { assignHostPairs } from './grown-pairs.ts';
+import { initialMembership, membersOf, type SlotAssignment } from './membership.ts';
 import { azOfSlot, type HostId, hostOfSegment } from './topology.ts';
 
 /** What the control plane itself chooses, one group after another, for a volume that begins empty. */
 function grownByControl(groups: number, hostsPerZone: number): readonly (readonly HostId[])[] {
-  let repair: Repair = newRepair({ ...QUIET, hostsPerZone }, 0);
+  let repair: RepairState = newRepairState({ ...QUIET, hostsPerZone }, 0);
   const found: (readonly HostId[])[] = [];
   for (let group = 0; group < groups; group++) {
-    const { places, ...rest } = firstMembership(repair.settings, group);
-    const chosen: QuorumPlace[] = [];
+    const { places, ...rest } = initialMembership(repair.settings, group);
+    const chosen: SlotAssignment[] = [];
     for (const place of places) {
-      const host = hostFor(repair, { ...rest, places: chosen }, { slot: place.slot, tried: [] });
+      const host = chooseHostForSlot(
+        repair,
+        { ...rest, places: chosen },
+        { slot: place.slot, tried: [] },
+      );
       chosen.push({ ...place, member: `${group}/${place.slot}@${host}` });
     }
     const membership = { ...rest, places: chosen };
@@ -28,7 +32,7 @@ describe('the hosts of a volume that grows', () => {
   it.each([2, 3, 4, 5, 8])(
     'are those the control plane chooses, with %i in each zone',
     (perZone) => {
-      const pairs = grownPairs(30, perZone);
+      const pairs = assignHostPairs(30, perZone);
       const said = grownByControl(30, perZone).map((_, group) =>
         [0, 1, 2, 3, 4, 5].map((k) => {
           const az = azOfSlot((['a', 'b', 'c', 'd', 'e', 'f'] as const)[k]!);
@@ -44,7 +48,7 @@ describe('the hosts of a volume that grows', () => {
     [1_024, 64],
     [13_108, 820],
   ])('are two in each zone for %i groups, and share the load', (groups, perZone) => {
-    const pairs = grownPairs(groups, perZone);
+    const pairs = assignHostPairs(groups, perZone);
     const loads = new Array<number>(perZone).fill(0);
     for (let group = 0; group < groups; group++) {
       const [one, two] = [pairs[group * 2]!, pairs[group * 2 + 1]!];

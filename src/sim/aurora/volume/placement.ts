@@ -5,5 +5,5 @@ import type { GroupId } from './record.ts';
  * counting at different hosts, so that load and risk, and what one host lost, are spread over many
  * (SIGMOD'17 §2.2, §3.3: high entropy; the order is a protocol choice).
  */
-export const turnOf = (hostsPerZone: number, group: GroupId, index: number): number =>
+export const hostPlacementRank = (hostsPerZone: number, group: GroupId, index: number): number =>
   (index + hostsPerZone - (group % hostsPerZone)) % hostsPerZone;

@@ -2,20 +2,20 @@ import { describe, expect, it } from 'vitest';
 import type { Lsn } from '../../database/ids.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
 import type { PgclRule } from '../settings/config.ts';
-import { firstMembership, writeSetByIndex } from './membership.ts';
+import { initialMembership, writeQuorumByIndex } from './membership.ts';
 import {
-  acknowledged,
-  advanced,
+  advanceVolumePoints,
+  applyAck,
   type GroupPoints,
-  issued,
   newGroupPoints,
   newVolumePoints,
+  trackIssuedRecord,
   type VolumePoints,
 } from './points.ts';
 import type { LogRecord } from './record.ts';
 import { SLOTS, type Slot } from './topology.ts';
 
-const WRITE = writeSetByIndex(firstMembership({ quorumModel: '4/6', mutations: [] }, 0));
+const WRITE = writeQuorumByIndex(initialMembership({ quorumModel: '4/6', mutations: [] }, 0));
 
 const record = (lsn: Lsn, group: number, cpl = false): LogRecord => ({
   lsn,
@@ -47,7 +47,7 @@ class Points {
       this.#chain.set(group, [...(this.#chain.get(group) ?? []), lsn]);
       this.groups.set(
         group,
-        issued(this.groups.get(group) ?? newGroupPoints(0, SLOTS.length), lsn, rule),
+        trackIssuedRecord(this.groups.get(group) ?? newGroupPoints(0, SLOTS.length), lsn, rule),
       );
     }
     this.volume = { ...this.volume, pending: AppendLog.of(records) };
@@ -66,9 +66,9 @@ class Points {
         scl = lsn;
       }
       const points = this.groups.get(group)!;
-      this.groups.set(group, acknowledged(points, WRITE, this.#rule, at, { scl, got: lsns }));
+      this.groups.set(group, applyAck(points, WRITE, this.#rule, at, { scl, got: lsns }));
     }
-    this.volume = advanced(this.volume, (id) => this.groups.get(id)?.pgcl ?? 0);
+    this.volume = advanceVolumePoints(this.volume, (id) => this.groups.get(id)?.pgcl ?? 0);
   }
 
   row(): readonly [string, string, number, number, number, number] {

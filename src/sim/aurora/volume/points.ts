@@ -1,7 +1,7 @@
 import type { Lsn } from '../../database/ids.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
 import type { PgclRule } from '../settings/config.ts';
-import { type Quorum, quorumPoint, satisfies } from './quorum.ts';
+import { highestQuorumLsn, type Quorum, satisfiesQuorum } from './quorum.ts';
 import type { GroupId, LogRecord } from './record.ts';
 
 /** What the writer knows of one group's durability: ephemeral, rebuilt after a crash (SIGMOD'18 §2.3). */
@@ -12,7 +12,7 @@ export interface GroupPoints {
   /** Newest record issued for the group. */
   readonly tail: Lsn;
   /** Records above PGCL and who has them, one bit a member; kept only when single records count. */
-  readonly held: readonly { readonly lsn: Lsn; readonly mask: number }[];
+  readonly recordAcks: readonly { readonly lsn: Lsn; readonly mask: number }[];
 }
 
 /** A group all of whose members are complete to `lsn`, with nothing under way. */
@@ -20,14 +20,15 @@ export const newGroupPoints = (lsn: Lsn, members: number): GroupPoints => ({
   scl: Array.from({ length: members }, () => lsn),
   pgcl: lsn,
   tail: lsn,
-  held: [],
+  recordAcks: [],
 });
 
 /** The group after one more record was issued for it. */
-export function issued(points: GroupPoints, lsn: Lsn, rule: PgclRule): GroupPoints {
+export function trackIssuedRecord(points: GroupPoints, lsn: Lsn, rule: PgclRule): GroupPoints {
   const { scl, pgcl } = points;
-  const held = rule === 'perRecord' ? [...points.held, { lsn, mask: 0 }] : points.held;
-  return { scl, pgcl, tail: lsn, held };
+  const recordAcks =
+    rule === 'perRecord' ? [...points.recordAcks, { lsn, mask: 0 }] : points.recordAcks;
+  return { scl, pgcl, tail: lsn, recordAcks };
 }
 
 /**
@@ -35,68 +36,76 @@ export function issued(points: GroupPoints, lsn: Lsn, rule: PgclRule): GroupPoin
  * write quorum is complete. By record, as Figure 3 of that paper counts: the greatest LSN below which
  * every record has a quorum of copies of its own, holes or not. `at` is the position of the member.
  */
-export function acknowledged(
+export function applyAck(
   points: GroupPoints,
-  write: Quorum<number>,
+  writeQuorum: Quorum<number>,
   rule: PgclRule,
-  at: number,
+  memberIndex: number,
   ack: { readonly scl: Lsn; readonly got: readonly Lsn[] },
 ): GroupPoints {
-  const scl = ack.scl > (points.scl[at] ?? 0) ? points.scl.with(at, ack.scl) : points.scl;
-  const { pgcl, tail, held } = points;
-  const updated: GroupPoints = { scl, pgcl, tail, held };
-  if (rule === 'perRecord') return countedByRecord(updated, write, at, ack.got);
+  const scl =
+    ack.scl > (points.scl[memberIndex] ?? 0) ? points.scl.with(memberIndex, ack.scl) : points.scl;
+  const { pgcl, tail, recordAcks } = points;
+  const updated: GroupPoints = { scl, pgcl, tail, recordAcks };
+  if (rule === 'perRecord') return applyAckPerRecord(updated, writeQuorum, memberIndex, ack.got);
   if (ack.scl <= pgcl || scl === points.scl) return updated;
-  const reached = quorumPoint(write, (member) => scl[member] ?? 0);
-  return { scl, pgcl: Math.max(pgcl, reached), tail, held };
+  const quorumLsn = highestQuorumLsn(writeQuorum, (member) => scl[member] ?? 0);
+  return { scl, pgcl: Math.max(pgcl, quorumLsn), tail, recordAcks };
 }
 
 /**
  * The points after the members have changed: `from` gives the old position of each new one, -1 for those
  * that are new. PGCL never goes back: what was durable is so for either outcome of the change.
  */
-export function remembered(
+export function remapGroupPoints(
   points: GroupPoints,
-  write: Quorum<number>,
+  writeQuorum: Quorum<number>,
   rule: PgclRule,
-  from: readonly number[],
+  oldIndexes: readonly number[],
 ): GroupPoints {
-  const scl = from.map((old) => points.scl[old] ?? 0);
-  const held = points.held.map(({ lsn, mask }) => ({ lsn, mask: moved(mask, from) }));
+  const scl = oldIndexes.map((old) => points.scl[old] ?? 0);
+  const recordAcks = points.recordAcks.map(({ lsn, mask }) => ({
+    lsn,
+    mask: remapAckMask(mask, oldIndexes),
+  }));
   const { pgcl, tail } = points;
-  if (rule === 'perRecord') return durableByRecord({ scl, pgcl, tail, held }, write);
-  const reached = quorumPoint(write, (member) => scl[member] ?? 0);
-  return { scl, pgcl: Math.max(pgcl, reached), tail, held };
+  if (rule === 'perRecord')
+    return advancePgclPerRecord({ scl, pgcl, tail, recordAcks }, writeQuorum);
+  const quorumLsn = highestQuorumLsn(writeQuorum, (member) => scl[member] ?? 0);
+  return { scl, pgcl: Math.max(pgcl, quorumLsn), tail, recordAcks };
 }
 
-const moved = (mask: number, from: readonly number[]): number =>
-  from.reduce(
-    (bits, old, at) => (old >= 0 && (mask & (1 << old)) !== 0 ? bits | (1 << at) : bits),
+const remapAckMask = (mask: number, oldIndexes: readonly number[]): number =>
+  oldIndexes.reduce(
+    (bits, old, memberIndex) =>
+      old >= 0 && (mask & (1 << old)) !== 0 ? bits | (1 << memberIndex) : bits,
     0,
   );
 
-function countedByRecord(
+function applyAckPerRecord(
   points: GroupPoints,
-  write: Quorum<number>,
-  at: number,
-  got: readonly Lsn[],
+  writeQuorum: Quorum<number>,
+  memberIndex: number,
+  ackedLsns: readonly Lsn[],
 ): GroupPoints {
-  const bit = 1 << at;
-  const upTo = points.scl[at] ?? 0;
-  const held = points.held.map((entry) =>
-    entry.lsn <= upTo || got.includes(entry.lsn) ? { ...entry, mask: entry.mask | bit } : entry,
+  const bit = 1 << memberIndex;
+  const upTo = points.scl[memberIndex] ?? 0;
+  const recordAcks = points.recordAcks.map((entry) =>
+    entry.lsn <= upTo || ackedLsns.includes(entry.lsn)
+      ? { ...entry, mask: entry.mask | bit }
+      : entry,
   );
-  return durableByRecord({ ...points, held }, write);
+  return advancePgclPerRecord({ ...points, recordAcks }, writeQuorum);
 }
 
-function durableByRecord(points: GroupPoints, write: Quorum<number>): GroupPoints {
-  const { held } = points;
-  const short = held.findIndex(
-    ({ mask }) => !satisfies(write, (member) => (mask & (1 << member)) !== 0),
+function advancePgclPerRecord(points: GroupPoints, writeQuorum: Quorum<number>): GroupPoints {
+  const { recordAcks } = points;
+  const firstWithoutQuorum = recordAcks.findIndex(
+    ({ mask }) => !satisfiesQuorum(writeQuorum, (member) => (mask & (1 << member)) !== 0),
   );
-  const durable = short === -1 ? held.length : short;
-  const pgcl = held[durable - 1]?.lsn ?? points.pgcl;
-  return { ...points, pgcl, held: held.slice(durable) };
+  const durableCount = firstWithoutQuorum === -1 ? recordAcks.length : firstWithoutQuorum;
+  const pgcl = recordAcks[durableCount - 1]?.lsn ?? points.pgcl;
+  return { ...points, pgcl, recordAcks: recordAcks.slice(durableCount) };
 }
 
 /** The volume's points, and the records they have yet to pass. */
@@ -122,9 +131,12 @@ export const newVolumePoints = (lsn: Lsn): VolumePoints => ({
  * highest consistency point at or below VCL (SIGMOD'17 §4.1). Not the least PGCL: an idle group has
  * nothing outstanding and holds nobody back. Each record is passed once.
  */
-export function advanced(volume: VolumePoints, pgclOf: (group: GroupId) => Lsn): VolumePoints {
+export function advanceVolumePoints(
+  volume: VolumePoints,
+  pgclOf: (group: GroupId) => Lsn,
+): VolumePoints {
   let { vcl, vdl, belowVcl } = volume;
-  let durable = 0;
+  let durableCount = 0;
   for (;;) {
     const record = volume.pending.at(belowVcl);
     if (record === undefined || record.lsn > pgclOf(record.group)) break;
@@ -132,8 +144,13 @@ export function advanced(volume: VolumePoints, pgclOf: (group: GroupId) => Lsn):
     vcl = record.lsn;
     if (!record.cpl) continue;
     vdl = record.lsn;
-    durable = belowVcl;
+    durableCount = belowVcl;
   }
   if (vcl === volume.vcl) return volume;
-  return { vcl, vdl, pending: volume.pending.drop(durable), belowVcl: belowVcl - durable };
+  return {
+    vcl,
+    vdl,
+    pending: volume.pending.drop(durableCount),
+    belowVcl: belowVcl - durableCount,
+  };
 }

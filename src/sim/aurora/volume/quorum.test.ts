@@ -1,15 +1,15 @@
 import { describe, expect, it, vi } from 'vitest';
-import { select } from '../integration/faults.testkit.ts';
+import { selectOrders } from '../integration/faults.testkit.ts';
 import {
-  at,
-  type Changes,
-  config,
-  records,
-  sql,
+  actAt,
+  type ConfigOverrides,
+  rawLogConfig,
+  sqlAct,
   TestCluster,
+  testConfig,
 } from '../integration/trial.testkit.ts';
 import type { Intervention } from '../intervention.ts';
-import { SEND_US } from '../writer/writer-sender.ts';
+import { BATCH_SEND_US } from '../writer/writer-sender.ts';
 import { SLOTS } from './topology.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -18,21 +18,21 @@ const median = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
 
 /** Writes only, so that whatever waits does so for storage. */
-const writes = (changes: Changes = {}) =>
-  config({ ...changes, workload: { perSecond: 200, readPermille: 0, ...changes.workload } });
+const writes = (changes: ConfigOverrides = {}) =>
+  testConfig({ ...changes, workload: { perSecond: 200, readPermille: 0, ...changes.workload } });
 
 /** One member of every group, besides those in zone C. */
 const ONE_MORE = ['A1', 'A3'];
 const down: readonly Intervention[] = [
-  at(100, { op: 'crash-zone', az: 'C' }),
-  ...ONE_MORE.map((target) => at(100, { op: 'crash', target })),
+  actAt(100, { op: 'crash-zone', az: 'C' }),
+  ...ONE_MORE.map((target) => actAt(100, { op: 'crash', target })),
 ];
 const back = (ms: number): readonly Intervention[] =>
-  ONE_MORE.map((target) => at(ms, { op: 'restore', target }));
+  ONE_MORE.map((target) => actAt(ms, { op: 'restore', target }));
 
 describe('four of six', () => {
   it('commits go on without a whole Availability Zone', () => {
-    const trial = new TestCluster(writes(), [at(100, { op: 'crash-zone', az: 'C' })]).to(400);
+    const trial = new TestCluster(writes(), [actAt(100, { op: 'crash-zone', az: 'C' })]).runTo(400);
     const queued = trial.notesOf('commit-queued').filter(({ atUs }) => atUs < 390_000);
     const returned = new Set(trial.notesOf('commit-returned').map(({ txn }) => txn));
     expect(queued.length).toBeGreaterThan(50);
@@ -41,7 +41,10 @@ describe('four of six', () => {
 
   it('without a zone and one more node commits wait, reads go on, and the limit stops writers', () => {
     const reads = Array.from({ length: 8 }, (_, i) =>
-      at(160 + 20 * i, sql(110 + i, [select(1_000 + 150 * i)], i % 2 === 0 ? 'W' : 'R1')),
+      actAt(
+        160 + 20 * i,
+        sqlAct(110 + i, [selectOrders(1_000 + 150 * i)], i % 2 === 0 ? 'W' : 'R1'),
+      ),
     );
     const trial = new TestCluster(
       writes({
@@ -51,9 +54,9 @@ describe('four of six', () => {
         workload: { skewPermille: 0 },
       }),
       [...down, ...reads],
-    ).to(110);
+    ).runTo(110);
     const { vdl } = trial.writer.volume;
-    trial.to(400);
+    trial.runTo(400);
     expect(trial.writer.volume.vdl).toBe(vdl);
     expect(trial.notesOf('commit-returned').filter(({ atUs }) => atUs > 105_000)).toEqual([]);
     expect(trial.writer.commits.length).toBeGreaterThan(0);
@@ -72,10 +75,10 @@ describe('four of six', () => {
     const trial = new TestCluster(writes({ allocationLimit: 20, connections: 12 }), [
       ...down,
       ...back(400),
-    ]).to(399);
+    ]).runTo(399);
     const waiting = [...trial.writer.commits].map(({ txn }) => txn);
     expect(waiting.length).toBeGreaterThan(0);
-    trial.to(900);
+    trial.runTo(900);
     const returned = new Set(trial.notesOf('commit-returned').map(({ txn }) => txn));
     expect(waiting.filter((txn) => !returned.has(txn))).toEqual([]);
     expect(trial.notesOf('allocation-resumed').length).toBeGreaterThan(0);
@@ -86,18 +89,18 @@ describe('four of six', () => {
     const waits = (acts: readonly Intervention[]): number =>
       median(
         new TestCluster(writes({ workload: { perSecond: 400 } }), acts)
-          .to(500)
+          .runTo(500)
           .notesOf('commit-returned')
           .map(({ waitedUs }) => waitedUs),
       );
-    const slow = waits([at(0, { op: 'slow', target: 'C1', on: true })]);
+    const slow = waits([actAt(0, { op: 'slow', target: 'C1', on: true })]);
     expect(Math.abs(slow / waits([]) - 1)).toBeLessThan(0.15);
   });
 });
 
 describe('a write batch', () => {
   it('goes to the six segments of its group and to nobody else', () => {
-    const trial = new TestCluster(config());
+    const trial = new TestCluster(testConfig());
     let batches = 0;
     trial.watch(({ envelope, sent }) => {
       const written = sent.filter(({ type }) => type === 'WRITE');
@@ -109,7 +112,7 @@ describe('a write batch', () => {
         batches++;
       }
     });
-    trial.to(150);
+    trial.runTo(150);
     expect(batches).toBeGreaterThan(40);
     expect(trial.notesOf('batch-sent').length).toBe(batches);
   });
@@ -120,11 +123,11 @@ describe('a write batch', () => {
     trial.watch(({ timeUs, envelope }) => {
       if (envelope.type === 'FLUSH') waits.push(timeUs - envelope.sentUs);
     });
-    trial.to(100);
+    trial.runTo(100);
     const sent = trial.notesOf('batch-sent');
     expect(Math.max(...sent.map(({ count }) => count))).toBeGreaterThan(4);
     // At worst the batches of all four groups are before it at the sender.
-    const longestUs = 4 * SEND_US + 500;
+    const longestUs = 4 * BATCH_SEND_US + 500;
     expect(Math.max(...waits)).toBeLessThan(longestUs);
     const boarded = new Map(
       trial
@@ -136,17 +139,17 @@ describe('a write batch', () => {
   });
 
   it('is sent again when no member can have it, until it is durable', () => {
-    const trial = new TestCluster(records({ workload: { perSecond: 50 } }), [
-      at(100, { op: 'isolate', target: 'W', on: true }),
-      at(1_000, { op: 'isolate', target: 'W', on: false }),
-      at(1_000, { op: 'workload', workload: { ...config().workload, on: false } }),
-    ]).to(999);
+    const trial = new TestCluster(rawLogConfig({ workload: { perSecond: 50 } }), [
+      actAt(100, { op: 'isolate', target: 'W', on: true }),
+      actAt(1_000, { op: 'isolate', target: 'W', on: false }),
+      actAt(1_000, { op: 'workload', workload: { ...testConfig().workload, on: false } }),
+    ]).runTo(999);
     expect(trial.writer.volume.vdl).toBeLessThan(trial.writer.prevVolumeLsn);
-    trial.to(1_500);
+    trial.runTo(1_500);
     expect(trial.writer.volume.vdl).toBe(trial.writer.prevVolumeLsn);
     const { vdl } = trial.writer.volume;
     const batches = trial.notesOf('batch-sent').length;
-    trial.to(5_000);
+    trial.runTo(5_000);
     expect(trial.notesOf('batch-sent').length).toBe(batches);
     expect(SLOTS.map((slot) => trial.segment(`0/${slot}`).scl)).toEqual(SLOTS.map(() => vdl));
   });
@@ -154,9 +157,9 @@ describe('a write batch', () => {
 
 describe('replicas and commits', () => {
   it('no commit waits for a replica: without all of them each returns in the same microsecond', () => {
-    const isolation = ['R1', 'R2'].map((target) => at(20, { op: 'isolate', target, on: true }));
+    const isolation = ['R1', 'R2'].map((target) => actAt(20, { op: 'isolate', target, on: true }));
     const returned = (acts: readonly Intervention[]) =>
-      new TestCluster(writes(), acts).to(300).notesOf('commit-returned');
+      new TestCluster(writes(), acts).runTo(300).notesOf('commit-returned');
     const alone = returned(isolation);
     expect(alone.length).toBeGreaterThan(40);
     expect(alone).toEqual(returned([]));
@@ -169,7 +172,7 @@ describe('the same run with one change', () => {
     const ordinals = new Map<string, number>();
     const seen = new Map<string, string>();
     const trial = new TestCluster(
-      config({ lossPpm: 20_000, tailPpm: 10_000, tailUs: 20_000 }),
+      testConfig({ lossPpm: 20_000, tailPpm: 10_000, tailUs: 20_000 }),
       acts,
     );
     trial.watch(({ sent }) => {
@@ -180,15 +183,15 @@ describe('the same run with one change', () => {
         seen.set(`${link} ${ordinal}`, `${atUs - sentUs} ${lost}`);
       }
     });
-    trial.to(400);
+    trial.runTo(400);
     return seen;
   }
 
   it('gives the n-th message of a kind on a link the same delay and the same loss', () => {
     const one = fates([]);
     const other = fates([
-      at(120, { op: 'crash', target: 'C3' }),
-      at(150, { op: 'write', count: 3 }),
+      actAt(120, { op: 'crash', target: 'C3' }),
+      actAt(150, { op: 'write', count: 3 }),
     ]);
     const common = [...one].filter(([key]) => other.has(key));
     expect(common.filter(([key, fate]) => other.get(key) !== fate)).toEqual([]);

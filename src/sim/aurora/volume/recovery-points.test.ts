@@ -1,25 +1,34 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Lsn } from '../../database/ids.ts';
-import { members, recordOf, recoveryResponseOf, threeOf } from './figure-three.testkit.ts';
+import {
+  combinationsOfThree,
+  figureRecord,
+  groupMembers,
+  recoveryResponseOf,
+} from './figure-three.testkit.ts';
 import type { LogRecord } from './record.ts';
 import {
   isAnnulled,
-  type Recovered,
+  nextTruncationRange,
+  type RecoveredPoints,
   type RecoveryResponse,
   type RecoveryRule,
-  rangeAfter,
   recoverPoints,
 } from './recovery-points.ts';
 
-const recover = (one: readonly string[], two: readonly string[], rule: RecoveryRule): Recovered =>
+const recover = (
+  one: readonly string[],
+  two: readonly string[],
+  rule: RecoveryRule,
+): RecoveredPoints =>
   recoverPoints([one.map(recoveryResponseOf), two.map(recoveryResponseOf)], rule);
 
 /** How often each VCL is recovered, over all pairs of read quorums. */
 function tally(rule: RecoveryRule): Readonly<Record<number, number>> {
   const counts: Record<number, number> = {};
-  for (const one of threeOf(members(1)))
-    for (const two of threeOf(members(2))) {
+  for (const one of combinationsOfThree(groupMembers(1)))
+    for (const two of combinationsOfThree(groupMembers(2))) {
       const { vcl } = recover(one, two, rule);
       counts[vcl] = (counts[vcl] ?? 0) + 1;
     }
@@ -38,9 +47,9 @@ describe('recovery from the state of Figure 3', () => {
     'answered by %s and %s, by %s: C %i and %i, VCL %i, VDL %i, annulled up to %i, next LSN %i',
     (one, two, rule, c1, c2, vcl, vdl, upTo, nextLsn) => {
       const found = recover(one.split(' '), two.split(' '), rule);
-      expect(found.groups.map(({ complete }) => complete)).toEqual([c1, c2]);
+      expect(found.groups.map(({ completeLsn }) => completeLsn)).toEqual([c1, c2]);
       expect([found.vcl, found.vdl]).toEqual([vcl, vdl]);
-      const range = rangeAfter(2, found.vdl, [], 20);
+      const range = nextTruncationRange(2, found.vdl, [], 20);
       expect(range).toEqual({ epoch: 2, above: vdl, upTo });
       expect(range.upTo + 1).toBe(nextLsn);
     },
@@ -72,13 +81,13 @@ describe('recovery from the state of Figure 3', () => {
 
 describe('a truncation range', () => {
   it('begins again at the end of the highest range before, which a writer may have used', () => {
-    const first = rangeAfter(2, 104, [], 20);
-    expect(rangeAfter(3, 104, [first], 20)).toEqual({ epoch: 3, above: 104, upTo: 144 });
-    expect(rangeAfter(3, 130, [first], 20)).toEqual({ epoch: 3, above: 130, upTo: 150 });
+    const first = nextTruncationRange(2, 104, [], 20);
+    expect(nextTruncationRange(3, 104, [first], 20)).toEqual({ epoch: 3, above: 104, upTo: 144 });
+    expect(nextTruncationRange(3, 130, [first], 20)).toEqual({ epoch: 3, above: 130, upTo: 150 });
   });
 
   it('is as long as the limit on LSNs, so that it covers whatever was under way', () => {
-    const range = rangeAfter(2, 1_000, [], 10_000_000);
+    const range = nextTruncationRange(2, 1_000, [], 10_000_000);
     expect(range).toEqual({ epoch: 2, above: 1_000, upTo: 10_001_000 });
   });
 
@@ -87,7 +96,8 @@ describe('a truncation range', () => {
       { epoch: 2, above: 104, upTo: 124 },
       { epoch: 3, above: 126, upTo: 150 },
     ];
-    const annulled = (lsn: Lsn, epoch: number): boolean => isAnnulled(ranges, recordOf(lsn, epoch));
+    const annulled = (lsn: Lsn, epoch: number): boolean =>
+      isAnnulled(ranges, figureRecord(lsn, epoch));
     expect([annulled(104, 1), annulled(105, 1), annulled(124, 1)]).toEqual([false, true, true]);
     expect([annulled(125, 2), annulled(126, 2), annulled(127, 2)]).toEqual([false, false, true]);
     expect([annulled(151, 3), annulled(127, 3)]).toEqual([false, false]);
@@ -104,7 +114,7 @@ const stored = fc
       const prevSegmentLsn = last[group] ?? 0;
       last[group] = i + 1;
       return {
-        ...recordOf(i + 1),
+        ...figureRecord(i + 1),
         group,
         prevSegmentLsn,
         prevVolumeLsn: i,
@@ -126,7 +136,7 @@ describe('recovery from any read quorums', () => {
           for (const { lsn, prevSegmentLsn } of held) if (prevSegmentLsn === scl) scl = lsn;
           return { scl, hint: 0, tail: 0, records: held };
         };
-        const slots = threeOf([...'012345']);
+        const slots = combinationsOfThree([...'012345']);
         const chosen = [slots[one]!, slots[two]!].map((three, group) =>
           three.map((slot) => answer(Number(slot), group)),
         );

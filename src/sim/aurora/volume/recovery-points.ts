@@ -22,7 +22,7 @@ export type RecoveryRule = 'union' | 'max-scl';
 /** What recovery finds of one group. */
 interface RecoveredGroup {
   /** Everything of the group up to here is held by those who answered. */
-  readonly complete: Lsn;
+  readonly completeLsn: Lsn;
   /** Its last record at or below the recovered VDL. */
   readonly tail: Lsn;
   /** Records at or below the recovered VDL that fewer than a quorum may hold, in order. */
@@ -32,7 +32,7 @@ interface RecoveredGroup {
 }
 
 /** The volume's points as a read quorum of every group gives them back. */
-export interface Recovered {
+export interface RecoveredPoints {
   readonly vcl: Lsn;
   readonly vdl: Lsn;
   /** Everything up to here was known to be durable before anything was computed. */
@@ -52,45 +52,47 @@ export interface Recovered {
 export function recoverPoints(
   groups: readonly (readonly RecoveryResponse[])[],
   rule: RecoveryRule,
-): Recovered {
+): RecoveredPoints {
   const floor = Math.max(...groups.flat().map(({ hint }) => hint));
-  const found = groups.map(unionOf);
-  const complete = groups.map((responses, i) => completeOf(responses, found[i] ?? [], rule));
-  const inOrder = found.flat().sort(byLsn);
-  const { vcl, vdl } = alongTheVolume(inOrder, floor, ({ group }) => complete[group] ?? 0);
+  const recordsByGroup = groups.map(mergeRecords);
+  const complete = groups.map((responses, i) =>
+    groupCompleteLsn(responses, recordsByGroup[i] ?? [], rule),
+  );
+  const sorted = recordsByGroup.flat().sort(byLsn);
+  const { vcl, vdl } = followVolumeChain(sorted, floor, ({ group }) => complete[group] ?? 0);
   return {
     vcl,
     vdl,
     floor,
     groups: groups.map((responses, i) => {
-      const records = (found[i] ?? []).filter(({ lsn }) => lsn <= vdl);
+      const records = (recordsByGroup[i] ?? []).filter(({ lsn }) => lsn <= vdl);
       const last = records[records.length - 1]?.lsn ?? 0;
       const tail = Math.max(last, ...responses.map((response) => response.tail));
       const surviving = records.filter(({ lsn }) => lsn > floor);
-      return { complete: complete[i] ?? 0, tail, surviving, records };
+      return { completeLsn: complete[i] ?? 0, tail, surviving, records };
     }),
-    annulled: inOrder.filter(({ lsn }) => lsn > vdl),
+    annulled: sorted.filter(({ lsn }) => lsn > vdl),
   };
 }
 
 const byLsn = (a: LogRecord, b: LogRecord): number => a.lsn - b.lsn;
 
 /** The records that the answers hold together, each once, in order. */
-function unionOf(responses: readonly RecoveryResponse[]): readonly LogRecord[] {
+function mergeRecords(responses: readonly RecoveryResponse[]): readonly LogRecord[] {
   const found = new Map<Lsn, LogRecord>();
   for (const { records } of responses) for (const record of records) found.set(record.lsn, record);
   return [...found.values()].sort(byLsn);
 }
 
 /** Whoever has the greatest SCL has everything up to there; the others may continue its chain. */
-function completeOf(
+function groupCompleteLsn(
   responses: readonly RecoveryResponse[],
-  found: readonly LogRecord[],
+  records: readonly LogRecord[],
   rule: RecoveryRule,
 ): Lsn {
   let complete = Math.max(0, ...responses.map(({ scl }) => scl));
   if (rule === 'max-scl') return complete;
-  for (const { lsn, prevSegmentLsn } of found) {
+  for (const { lsn, prevSegmentLsn } of records) {
     if (prevSegmentLsn > complete) break;
     complete = Math.max(complete, lsn);
   }
@@ -98,16 +100,16 @@ function completeOf(
 }
 
 /** The volume chain from a point known to be complete, as long as each record has its group behind it. */
-function alongTheVolume(
-  inOrder: readonly LogRecord[],
+function followVolumeChain(
+  sorted: readonly LogRecord[],
   floor: Lsn,
-  completeOf: (record: LogRecord) => Lsn,
-): Pick<Recovered, 'vcl' | 'vdl'> {
+  completeLsnOf: (record: LogRecord) => Lsn,
+): Pick<RecoveredPoints, 'vcl' | 'vdl'> {
   let vcl = floor;
   let vdl = floor;
-  for (const record of inOrder) {
+  for (const record of sorted) {
     if (record.lsn <= vcl) continue;
-    if (record.prevVolumeLsn > vcl || record.lsn > completeOf(record)) break;
+    if (record.prevVolumeLsn > vcl || record.lsn > completeLsnOf(record)) break;
     vcl = record.lsn;
     if (record.cpl) vdl = vcl;
   }
@@ -119,7 +121,7 @@ function alongTheVolume(
  * (SIGMOD'17 §4.3). A writer that recovered before may have given LSNs above its own range before any of
  * them became durable, so the bound starts from the highest range (protocol choice).
  */
-export function rangeAfter(
+export function nextTruncationRange(
   epoch: number,
   vdl: Lsn,
   ranges: readonly TruncationRange[],

@@ -1,13 +1,13 @@
-import { type Quorum, satisfies } from './quorum.ts';
+import { type Quorum, satisfiesQuorum } from './quorum.ts';
 import type { SegmentId } from './topology.ts';
 
-export type Expression = Quorum<SegmentId>;
+export type SegmentQuorum = Quorum<SegmentId>;
 
 /** Every member that an expression speaks of, once. */
-export function namesIn(quorum: Expression): readonly SegmentId[] {
+export function quorumMembers(quorum: SegmentQuorum): readonly SegmentId[] {
   if ('k' in quorum) return quorum.of;
   const parts = 'and' in quorum ? quorum.and : quorum.or;
-  return [...new Set(parts.flatMap(namesIn))];
+  return [...new Set(parts.flatMap(quorumMembers))];
 }
 
 /** All sets of the given members. */
@@ -18,23 +18,26 @@ function subsetsOf(members: readonly SegmentId[]): readonly (readonly SegmentId[
 }
 
 /** The sets that satisfy an expression and of which no smaller part does. */
-export function minimalSets(quorum: Expression): readonly (readonly SegmentId[])[] {
-  const holds = (set: readonly SegmentId[]): boolean => satisfies(quorum, (id) => set.includes(id));
-  return subsetsOf(namesIn(quorum)).filter(
-    (set) => holds(set) && set.every((left) => !holds(set.filter((id) => id !== left))),
+export function minimalQuorumSets(quorum: SegmentQuorum): readonly (readonly SegmentId[])[] {
+  const isQuorum = (set: readonly SegmentId[]): boolean =>
+    satisfiesQuorum(quorum, (id) => set.includes(id));
+  return subsetsOf(quorumMembers(quorum)).filter(
+    (set) => isQuorum(set) && set.every((omitted) => !isQuorum(set.filter((id) => id !== omitted))),
   );
 }
 
 /** Pairs of minimal sets, one of each expression, that have nobody in common. */
-export function disjointPairs(one: Expression, other: Expression): readonly string[] {
-  const others = minimalSets(other);
-  return minimalSets(one).flatMap((a) =>
-    others.filter((b) => !a.some((id) => b.includes(id))).map((b) => `${text(a)} ${text(b)}`),
+export function disjointQuorumPairs(one: SegmentQuorum, other: SegmentQuorum): readonly string[] {
+  const others = minimalQuorumSets(other);
+  return minimalQuorumSets(one).flatMap((a) =>
+    others
+      .filter((b) => !a.some((id) => b.includes(id)))
+      .map((b) => `${formatMemberSet(a)} ${formatMemberSet(b)}`),
   );
 }
 
 /** Members by their letters, in alphabetical order. */
-export const text = (set: readonly SegmentId[]): string =>
+export const formatMemberSet = (set: readonly SegmentId[]): string =>
   set
     .map((id) => id.replace(/^\d+\/|@.*$/g, ''))
     .toSorted()

@@ -1,7 +1,7 @@
 import type { GroupId } from './record.ts';
 
 /** Where an actor lives: what latency and faults depend on. */
-export interface Place {
+export interface ActorLocation {
   readonly host: HostId;
   readonly zone: string;
   readonly role: 'segment' | 'storage node' | 'instance' | 'client' | 'service';
@@ -31,23 +31,23 @@ export const segmentId = (group: GroupId, slot: Slot): SegmentId => `${group}/${
 export type HostId = string;
 
 /** The application itself: what it asks for without a connection is answered here. */
-export const LOAD = 'load';
+export const LOAD_GENERATOR_ID = 'load';
 
-export const WRITER = 'W';
+export const INITIAL_WRITER_ID = 'W';
 /** The endpoint of whoever is the writer now. */
-export const CLUSTER = 'cluster';
+export const CLUSTER_ENDPOINT = 'cluster';
 /** The control plane: metadata, health, repair. */
-export const CONTROL = 'control';
+export const CONTROL_PLANE_ID = 'control';
 /** The object store that holds the backup. */
-export const STORE = 'S3';
+export const OBJECT_STORE_ID = 'S3';
 /** The instance on a volume restored from the backup. */
-export const RESTORED = 'restored';
+export const RESTORED_INSTANCE_ID = 'restored';
 /** A new instance in the writer's place: W2, W3, … */
 export const nextWriterId = (instances: readonly string[]): string =>
-  `${WRITER}${instances.filter((id) => /^W\d*$/.test(id)).length + 1}`;
+  `${INITIAL_WRITER_ID}${instances.filter((id) => /^W\d*$/.test(id)).length + 1}`;
 
 /** Whether an actor is a database instance, by its name alone. */
-export const isInstance = (id: string): boolean => /^[WR]\d*$/.test(id);
+export const isInstanceId = (id: string): boolean => /^[WR]\d*$/.test(id);
 
 /** The replica of an index from 0: R1, R2, … */
 export const replicaId = (index: number): string => `R${index + 1}`;
@@ -65,13 +65,13 @@ export const nextReplicaId = (instances: readonly string[], az: Az): string | nu
   REPLICA_IDS.find((id) => zoneOfInstance(id) === az && !instances.includes(id)) ?? null;
 
 /** Whether an actor began as a replica, by its name alone. */
-export const isReplica = (id: string): boolean => id.startsWith('R');
+export const isReplicaId = (id: string): boolean => id.startsWith('R');
 
 /** The writer lives in zone A; replicas take B, C, A in turn. */
 export const zoneOfInstance = (id: string): Az =>
-  isReplica(id) ? (AZS[Number(id.slice(1)) % AZS.length] ?? 'A') : 'A';
+  isReplicaId(id) ? (AZS[Number(id.slice(1)) % AZS.length] ?? 'A') : 'A';
 
-interface SegmentParts {
+interface ParsedSegmentId {
   readonly group: GroupId;
   /** The letter that the papers would use: a–f at the start, then g, h, … */
   readonly member: string;
@@ -80,7 +80,7 @@ interface SegmentParts {
 }
 
 /** Group, member and host of a segment's name. */
-export function partsOf(id: SegmentId): SegmentParts {
+export function parseSegmentId(id: SegmentId): ParsedSegmentId {
   const slash = id.indexOf('/');
   const [member = '', host] = id.slice(slash + 1).split('@');
   return { group: Number(id.slice(0, slash)), member, host: host ?? null };
@@ -94,15 +94,15 @@ export const hostIds = (perZone: number): readonly HostId[] =>
  * The host of a segment: two distinct hosts in each zone, shifted from group to group so that the
  * load of one host is spread over many groups.
  */
-export function hostOf(perZone: number, group: GroupId, slot: Slot): HostId {
+export function initialHostOf(perZone: number, group: GroupId, slot: Slot): HostId {
   const second = SLOTS.indexOf(slot) % 2;
   return `${azOfSlot(slot)}${((2 * group + second) % perZone) + 1}`;
 }
 
 /** The host of any segment, by its name alone. */
 export function hostOfSegment(perZone: number, id: SegmentId): HostId {
-  const { group, member, host } = partsOf(id);
-  return host ?? hostOf(perZone, group, SLOTS.find((slot) => slot === member) ?? 'a');
+  const { group, member, host } = parseSegmentId(id);
+  return host ?? initialHostOf(perZone, group, SLOTS.find((slot) => slot === member) ?? 'a');
 }
 
 /** The zone of a host, by its name alone. */

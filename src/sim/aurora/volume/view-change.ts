@@ -10,7 +10,7 @@ import type { Az, HostId, SegmentId, Slot } from './topology.ts';
  */
 
 /** LSNs above `above` up to `upTo` were annulled when epoch `epoch` began; they never come back. */
-export interface RangeView {
+export interface TruncationRangeView {
   readonly epoch: number;
   readonly above: Lsn;
   readonly upTo: Lsn;
@@ -38,11 +38,11 @@ export interface RecoveryView {
   /** Known once the log has been read. */
   readonly vcl: Lsn | null;
   readonly vdl: Lsn | null;
-  readonly range: RangeView | null;
+  readonly range: TruncationRangeView | null;
 }
 
 /** One of a group's six places: who holds it, and who is to take it over. */
-export interface PlaceView {
+export interface QuorumSlotView {
   readonly slot: Slot;
   /** The letter of its member: a…f at the start, g and on for those that came later. */
   readonly member: string;
@@ -82,7 +82,7 @@ export interface FailoverView {
 }
 
 /** The control plane: who is watched, what is being changed. */
-export interface ControlView {
+export interface ControlPlaneView {
   readonly state: 'available' | 'unavailable';
   readonly chart: string;
   readonly failover: FailoverView | null;
@@ -109,7 +109,7 @@ export interface EndpointView {
 }
 
 /** The object store: the continuous backup (SIGMOD'17 §3.3, §5). */
-export interface StoreView {
+export interface ObjectStoreView {
   /** Up to here the whole volume could be restored. */
   readonly backedUpTo: Lsn;
   /** Latest moment to which the volume could be restored. */
@@ -119,7 +119,7 @@ export interface StoreView {
 }
 
 /** A volume made from the backup. */
-export interface RestoredView {
+export interface RestoredVolumeView {
   readonly state: 'copying' | 'replaying' | 'open';
   readonly asOfUs: Micros;
   /** Where it ends: a consistency point; null while that is being found. */
@@ -128,7 +128,7 @@ export interface RestoredView {
 }
 
 /** A stored page that does not match its checksum, and what is done about it. */
-export interface DamageView {
+export interface CorruptPageView {
   readonly page: PageNo;
   readonly state: 'unnoticed' | 'found' | 'repairing';
 }

@@ -2,11 +2,11 @@ import type { Effect } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import { note } from '../notes/note.ts';
-import { readSet } from '../volume/membership.ts';
-import { satisfies } from '../volume/quorum.ts';
+import { readQuorumOf } from '../volume/membership.ts';
+import { satisfiesQuorum } from '../volume/quorum.ts';
 import type { GroupId } from '../volume/record.ts';
 import type { SegmentId } from '../volume/topology.ts';
-import type { StuckGroup, Writer, WriterGroup } from './writer.ts';
+import type { GroupWithoutQuorum, Writer, WriterGroup } from './writer.ts';
 
 /** An acknowledgement from a member of a group that is short of its quorum. */
 export function trackStuckGroupAck(
@@ -14,8 +14,8 @@ export function trackStuckGroupAck(
   group: GroupId,
   segment: SegmentId,
 ): void {
-  if (writer.stuck.length === 0) return;
-  writer.stuck = writer.stuck.map((each) =>
+  if (writer.stuckGroups.length === 0) return;
+  writer.stuckGroups = writer.stuckGroups.map((each) =>
     each.group !== group || each.responders.includes(segment)
       ? each
       : { ...each, responders: [...each.responders, segment] },
@@ -27,55 +27,61 @@ export function trackStuckGroupAck(
  * in which too few do have lost their write quorum, or their read quorum too; the writer waits, and
  * nothing is answered that is not durable (SIGMOD'17 §2.1; noticing it so is a protocol choice).
  */
-export function watchQuorums(
+export function detectQuorumLoss(
   writer: Mutable<Writer>,
   overdue: ReadonlySet<GroupId>,
   atUs: Micros,
   effects: Effect[],
 ): void {
-  const still: StuckGroup[] = [];
-  for (const each of writer.stuck) {
+  const stillStuck: GroupWithoutQuorum[] = [];
+  for (const each of writer.stuckGroups) {
     const group = writer.groups.at(each.group);
     if (group === undefined) continue;
-    if (overdue.has(each.group)) still.push(looked(group, each, effects));
-    else effects.push(...regained(each, atUs));
+    if (overdue.has(each.group)) stillStuck.push(checkStuckGroup(group, each, effects));
+    else effects.push(...quorumRegainedNotes(each, atUs));
   }
-  const tracked = new Set(still.map(({ group }) => group));
+  const tracked = new Set(stillStuck.map(({ group }) => group));
   for (const group of overdue)
     if (!tracked.has(group))
-      still.push({
+      stillStuck.push({
         group,
         sinceUs: atUs,
         responders: [],
         writeLossReported: false,
         readLossReported: false,
       });
-  if (still.length > 0 || writer.stuck.length > 0) writer.stuck = still;
+  if (stillStuck.length > 0 || writer.stuckGroups.length > 0) writer.stuckGroups = stillStuck;
 }
 
-function looked(group: WriterGroup, stuck: StuckGroup, effects: Effect[]): StuckGroup {
+function checkStuckGroup(
+  group: WriterGroup,
+  stuck: GroupWithoutQuorum,
+  effects: Effect[],
+): GroupWithoutQuorum {
   const hasAcked = (id: SegmentId): boolean => stuck.responders.includes(id);
-  const writes = satisfies(group.quorum, (at) => hasAcked(group.members[at] ?? '0/a'));
-  const reads = satisfies(readSet(group.membership), hasAcked);
+  const hasWriteQuorum = satisfiesQuorum(group.quorum, (index) =>
+    hasAcked(group.members[index] ?? '0/a'),
+  );
+  const hasReadQuorum = satisfiesQuorum(readQuorumOf(group.membership), hasAcked);
   const details = { group: group.id, heard: stuck.responders };
-  if (!writes && !stuck.writeLossReported)
+  if (!hasWriteQuorum && !stuck.writeLossReported)
     effects.push(note({ type: 'write-quorum-lost', ...details }));
-  if (!reads && !stuck.readLossReported)
+  if (!hasReadQuorum && !stuck.readLossReported)
     effects.push(note({ type: 'read-quorum-lost', ...details }));
-  if (reads && stuck.readLossReported)
+  if (hasReadQuorum && stuck.readLossReported)
     effects.push(note({ type: 'read-quorum-regained', ...details }));
   const { group: id, sinceUs, writeLossReported } = stuck;
   return {
     group: id,
     sinceUs,
     responders: [],
-    writeLossReported: writeLossReported || !writes,
-    readLossReported: !reads,
+    writeLossReported: writeLossReported || !hasWriteQuorum,
+    readLossReported: !hasReadQuorum,
   };
 }
 
 /** Its records have a quorum now. */
-function regained(stuck: StuckGroup, atUs: Micros): readonly Effect[] {
+function quorumRegainedNotes(stuck: GroupWithoutQuorum, atUs: Micros): readonly Effect[] {
   const { group, sinceUs, responders, writeLossReported, readLossReported } = stuck;
   const effects: Effect[] = [];
   if (readLossReported)

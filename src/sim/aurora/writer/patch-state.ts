@@ -1,20 +1,20 @@
 import type { Lsn } from '../../database/ids.ts';
 import type { Session } from '../../database/session.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { Query } from '../messages/messages.ts';
+import type { QueryMessage } from '../messages/messages.ts';
 
 /** What outlives the engine while it is patched, but no crash: sessions, and what they ask meanwhile. */
-export interface Spooled {
+export interface SpooledSessions {
   readonly phase: 'restarting';
   readonly sinceUs: Micros;
   readonly sessions: readonly Session[];
-  readonly held: readonly Query[];
+  readonly held: readonly QueryMessage[];
 }
 
 /** How far a writer's patch has come, and since when it is there. */
-export type WriterPatch =
+export type WriterPatchState =
   | { readonly phase: 'waiting' | 'given up'; readonly sinceUs: Micros }
-  | Spooled
+  | SpooledSessions
   | {
       readonly phase: 'done';
       readonly sinceUs: Micros;

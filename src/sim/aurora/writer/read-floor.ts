@@ -1,17 +1,17 @@
 import type { Lsn } from '../../database/ids.ts';
 import { oldestReadPoint } from '../../database/purge.ts';
-import { mutated } from '../settings/mutations.ts';
+import { hasMutation } from '../settings/mutations.ts';
 import type { Writer } from './writer.ts';
 
 /**
  * PGMRPL: the lowest point any read on any instance may still use (SIGMOD'17 §4.2.3). One value for
  * all groups.
  */
-export function lowestReadPoint(writer: Writer): Lsn {
+export function minReadPoint(writer: Writer): Lsn {
   let lowest = Math.min(writer.volume.vdl, oldestReadPoint(writer.db) ?? writer.volume.vdl);
-  const ignored = mutated(writer.settings.mutations, 'collect-ignores-replicas');
+  const ignoresReplicas = hasMutation(writer.settings.mutations, 'collect-ignores-replicas');
   for (const { attached, readPoint } of writer.replicas)
-    if (attached && !ignored) lowest = Math.min(lowest, readPoint);
+    if (attached && !ignoresReplicas) lowest = Math.min(lowest, readPoint);
   for (const { readPoint } of writer.reads) lowest = Math.min(lowest, readPoint);
   return lowest;
 }

@@ -2,7 +2,12 @@ import type { Lsn } from '../../database/ids.ts';
 import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { Attach, FallenBehind, Resumed, Stream } from '../messages/messages.ts';
+import type {
+  FallenBehindMessage,
+  RedoStreamMessage,
+  ReplicaAttachRequest,
+  StreamResumedMessage,
+} from '../messages/messages.ts';
 import { cloneWriter, type ReplicaLink, type Writer } from './writer.ts';
 
 /**
@@ -10,21 +15,30 @@ import { cloneWriter, type ReplicaLink, type Writer } from './writer.ts';
  * does, until all have said that they have it. Those silent for too long are not waited for: they will
  * have to restart.
  */
-export function keepPart(writer: Mutable<Writer>, part: Stream, atUs: Micros): void {
-  const parts = writer.parts.push(part);
-  const confirmed = lowestConfirmed(writer, part.sequence, atUs);
-  writer.parts = parts.drop(parts.firstIndex(({ sequence }) => sequence > confirmed));
+export function retainStreamPart(
+  writer: Mutable<Writer>,
+  part: RedoStreamMessage,
+  atUs: Micros,
+): void {
+  const parts = writer.streamParts.push(part);
+  const confirmed = minConfirmedSequence(writer, part.sequence, atUs);
+  writer.streamParts = parts.drop(parts.firstIndex(({ sequence }) => sequence > confirmed));
 }
 
-function lowestConfirmed({ replicas, settings }: Writer, newest: number, atUs: Micros): number {
+function minConfirmedSequence(
+  { replicas, settings }: Writer,
+  newest: number,
+  atUs: Micros,
+): number {
   let lowest = newest;
   for (const link of replicas)
-    if (lagOf(link, atUs) <= settings.replicaBehindUs) lowest = Math.min(lowest, link.sequence);
+    if (streamLagUs(link, atUs) <= settings.replicaBehindUs)
+      lowest = Math.min(lowest, link.sequence);
   return lowest;
 }
 
 /** For how long a replica has not had the whole stream, as far as the writer knows. */
-const lagOf = ({ silentSinceUs }: ReplicaLink, atUs: Micros): Micros =>
+const streamLagUs = ({ silentSinceUs }: ReplicaLink, atUs: Micros): Micros =>
   silentSinceUs === null ? 0 : atUs - silentSinceUs;
 
 /**
@@ -32,42 +46,51 @@ const lagOf = ({ silentSinceUs }: ReplicaLink, atUs: Micros): Micros =>
  * or is told to restart when it has fallen behind for longer than the limit; null when it has to attach
  * anew, because its cache is empty, what it lacks is not kept, or it followed the stream of another.
  */
-export function resume(
+export function tryResumeStream(
   writer: Writer,
-  { message, atUs }: Delivery<Attach>,
+  { message, atUs }: Delivery<ReplicaAttachRequest>,
 ): RuleResult<Writer> | null {
   const { replica: id, sequence, epoch } = message;
   const link = writer.replicas.find((each) => each.id === id);
   if (link === undefined || sequence === null || epoch !== writer.epoch) return null;
-  const lagUs = lagOf(link, atUs);
+  const lagUs = streamLagUs(link, atUs);
   if (lagUs > writer.settings.replicaBehindUs) {
-    const behind: FallenBehind = { type: 'FALLEN_BEHIND', epoch: writer.epoch, lagUs };
+    const behind: FallenBehindMessage = { type: 'FALLEN_BEHIND', epoch: writer.epoch, lagUs };
     return [writer, [send(id, behind)]];
   }
-  const [first] = writer.parts.slice(0, 1);
+  const [first] = writer.streamParts.slice(0, 1);
   if (sequence < writer.sequence && (first === undefined || first.sequence > sequence + 1))
     return null;
-  return goOn(writer, link, sequence);
+  return resendMissedParts(writer, link, sequence);
 }
 
-function goOn(writer: Writer, link: ReplicaLink, sequence: number): RuleResult<Writer> {
-  const { parts, volume, vdlAtUs } = writer;
-  const resumed: Resumed = {
+function resendMissedParts(
+  writer: Writer,
+  link: ReplicaLink,
+  sequence: number,
+): RuleResult<Writer> {
+  const { streamParts, volume, vdlAtUs } = writer;
+  const resumed: StreamResumedMessage = {
     type: 'RESUMED',
     epoch: writer.epoch,
-    parts: parts.slice(parts.firstIndex((part) => part.sequence > sequence)),
+    parts: streamParts.slice(streamParts.firstIndex((part) => part.sequence > sequence)),
     vdl: volume.vdl,
     vdlAtUs,
     held: link.attached,
   };
   const next = cloneWriter(writer);
-  next.replicas = writer.replicas.map((each) => (each === link ? again(link, volume.vdl) : each));
+  next.replicas = writer.replicas.map((each) =>
+    each === link ? reattachLink(link, volume.vdl) : each,
+  );
   const effects: Effect[] = [send(link.id, resumed)];
   return [next, effects];
 }
 
 /** The link counts again: from its old read point if that has counted all the time. */
-const again = ({ id, readPoint, sequence, attached }: ReplicaLink, vdl: Lsn): ReplicaLink => ({
+const reattachLink = (
+  { id, readPoint, sequence, attached }: ReplicaLink,
+  vdl: Lsn,
+): ReplicaLink => ({
   id,
   readPoint: attached ? readPoint : vdl,
   sequence,

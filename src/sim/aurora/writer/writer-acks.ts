@@ -11,27 +11,27 @@ import {
 } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { Ack, Reply } from '../messages/messages.ts';
-import { withStatus } from '../messages/reply.ts';
+import type { QueryReply, WriteAckMessage } from '../messages/messages.ts';
+import { withTransactionStatus } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
-import { type MutationName, mutated } from '../settings/mutations.ts';
-import { acknowledged, advanced, type VolumePoints } from '../volume/points.ts';
+import { hasMutation, type MutationName } from '../settings/mutations.ts';
+import { advanceVolumePoints, applyAck, type VolumePoints } from '../volume/points.ts';
 import { minQuorumSize } from '../volume/quorum.ts';
 import type { GroupId } from '../volume/record.ts';
-import { LOAD } from '../volume/topology.ts';
+import { LOAD_GENERATOR_ID } from '../volume/topology.ts';
 import { trackStuckGroupAck } from './lost-quorum.ts';
 import {
   cloneWriter,
   cloneWriterGroup,
-  count,
+  incrementCounter,
   type WaitingCommit,
   type Writer,
   type WriterGroup,
 } from './writer.ts';
 import { lazyWriterForwarding } from './writer-forwarding.ts';
-import { streamSoon } from './writer-stream.ts';
-import { isBack, requestNewerMembership } from './writer-suspects.ts';
-import { durableMoved } from './writer-wake.ts';
+import { scheduleStreamSend } from './writer-stream.ts';
+import { reportSuspectRecovered, requestNewerMembership } from './writer-suspects.ts';
+import { onVdlAdvanced } from './writer-wake.ts';
 
 /**
  * A segment has persisted a batch: its SCL moves here, and with it PGCL, VCL and VDL as far as they
@@ -39,39 +39,54 @@ import { durableMoved } from './writer-wake.ts';
  * was acknowledged in another volume epoch says nothing in this one; what a member says that knows a
  * newer membership counts only once the writer knows that too.
  */
-export function acknowledge(writer: Writer, { message, atUs }: Delivery<Ack>): RuleResult<Writer> {
+export function onAck(
+  writer: Writer,
+  { message, atUs }: Delivery<WriteAckMessage>,
+): RuleResult<Writer> {
   const group = writer.groups.at(message.group);
-  if (group === undefined || isOfAnotherEpoch(writer, message)) return [writer, NO_EFFECTS];
+  if (group === undefined || isFromOtherEpoch(writer, message)) return [writer, NO_EFFECTS];
   if (message.epochs.membership > group.epochs.membership)
     return [writer, requestNewerMembership(group, message.segment, message.epochs)];
-  const at = group.members.indexOf(message.segment);
-  if (at < 0) return [writer, NO_EFFECTS];
-  const points = acknowledged(group.points, group.quorum, writer.settings.pgclRule, at, message);
-  const effects: Effect[] = [ackNote(group, points.scl, message, at)];
+  const memberIndex = group.members.indexOf(message.segment);
+  if (memberIndex < 0) return [writer, NO_EFFECTS];
+  const points = applyAck(
+    group.points,
+    group.quorum,
+    writer.settings.pgclRule,
+    memberIndex,
+    message,
+  );
+  const effects: Effect[] = [ackNote(group, points.scl, message, memberIndex)];
   const acked = cloneWriterGroup(group);
   acked.points = points;
-  acked.ackMask |= 1 << at;
+  acked.ackMask |= 1 << memberIndex;
   if (group.members.length > group.membership.places.length)
-    effects.push(...isBack(group, at, points));
+    effects.push(...reportSuspectRecovered(group, memberIndex, points));
   const next = cloneWriter(writer);
   next.groups = writer.groups.with(group.id, acked);
   trackStuckGroupAck(next, group.id, message.segment);
   if (points.pgcl === group.points.pgcl) return [next, effects];
   effects.push(note({ type: 'pgcl', group: group.id, from: group.points.pgcl, to: points.pgcl }));
-  moveVolume(next, atUs, effects);
-  if (mutated(writer.settings.mutations, 'commit-at-four-acks')) replyToAcked(next, atUs, effects);
+  advanceDurability(next, atUs, effects);
+  if (hasMutation(writer.settings.mutations, 'commit-at-four-acks'))
+    replyToAckedCommits(next, atUs, effects);
   return [next, effects];
 }
 
-const isOfAnotherEpoch = ({ epoch, settings }: Writer, { epochs }: Ack): boolean =>
-  epochs.volume !== epoch && !mutated(settings.mutations, 'no-volume-epoch-check');
+const isFromOtherEpoch = ({ epoch, settings }: Writer, { epochs }: WriteAckMessage): boolean =>
+  epochs.volume !== epoch && !hasMutation(settings.mutations, 'no-volume-epoch-check');
 
-function ackNote(group: WriterGroup, scl: readonly number[], ack: Ack, at: number): Effect {
+function ackNote(
+  group: WriterGroup,
+  scl: readonly number[],
+  ack: WriteAckMessage,
+  memberIndex: number,
+): Effect {
   const copies = scl.reduce((count, each) => count + (each >= ack.scl ? 1 : 0), 0);
   return note({
     type: 'acked',
     segment: ack.segment,
-    host: group.hosts[at] ?? '',
+    host: group.hosts[memberIndex] ?? '',
     lsn: ack.got[ack.got.length - 1] ?? ack.scl,
     scl: ack.scl,
     copies,
@@ -81,37 +96,43 @@ function ackNote(group: WriterGroup, scl: readonly number[], ack: Ack, at: numbe
 }
 
 /** VCL and VDL follow the groups' points; what waited for them goes on (SIGMOD'18 §2.3). */
-export function moveVolume(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]): void {
+export function advanceDurability(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]): void {
   const { groups, volume: before } = writer;
-  const volume = broken(advanced(before, pgclsOf(writer)), writer.settings.mutations);
+  const volume = applyVdlMutation(
+    advanceVolumePoints(before, pgclLookup(writer)),
+    writer.settings.mutations,
+  );
   if (volume === before) return;
   writer.volume = volume;
   effects.push(note({ type: 'vcl', from: before.vcl, to: volume.vcl }));
   if (volume.vdl === before.vdl) return;
   effects.push(note({ type: 'vdl', from: before.vdl, to: volume.vdl }));
   writer.vdlAtUs = atUs;
-  writer.groups = withTails(groups, before, volume);
-  replyToDurable(writer, atUs, effects);
-  streamSoon(writer, effects);
-  durableMoved(writer, effects);
+  writer.groups = advanceDurableTails(groups, before, volume);
+  replyToDurableCommits(writer, atUs, effects);
+  scheduleStreamSend(writer, effects);
+  onVdlAdvanced(writer, effects);
 }
 
 /** How far each group is durable; under a mutation, how far the least of them is. */
-function pgclsOf({ groups, settings }: Writer): (group: GroupId) => Lsn {
-  if (!mutated(settings.mutations, 'vcl-is-least-pgcl'))
+function pgclLookup({ groups, settings }: Writer): (group: GroupId) => Lsn {
+  if (!hasMutation(settings.mutations, 'vcl-is-least-pgcl'))
     return (group) => groups.at(group)?.points.pgcl ?? 0;
   const minPgcl = Math.min(...[...groups].map(({ points }) => points.pgcl));
   return () => minPgcl;
 }
 
 /** Under a mutation, VDL goes wherever VCL goes. */
-const broken = (volume: VolumePoints, mutations: readonly MutationName[]): VolumePoints =>
-  mutated(mutations, 'vdl-is-vcl') && volume.vdl < volume.vcl
+const applyVdlMutation = (
+  volume: VolumePoints,
+  mutations: readonly MutationName[],
+): VolumePoints =>
+  hasMutation(mutations, 'vdl-is-vcl') && volume.vdl < volume.vcl
     ? { ...volume, vdl: volume.vcl }
     : volume;
 
 /** Under a mutation, a commit waits for its own record and for nothing before it. */
-function replyToAcked(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]): void {
+function replyToAckedCommits(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]): void {
   const { commits, groups, volume } = writer;
   const isAcked = ({ lsn }: WaitingCommit): boolean => {
     const record = [...volume.pending].find((each) => each.lsn === lsn);
@@ -120,11 +141,12 @@ function replyToAcked(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]):
   const all = [...commits];
   for (const commit of all.filter(isAcked)) effects.push(...commitReplyEffects(commit, atUs));
   writer.commits = AppendLog.of(all.filter((commit) => !isAcked(commit)));
-  if (writer.forwarded.length > 0) lazyWriterForwarding.module.relay(writer, atUs, effects);
+  if (writer.forwarded.length > 0)
+    lazyWriterForwarding.module.relayRepliesToReplicas(writer, atUs, effects);
 }
 
 /** Each group's last record at or below the new VDL. */
-function withTails(
+function advanceDurableTails(
   groups: Vector<WriterGroup>,
   before: VolumePoints,
   { vdl }: VolumePoints,
@@ -135,14 +157,14 @@ function withTails(
     if (record === undefined || record.lsn > vdl) return next;
     const group = next.at(record.group);
     if (group === undefined) continue;
-    const moved = cloneWriterGroup(group);
-    moved.durableTail = record.lsn;
-    next = next.with(group.id, moved);
+    const updated = cloneWriterGroup(group);
+    updated.durableTail = record.lsn;
+    next = next.with(group.id, updated);
   }
 }
 
 /** Answers every client whose commit record lies at or below VDL (SIGMOD'17 §4.2.2). */
-function replyToDurable(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]): void {
+function replyToDurableCommits(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]): void {
   const { commits, volume } = writer;
   let replied = 0;
   for (let next = commits.at(0); next !== undefined && next.lsn <= volume.vdl; ) {
@@ -152,14 +174,15 @@ function replyToDurable(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]
   }
   if (replied === 0) return;
   writer.commits = commits.drop(replied);
-  count(writer, 'commits', replied);
-  if (writer.forwarded.length > 0) lazyWriterForwarding.module.relay(writer, atUs, effects);
+  incrementCounter(writer, 'commits', replied);
+  if (writer.forwarded.length > 0)
+    lazyWriterForwarding.module.relayRepliesToReplicas(writer, atUs, effects);
 }
 
 /** The commit's reply and its account. */
 export function commitReplyEffects(commit: WaitingCommit, atUs: Micros): readonly Effect[] {
   const { txn, lsn, session, sinceUs, result } = commit;
-  const reply: Reply = {
+  const reply: QueryReply = {
     type: 'REPLY',
     session,
     result,
@@ -171,8 +194,8 @@ export function commitReplyEffects(commit: WaitingCommit, atUs: Micros): readonl
   return [
     note({ type: 'commit-returned', txn, lsn, session, waitedUs: atUs - sinceUs }),
     send(
-      session === null ? LOAD : clientOfSession(session),
-      withStatus(reply, commit.endsTransaction),
+      session === null ? LOAD_GENERATOR_ID : clientOfSession(session),
+      withTransactionStatus(reply, commit.endsTransaction),
     ),
   ];
 }

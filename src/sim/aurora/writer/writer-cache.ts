@@ -20,7 +20,7 @@ export function admitPage(writer: Mutable<Writer>, page: Page, effects: Effect[]
 }
 
 /** What left the cache between two moments; nothing can have left one that has not shrunk. */
-export function evictions(
+export function evictionNotes(
   before: Database,
   after: Database,
   instance: string,

@@ -5,38 +5,44 @@ import { peekPage } from '../../database/pages/page-cache.ts';
 import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { Write } from '../messages/messages.ts';
+import type { WriteBatchMessage } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
-import { mutated } from '../settings/mutations.ts';
-import { issued } from '../volume/points.ts';
+import { hasMutation } from '../settings/mutations.ts';
+import { trackIssuedRecord } from '../volume/points.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 import { recordBytes } from '../volume/record-bytes.ts';
-import { lowestReadPoint } from './read-floor.ts';
-import { allocationCeiling, cloneWriter, cloneWriterGroup, count, type Writer } from './writer.ts';
-import { type Flush, scheduleFlush } from './writer-sender.ts';
-import { streamSoon } from './writer-stream.ts';
-import { watchSoon } from './writer-suspects.ts';
-import { pointsLater, resendSoon } from './writer-wake.ts';
+import { minReadPoint } from './read-floor.ts';
+import {
+  cloneWriter,
+  cloneWriterGroup,
+  incrementCounter,
+  maxAllocatableLsn,
+  type Writer,
+} from './writer.ts';
+import { type FlushTimer, scheduleFlush } from './writer-sender.ts';
+import { scheduleStreamSend } from './writer-stream.ts';
+import { scheduleSuspectCheck } from './writer-suspects.ts';
+import { schedulePointsUpdate, scheduleResend } from './writer-wake.ts';
 
 /** Whether a mini-transaction of so many records may be given LSNs now (SIGMOD'17 §4.2.1). */
-export const mayAllocate = (writer: Writer, records: number): boolean =>
-  writer.nextLsn + records - 1 <= allocationCeiling(writer) ||
-  mutated(writer.settings.mutations, 'no-allocation-limit');
+export const canAllocateLsns = (writer: Writer, recordCount: number): boolean =>
+  writer.nextLsn + recordCount - 1 <= maxAllocatableLsn(writer) ||
+  hasMutation(writer.settings.mutations, 'no-allocation-limit');
 
 /**
  * Gives one mini-transaction its contiguous LSNs and back-pointers, marks its last record as a
  * consistency point and puts each record into its group's boxcar and the replicas' stream
  * (SIGMOD'17 §4.1, '18 §2.2). Nothing ever waits for company.
  */
-export function issue(
+export function issueMtr(
   writer: Mutable<Writer>,
   drafts: readonly DraftRecord[],
   session: SessionId | null,
   atUs: Micros,
   effects: Effect[],
 ): readonly LogRecord[] {
-  const records = stamped(writer, drafts);
-  for (const record of records) board(writer, record, atUs, effects);
+  const records = assignLsns(writer, drafts);
+  for (const record of records) addToBoxcar(writer, record, atUs, effects);
   let { pending } = writer.volume;
   for (const record of records) pending = pending.push(record);
   const last = records[records.length - 1];
@@ -49,17 +55,17 @@ export function issue(
   writer.nextMtr++;
   writer.volume = { vcl, vdl, pending, belowVcl };
   if (writer.replicas.length > 0) writer.outbox = [...writer.outbox, ...records];
-  streamSoon(writer, effects);
-  resendSoon(writer, effects);
-  watchSoon(writer, effects);
+  scheduleStreamSend(writer, effects);
+  scheduleResend(writer, effects);
+  scheduleSuspectCheck(writer, effects);
   return records;
 }
 
-function stamped(writer: Writer, drafts: readonly DraftRecord[]): readonly LogRecord[] {
+function assignLsns(writer: Writer, drafts: readonly DraftRecord[]): readonly LogRecord[] {
   const { layout, cache } = writer.db;
   const tails = new Map<GroupId, Lsn>();
-  const blocks = new Map<PageNo, Lsn>();
-  const isPoint = mutated(writer.settings.mutations, 'every-record-a-point');
+  const pageLsns = new Map<PageNo, Lsn>();
+  const everyRecordIsCpl = hasMutation(writer.settings.mutations, 'every-record-a-point');
   let prevVolumeLsn = writer.prevVolumeLsn;
   return drafts.map((draft, i) => {
     const lsn = writer.nextLsn + i;
@@ -72,31 +78,36 @@ function stamped(writer: Writer, drafts: readonly DraftRecord[]): readonly LogRe
       delta: draft.delta,
       group,
       mtr: writer.nextMtr,
-      cpl: isPoint || i === drafts.length - 1,
+      cpl: everyRecordIsCpl || i === drafts.length - 1,
       prevVolumeLsn,
       prevSegmentLsn: tails.get(group) ?? writer.groups.at(group)?.points.tail ?? 0,
-      prevBlockLsn: blocks.get(draft.page) ?? peekPage(cache, draft.page)?.lsn ?? 0,
+      prevBlockLsn: pageLsns.get(draft.page) ?? peekPage(cache, draft.page)?.lsn ?? 0,
       epoch: writer.epoch,
     };
     prevVolumeLsn = lsn;
     tails.set(group, lsn);
-    blocks.set(draft.page, lsn);
+    pageLsns.set(draft.page, lsn);
     return record;
   });
 }
 
-function board(writer: Mutable<Writer>, record: LogRecord, atUs: Micros, effects: Effect[]): void {
+function addToBoxcar(
+  writer: Mutable<Writer>,
+  record: LogRecord,
+  atUs: Micros,
+  effects: Effect[],
+): void {
   const group = writer.groups.at(record.group);
   if (group === undefined) return;
   if (group.boxcar.length === 0) effects.push(scheduleFlush(writer, group.id, atUs));
   const next = cloneWriterGroup(group);
-  next.points = issued(group.points, record.lsn, writer.settings.pgclRule);
+  next.points = trackIssuedRecord(group.points, record.lsn, writer.settings.pgclRule);
   next.boxcar = [...group.boxcar, record];
   writer.groups = writer.groups.with(record.group, next);
 }
 
 /** Puts records that were lost on their way back into the boxcar, before those that wait in it. */
-export function boardAgain(
+export function requeueRecords(
   writer: Mutable<Writer>,
   id: GroupId,
   records: readonly LogRecord[],
@@ -112,12 +123,15 @@ export function boardAgain(
 }
 
 /** The boxcar leaves: to the members of its group and to nobody else (SIGMOD'17 §3.2, §5). */
-export function flush(writer: Writer, { message, atUs }: Delivery<Flush>): RuleResult<Writer> {
+export function flushBoxcar(
+  writer: Writer,
+  { message, atUs }: Delivery<FlushTimer>,
+): RuleResult<Writer> {
   const group = writer.groups.at(message.group);
   if (group === undefined || group.boxcar.length === 0) return [writer, []];
   const { boxcar } = group;
   const batch = group.batch + 1;
-  const write: Write = {
+  const write: WriteBatchMessage = {
     type: 'WRITE',
     group: group.id,
     batch,
@@ -126,7 +140,7 @@ export function flush(writer: Writer, { message, atUs }: Delivery<Flush>): RuleR
     ranges: writer.ranges,
     vdl: writer.volume.vdl,
     vdlAtUs: writer.vdlAtUs,
-    pgmrpl: lowestReadPoint(writer),
+    pgmrpl: minReadPoint(writer),
     allCompleteTo: Math.min(...group.points.scl),
   };
   const effects: Effect[] = group.members.map((segment) => send(segment, write));
@@ -147,7 +161,7 @@ export function flush(writer: Writer, { message, atUs }: Delivery<Flush>): RuleR
   emptied.sentAtUs = atUs;
   const next = cloneWriter(writer);
   next.groups = writer.groups.with(group.id, emptied);
-  count(next, 'batches', 1);
-  pointsLater(next, group.id, effects);
+  incrementCounter(next, 'batches', 1);
+  schedulePointsUpdate(next, group.id, effects);
   return [next, effects];
 }

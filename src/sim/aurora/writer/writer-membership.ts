@@ -1,16 +1,20 @@
 import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
-import { informed, isNews, requestMembershipIfStale } from '../access/seats.ts';
-import type { Refused } from '../messages/messages.ts';
+import {
+  applyMembershipUpdate,
+  isNewerMembershipOrGeometry,
+  requestMembershipIfStale,
+} from '../access/seats.ts';
+import type { StaleEpochRefusal } from '../messages/messages.ts';
 import type { GeometryRequest } from '../messages/messages-growth.ts';
-import type { MembershipIs } from '../messages/messages-membership.ts';
+import type { MembershipMessage } from '../messages/messages-membership.ts';
 import { note } from '../notes/note.ts';
-import { writeSetByIndex } from '../volume/membership.ts';
-import { remembered } from '../volume/points.ts';
-import { CONTROL } from '../volume/topology.ts';
+import { writeQuorumByIndex } from '../volume/membership.ts';
+import { remapGroupPoints } from '../volume/points.ts';
+import { CONTROL_PLANE_ID } from '../volume/topology.ts';
 import { cloneWriter, cloneWriterGroup, type Writer, type WriterGroup } from './writer.ts';
-import { moveVolume } from './writer-acks.ts';
-import { boardAgain } from './writer-issue.ts';
-import { pointsTo } from './writer-points.ts';
+import { advanceDurability } from './writer-acks.ts';
+import { requeueRecords } from './writer-issue.ts';
+import { sendConsistencyPoints } from './writer-points.ts';
 
 /**
  * The writer learns who keeps a group from now on (SIGMOD'18 §4.1). What it has issued and not seen
@@ -20,11 +24,11 @@ import { pointsTo } from './writer-points.ts';
  */
 export function adoptMembership(
   writer: Writer,
-  { message, atUs }: Delivery<MembershipIs>,
+  { message, atUs }: Delivery<MembershipMessage>,
 ): RuleResult<Writer> {
   const group = writer.groups.at(message.membership.group);
   if (group === undefined || message.volume > writer.epoch) return [writer, []];
-  if (!isNews(group, message)) return [writer, []];
+  if (!isNewerMembershipOrGeometry(group, message)) return [writer, []];
   const effects: Effect[] = [];
   const { membership } = message;
   if (membership.epoch > group.epochs.membership)
@@ -37,62 +41,75 @@ export function adoptMembership(
       }),
     );
   const next = cloneWriter(writer);
-  const changed = regrouped(writer, group, message);
+  const changed = applyMembership(writer, group, message);
   const { pgcl } = changed.points;
   next.groups = writer.groups.with(group.id, changed);
-  const joined = changed.members.filter((member) => !group.members.includes(member));
-  effects.push(...pointsTo(joined, next, changed));
-  const aboard = changed.boxcar[0]?.lsn ?? Number.MAX_SAFE_INTEGER;
-  const open = writer.volume.pending
+  const newMembers = changed.members.filter((member) => !group.members.includes(member));
+  effects.push(...sendConsistencyPoints(newMembers, next, changed));
+  const firstQueuedLsn = changed.boxcar[0]?.lsn ?? Number.MAX_SAFE_INTEGER;
+  const undurable = writer.volume.pending
     .slice(0)
-    .filter((record) => record.group === group.id && record.lsn > pgcl && record.lsn < aboard);
-  if (open.length > 0) boardAgain(next, group.id, open, atUs, effects);
+    .filter(
+      (record) => record.group === group.id && record.lsn > pgcl && record.lsn < firstQueuedLsn,
+    );
+  if (undurable.length > 0) requeueRecords(next, group.id, undurable, atUs, effects);
   if (pgcl === group.points.pgcl) return [next, effects];
   effects.push(note({ type: 'pgcl', group: group.id, from: group.points.pgcl, to: pgcl }));
-  moveVolume(next, atUs, effects);
+  advanceDurability(next, atUs, effects);
   return [next, effects];
 }
 
-function regrouped(
+function applyMembership(
   { id, settings }: Writer,
   group: WriterGroup,
-  message: MembershipIs,
+  message: MembershipMessage,
 ): WriterGroup {
-  const seats = informed(group, message, id);
-  const quorum = writeSetByIndex(seats.membership);
-  const from = seats.members.map((member) => group.members.indexOf(member));
+  const routing = applyMembershipUpdate(group, message, id);
+  const quorum = writeQuorumByIndex(routing.membership);
+  const oldIndexes = routing.members.map((member) => group.members.indexOf(member));
   const next = cloneWriterGroup(group);
-  next.membership = seats.membership;
-  next.members = seats.members;
-  next.hosts = seats.hosts;
-  next.latencyUs = seats.latencyUs;
-  next.epochs = seats.epochs;
+  next.membership = routing.membership;
+  next.members = routing.members;
+  next.hosts = routing.hosts;
+  next.latencyUs = routing.latencyUs;
+  next.epochs = routing.epochs;
   next.quorum = quorum;
-  next.points = remembered(group.points, quorum, settings.pgclRule, from);
-  next.ackMask = (1 << seats.members.length) - 1;
+  next.points = remapGroupPoints(group.points, quorum, settings.pgclRule, oldIndexes);
+  next.ackMask = (1 << routing.members.length) - 1;
   return next;
 }
 
 /** While the volume is being opened: the phase that is under way goes on with the members of now. */
-export function adoptInRecovery(
+export function adoptMembershipInRecovery(
   writer: Writer,
-  { message }: Delivery<MembershipIs>,
+  { message }: Delivery<MembershipMessage>,
 ): RuleResult<Writer> {
   const group = writer.groups.at(message.membership.group);
-  if (group === undefined || message.volume > writer.epoch || !isNews(group, message))
+  if (
+    group === undefined ||
+    message.volume > writer.epoch ||
+    !isNewerMembershipOrGeometry(group, message)
+  )
     return [writer, []];
   const next = cloneWriter(writer);
-  next.groups = writer.groups.with(group.id, regrouped(writer, group, message));
+  next.groups = writer.groups.with(group.id, applyMembership(writer, group, message));
   return [next, []];
 }
 
 /** A member refused a write for an old membership: one more request brings the present one. */
-export function refresh(writer: Writer, { message }: Delivery<Refused>): RuleResult<Writer> {
+export function onWriteRefused(
+  writer: Writer,
+  { message }: Delivery<StaleEpochRefusal>,
+): RuleResult<Writer> {
   const group = writer.groups.at(message.group);
   if (group === undefined) return [writer, []];
   const requests = requestMembershipIfStale(group, message.segment, message.epochs);
   if (message.epochs.geometry <= group.epochs.geometry) return [writer, requests];
   // A newer map may have more groups than this writer knows: only the control plane has all of it.
-  const map: GeometryRequest = { type: 'ASK_GEOMETRY', groups: writer.groups.length, full: false };
-  return [writer, [...requests, send(CONTROL, map)]];
+  const geometryRequest: GeometryRequest = {
+    type: 'ASK_GEOMETRY',
+    groups: writer.groups.length,
+    full: false,
+  };
+  return [writer, [...requests, send(CONTROL_PLANE_ID, geometryRequest)]];
 }

@@ -1,9 +1,9 @@
 import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
-import type { Points } from '../messages/messages-upkeep.ts';
-import { playsBy } from '../settings/engine-version.ts';
+import type { ConsistencyPointsMessage } from '../messages/messages-upkeep.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
 import type { SegmentId } from '../volume/topology.ts';
-import { lowestReadPoint } from './read-floor.ts';
+import { minReadPoint } from './read-floor.ts';
 import { cloneWriter, type Writer, type WriterGroup } from './writer.ts';
 import { POINTS_UPDATE_DELAY_US } from './writer-wake.ts';
 
@@ -18,35 +18,36 @@ export function sendPointsToIdleGroups(
 ): RuleResult<Writer> {
   const effects: Effect[] = [];
   const next = cloneWriter(writer);
-  const unread = new Set(writer.unread);
-  const floor = lowestReadPoint(writer);
-  next.untold = writer.untold.filter((id) => {
+  const unread = new Set(writer.pinnedGroups);
+  const floor = minReadPoint(writer);
+  next.groupsToNotify = writer.groupsToNotify.filter((id) => {
     const group = writer.groups.at(id);
     if (group === undefined) return false;
     if (atUs - group.sentAtUs < POINTS_UPDATE_DELAY_US || writer.volume.vdl < group.points.tail)
       return true;
-    effects.push(...pointsTo(group.members, writer, group));
+    effects.push(...sendConsistencyPoints(group.members, writer, group));
     if (floor < group.durableTail) unread.add(id);
     return false;
   });
-  if (playsBy(writer.settings.engine, 'read floor told to idle groups')) next.unread = [...unread];
-  if (next.untold.length > 0)
+  if (engineHasRule(writer.settings.engine, 'read floor told to idle groups'))
+    next.pinnedGroups = [...unread];
+  if (next.groupsToNotify.length > 0)
     effects.push(arm('points', POINTS_UPDATE_DELAY_US, signal('TELL_POINTS')));
   return [next, effects];
 }
 
 /** Tells members how far the volume is durable, and whom they have to acknowledge to. */
-export function pointsTo(
+export function sendConsistencyPoints(
   members: readonly SegmentId[],
   writer: Writer,
   { id, epochs, points: { scl } }: WriterGroup,
 ): readonly Effect[] {
-  const message: Points = {
+  const message: ConsistencyPointsMessage = {
     type: 'POINTS',
     group: id,
     vdl: writer.volume.vdl,
     vdlAtUs: writer.vdlAtUs,
-    pgmrpl: lowestReadPoint(writer),
+    pgmrpl: minReadPoint(writer),
     allCompleteTo: Math.min(...scl),
     epochs,
     ranges: writer.ranges,

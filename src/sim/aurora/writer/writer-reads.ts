@@ -5,21 +5,21 @@ import { type Delivery, disarm, type Effect, type RuleResult } from '../../engin
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import {
-  type Member,
-  type Overdue,
-  type PendingRead,
+  type PendingPageRead,
+  type ReadCandidate,
+  type ReadOverdueMessage,
   readSentAtUs,
   sendPageRead,
-  silentIn,
-  smoothed,
+  smoothLatency,
+  timedOutSegments,
 } from '../access/page-fetch.ts';
 import { refreshMembershipOnRefusal } from '../access/seats.ts';
-import type { ReadPageResponse, ReadRefused } from '../messages/messages.ts';
+import type { ReadPageResponse, ReadRefusedMessage } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
-import { FIRST_EPOCHS } from '../volume/epochs.ts';
-import { isFull } from '../volume/membership.ts';
-import { partsOf, type SegmentId } from '../volume/topology.ts';
-import { cloneWriter, cloneWriterGroup, count, type Writer } from './writer.ts';
+import { INITIAL_EPOCHS } from '../volume/epochs.ts';
+import { isFullSegment } from '../volume/membership.ts';
+import { parseSegmentId, type SegmentId } from '../volume/topology.ts';
+import { cloneWriter, cloneWriterGroup, incrementCounter, type Writer } from './writer.ts';
 import { admitPage } from './writer-cache.ts';
 
 /**
@@ -33,14 +33,14 @@ export function fetchPage(
   atUs: Micros,
   effects: Effect[],
 ): void {
-  const under = writer.reads.find((read) => read.page === page);
-  if (under !== undefined) {
-    if (session !== null && !under.sessions.includes(session))
-      replaceRead(writer, { ...under, sessions: [...under.sessions, session] });
+  const inFlight = writer.reads.find((read) => read.page === page);
+  if (inFlight !== undefined) {
+    if (session !== null && !inFlight.sessions.includes(session))
+      replaceRead(writer, { ...inFlight, sessions: [...inFlight.sessions, session] });
     return;
   }
   const group = groupOf(writer.db.layout, page);
-  const read: PendingRead = {
+  const read: PendingPageRead = {
     request: writer.nextRequest,
     page,
     group,
@@ -52,35 +52,38 @@ export function fetchPage(
   };
   writer.nextRequest++;
   writer.reads = [...writer.reads, read];
-  count(writer, 'misses', 1);
+  incrementCounter(writer, 'misses', 1);
   startPageRead(writer, read, atUs, effects);
 }
 
-function replaceRead(writer: Mutable<Writer>, read: PendingRead): void {
+function replaceRead(writer: Mutable<Writer>, read: PendingPageRead): void {
   writer.reads = writer.reads.map((each) => (each.request === read.request ? read : each));
 }
 
 function startPageRead(
   writer: Mutable<Writer>,
-  read: PendingRead,
+  read: PendingPageRead,
   atUs: Micros,
   effects: Effect[],
 ): void {
-  const epochs = writer.groups.at(read.group)?.epochs ?? FIRST_EPOCHS;
-  const knowledge = { epochs, ranges: writer.ranges };
-  const sent = sendPageRead(writer.id, read, eligible(writer, read), atUs, knowledge);
+  const epochs = writer.groups.at(read.group)?.epochs ?? INITIAL_EPOCHS;
+  const fencing = { epochs, ranges: writer.ranges };
+  const sent = sendPageRead(writer.id, read, eligibleSegments(writer, read), atUs, fencing);
   effects.push(...sent.effects);
   replaceRead(writer, sent.read);
 }
 
 /** Members with pages that the writer knows to be complete to the group's tail at the read point. */
-function eligible(writer: Writer, { group: id, tail }: PendingRead): readonly Member[] {
+function eligibleSegments(
+  writer: Writer,
+  { group: id, tail }: PendingPageRead,
+): readonly ReadCandidate[] {
   const group = writer.groups.at(id);
   if (group === undefined) return [];
   const { points, latencyUs, members } = group;
-  return members.flatMap((segment, at) =>
-    (points.scl[at] ?? 0) >= tail && isFull(group.membership, segment)
-      ? [{ segment, latencyUs: latencyUs[at] ?? 0 }]
+  return members.flatMap((segment, index) =>
+    (points.scl[index] ?? 0) >= tail && isFullSegment(group.membership, segment)
+      ? [{ segment, latencyUs: latencyUs[index] ?? 0 }]
       : [],
   );
 }
@@ -88,22 +91,22 @@ function eligible(writer: Writer, { group: id, tail }: PendingRead): readonly Me
 /** Slow, lost or refused: another member is asked as well, and the first answer wins. */
 export function retryPageRead(
   writer: Writer,
-  { message, atUs }: Delivery<Overdue> | Delivery<ReadRefused>,
+  { message, atUs }: Delivery<ReadOverdueMessage> | Delivery<ReadRefusedMessage>,
 ): RuleResult<Writer> {
   const read = writer.reads.find(({ request }) => request === message.request);
   if (read === undefined) return [writer, []];
   const effects: Effect[] = [...refreshMembershipOnRefusal(writer.groups.at(read.group), message)];
   const next = cloneWriter(writer);
-  for (const segment of silentIn(read, message, writer.settings.engine))
-    measure(next, segment, read, atUs);
+  for (const segment of timedOutSegments(read, message, writer.settings.engine))
+    updateLatencyEstimate(next, segment, read, atUs);
   startPageRead(next, read, atUs, effects);
   return [next, effects];
 }
 
 /** Nobody waits for a page any longer: it is here. */
-export const admission = (
+export const pageReadDoneEffects = (
   { id }: Writer,
-  { request, page, sinceUs }: PendingRead,
+  { request, page, sinceUs }: PendingPageRead,
   { message, atUs }: Pick<Delivery<ReadPageResponse>, 'message' | 'atUs'>,
 ): Effect[] => [
   disarm(`overdue #${request}`),
@@ -117,15 +120,15 @@ export const admission = (
 ];
 
 /** The page is here: it enters the cache, and those who waited for it go on. */
-export function pageArrived(
+export function onPageResponse(
   writer: Writer,
   { message, atUs }: Delivery<ReadPageResponse>,
 ): RuleResult<Writer> {
   const read = writer.reads.find(({ request }) => request === message.request);
   if (read === undefined) return [writer, []];
   const next = cloneWriter(writer);
-  measure(next, message.segment, read, atUs);
-  const effects = admission(writer, read, { message, atUs });
+  updateLatencyEstimate(next, message.segment, read, atUs);
+  const effects = pageReadDoneEffects(writer, read, { message, atUs });
   next.reads = writer.reads.filter(({ request }) => request !== read.request);
   admitPage(next, message.page, effects);
   effects.push(...read.sessions.map(scheduleSession));
@@ -133,18 +136,21 @@ export function pageArrived(
 }
 
 /** Keeps the latency estimate of a member that has answered, or should have. */
-function measure(
+function updateLatencyEstimate(
   writer: Mutable<Writer>,
   segment: SegmentId,
-  read: PendingRead,
+  read: PendingPageRead,
   atUs: Micros,
 ): void {
   const sentUs = readSentAtUs(read, segment);
-  const { group: id } = partsOf(segment);
+  const { group: id } = parseSegmentId(segment);
   const group = writer.groups.at(id);
-  const at = group?.members.indexOf(segment) ?? -1;
-  if (sentUs === null || group === undefined || at < 0) return;
+  const index = group?.members.indexOf(segment) ?? -1;
+  if (sentUs === null || group === undefined || index < 0) return;
   const measured = cloneWriterGroup(group);
-  measured.latencyUs = group.latencyUs.with(at, smoothed(group.latencyUs[at] ?? 0, atUs - sentUs));
+  measured.latencyUs = group.latencyUs.with(
+    index,
+    smoothLatency(group.latencyUs[index] ?? 0, atUs - sentUs),
+  );
   writer.groups = writer.groups.with(id, measured);
 }

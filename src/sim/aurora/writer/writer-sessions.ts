@@ -28,91 +28,105 @@ import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import { reserveVcpu } from '../access/processors.ts';
-import type { Query, Raw } from '../messages/messages.ts';
-import { refusedAt, replyWithResult, unanswered } from '../messages/reply.ts';
+import type { QueryMessage, RawWriteMessage } from '../messages/messages.ts';
+import { replyWithError, replyWithRefusal, replyWithResult } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
-import { playsBy } from '../settings/engine-version.ts';
-import { mutated } from '../settings/mutations.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
+import { hasMutation } from '../settings/mutations.ts';
 import type { LogRecord } from '../volume/record.ts';
-import { lowestReadPoint } from './read-floor.ts';
+import { minReadPoint } from './read-floor.ts';
 import {
-  allocationCeiling,
   cloneWriter,
-  count,
+  incrementCounter,
+  maxAllocatableLsn,
   type WaitingCommit,
   type Writer,
 } from './writer.ts';
 import { commitReplyEffects } from './writer-acks.ts';
-import { evictions } from './writer-cache.ts';
+import { evictionNotes } from './writer-cache.ts';
 import { lazyWriterForwarding } from './writer-forwarding.ts';
 import { lazyWriterGrowth } from './writer-geometry.ts';
-import { issue, mayAllocate } from './writer-issue.ts';
+import { canAllocateLsns, issueMtr } from './writer-issue.ts';
 import { fetchPage } from './writer-reads.ts';
-import { probeSoon } from './writer-stream.ts';
-import { PURGE_PAUSE_US, readViewEnded, wake } from './writer-wake.ts';
+import { scheduleReplicaProbe } from './writer-stream.ts';
+import { onReadViewClosed, PURGE_PAUSE_US, wakeSessions } from './writer-wake.ts';
 
-const NO_CONNECTION =
+const NO_CONNECTION_ERROR =
   'The connection was lost when the writer stopped, and any open transaction was rolled back. Start it again.';
 
 /** Whoever took the instance for gone and comes back may find it at what they asked before. */
-const BUSY = 'This connection is still running an earlier statement. Try again.';
+const BUSY_ERROR = 'This connection is still running an earlier statement. Try again.';
 
-const ABANDONED =
+const ABANDONED_TXN_ERROR =
   'The transaction of this session’s previous connection was rolled back. Run the statement again.';
 
-type Part<K extends StatementProgress['kind']> = Extract<StatementProgress, { readonly kind: K }>;
+type ProgressOf<K extends StatementProgress['kind']> = Extract<
+  StatementProgress,
+  { readonly kind: K }
+>;
 
 /** A statement arrives from a client. */
-export const startStatement = (writer: Writer, query: Delivery<Query>): RuleResult<Writer> =>
+export const startStatement = (
+  writer: Writer,
+  query: Delivery<QueryMessage>,
+): RuleResult<Writer> =>
   writer.forwarded.length > 0
-    ? lazyWriterForwarding.module.takeDirect(writer, query)
-    : startHere(writer, query);
+    ? lazyWriterForwarding.module.onDirectQuery(writer, query)
+    : startLocalStatement(writer, query);
 
 /** A statement begins on a connection; the connection is opened with the first one. */
-export function startHere(writer: Writer, { message, atUs }: Delivery<Query>): RuleResult<Writer> {
+export function startLocalStatement(
+  writer: Writer,
+  { message, atUs }: Delivery<QueryMessage>,
+): RuleResult<Writer> {
   const { session, statement, text, begins } = message;
   const existing = get(writer.db.sessions, session);
-  if (!existing && !begins) return [writer, [refusedAt(session, NO_CONNECTION, 'no-connection')]];
-  if (hasActiveStatement(writer.db, session)) return [writer, [refusedAt(session, BUSY, 'busy')]];
-  if (begins && existing?.txn && ownsTransactions(writer)) return closeAbandoned(writer, session);
-  const db = existing ? writer.db : openSession(writer.db, session, writer.settings.firstDatabase);
+  if (!existing && !begins)
+    return [writer, [replyWithRefusal(session, NO_CONNECTION_ERROR, 'no-connection')]];
+  if (hasActiveStatement(writer.db, session))
+    return [writer, [replyWithRefusal(session, BUSY_ERROR, 'busy')]];
+  if (begins && existing?.txn && bindsTxnsToConnections(writer))
+    return rollBackAbandonedTxn(writer, session);
+  const db = existing
+    ? writer.db
+    : openSession(writer.db, session, writer.settings.defaultDatabase);
   const effects: Effect[] = [note({ type: 'statement', instance: writer.id, session, text })];
   const next = cloneWriter(writer);
   next.db = submitStatement(db, session, statement);
   const waitUs = reserveVcpu(next, statement, atUs);
   if (waitUs > 0) effects.push(scheduleSessionAfter(session, waitUs));
-  else progress(next, session, atUs, effects);
+  else stepStatement(next, session, atUs, effects);
   return [next, effects];
 }
 
-const ownsTransactions = ({ settings }: Writer): boolean =>
-  playsBy(settings.engine, 'transactions belong to connections');
+const bindsTxnsToConnections = ({ settings }: Writer): boolean =>
+  engineHasRule(settings.engine, 'transactions belong to connections');
 
 /** The client gave up its previous connection inside a transaction. The new connection must not inherit that. */
-function closeAbandoned(writer: Writer, session: SessionId): RuleResult<Writer> {
+function rollBackAbandonedTxn(writer: Writer, session: SessionId): RuleResult<Writer> {
   const next = cloneWriter(writer);
   next.db = abortTransaction(
     submitStatement(writer.db, session, { kind: 'rollback' }),
     session,
-    ABANDONED,
+    ABANDONED_TXN_ERROR,
   );
   return [next, [scheduleSession(session)]];
 }
 
 /** Goes on with a statement after a wait for a vCPU, a mini-transaction, a page, a lock or LSNs. */
-export function runStatement(
+export function resumeStatement(
   writer: Writer,
   { message, atUs }: Delivery<RunSessionTimer>,
 ): RuleResult<Writer> {
   if (!hasActiveStatement(writer.db, message.session)) return [writer, []];
   const effects: Effect[] = [];
   const next = cloneWriter(writer);
-  progress(next, message.session, atUs, effects);
+  stepStatement(next, message.session, atUs, effects);
   return [next, effects];
 }
 
 /** One step of a statement: a mini-transaction, a wait, or the end. No thread is ever blocked. */
-function progress(
+function stepStatement(
   writer: Mutable<Writer>,
   session: SessionId,
   atUs: Micros,
@@ -120,34 +134,34 @@ function progress(
 ): void {
   const { db: before, volume } = writer;
   const step = advanceStatement(before, session, { vdl: volume.vdl, atUs });
-  count(writer, 'hits', step.db.cache.uses - before.cache.uses);
+  incrementCounter(writer, 'hits', step.db.cache.uses - before.cache.uses);
   if (step.kind === 'mtr') {
-    putInLog(writer, step, session, atUs, effects);
+    logMtr(writer, step, session, atUs, effects);
     return;
   }
-  effects.push(...evictions(before, step.db, writer.id, volume.vdl));
+  effects.push(...evictionNotes(before, step.db, writer.id, volume.vdl));
   writer.db = step.db;
   switch (step.kind) {
     case 'miss':
       fetchPage(writer, step.page, session, atUs, effects);
       return;
     case 'wait':
-      effects.push(...waitNote(before, session, step.on));
+      effects.push(...lockWaitNote(before, session, step.on));
       writer.db = armLockWaitTimeout(step.db, session, atUs, effects);
       if (step.reason === 'volume-growth')
         lazyWriterGrowth.module.requestVolumeGrowth(writer, effects);
-      if (step.on.reason === 'undo-full') probeSoon(writer, effects);
+      if (step.on.reason === 'undo-full') scheduleReplicaProbe(writer, effects);
       return;
     case 'deadlock':
       effects.push(deadlockNote(before, step), scheduleSession(step.victim));
       writer.db = armLockWaitTimeout(step.db, session, atUs, effects);
       break;
     case 'done':
-      done(
+      finishStatement(
         writer,
         session,
         step,
-        runsDdl(before, session) && ownsTransactions(writer),
+        runsDdl(before, session) && bindsTxnsToConnections(writer),
         atUs,
         effects,
       );
@@ -155,64 +169,65 @@ function progress(
     case 'failed':
       effects.push(
         note({ type: 'statement-failed', instance: writer.id, session, problem: step.problem }),
-        unanswered(
+        replyWithError(
           session,
           step.problem,
-          !get(step.db.sessions, session)?.txn && ownsTransactions(writer),
+          !get(step.db.sessions, session)?.txn && bindsTxnsToConnections(writer),
         ),
       );
   }
-  if (writer.forwarded.length > 0) lazyWriterForwarding.module.relay(writer, atUs, effects);
-  wake(writer, effects);
+  if (writer.forwarded.length > 0)
+    lazyWriterForwarding.module.relayRepliesToReplicas(writer, atUs, effects);
+  wakeSessions(writer, effects);
 }
 
 /** The mini-transaction gets its LSNs, or the statement waits at the allocation limit as if untouched. */
-function putInLog(
+function logMtr(
   writer: Mutable<Writer>,
-  step: Part<'mtr'>,
+  step: ProgressOf<'mtr'>,
   session: SessionId,
   atUs: Micros,
   effects: Effect[],
 ): void {
   const { drafts } = step;
-  if (!mayAllocate(writer, drafts.length)) {
-    stall(writer, session, drafts.length, effects);
+  if (!canAllocateLsns(writer, drafts.length)) {
+    stallAtAllocationLimit(writer, session, drafts.length, effects);
     return;
   }
   const txn = drafts[0]?.txn ?? 0;
   if (txn !== 0 && commitLsnOf(writer.db.history, txn) === undefined)
     effects.push(note({ type: 'transaction-begun', txn, session }));
-  effects.push(...evictions(writer.db, step.db, writer.id, writer.volume.vdl));
-  const records = issue(writer, drafts, session, atUs, effects);
+  effects.push(...evictionNotes(writer.db, step.db, writer.id, writer.volume.vdl));
+  const records = issueMtr(writer, drafts, session, atUs, effects);
   const rolledBack = records.find(({ kind, delta }) => kind === 'clr' && delta.kind === 'end');
   if (rolledBack !== undefined)
     effects.push(note({ type: 'rolled-back', txn: rolledBack.txn, session }));
   writer.db = applyMtr(step.db, records);
   effects.push(
-    ...evictions(step.db, writer.db, writer.id, writer.volume.vdl),
+    ...evictionNotes(step.db, writer.db, writer.id, writer.volume.vdl),
     scheduleSession(session),
   );
-  wake(writer, effects);
+  wakeSessions(writer, effects);
 }
 
-function stall(
+function stallAtAllocationLimit(
   writer: Mutable<Writer>,
   session: SessionId,
-  records: number,
+  recordCount: number,
   effects: Effect[],
 ): void {
   effects.push(
     note({
       type: 'allocation-stalled',
       session,
-      wanted: writer.nextLsn + records - 1,
-      limit: allocationCeiling(writer),
+      wanted: writer.nextLsn + recordCount - 1,
+      limit: maxAllocatableLsn(writer),
     }),
   );
   writer.stalled = [...writer.stalled.filter((id) => id !== session), session];
 }
 
-function waitNote(db: Database, session: SessionId, wait: SessionWait): readonly Effect[] {
+function lockWaitNote(db: Database, session: SessionId, wait: SessionWait): readonly Effect[] {
   if (wait.reason !== 'row-lock') return [];
   const txnOf = (id: SessionId): number => get(db.sessions, id)?.txn?.id ?? 0;
   return [
@@ -226,7 +241,7 @@ function waitNote(db: Database, session: SessionId, wait: SessionWait): readonly
   ];
 }
 
-const deadlockNote = (db: Database, { victim, sentence }: Part<'deadlock'>): Effect =>
+const deadlockNote = (db: Database, { victim, sentence }: ProgressOf<'deadlock'>): Effect =>
   note({
     type: 'deadlock',
     victim,
@@ -241,10 +256,10 @@ function runsDdl(db: Database, session: SessionId): boolean {
 }
 
 /** The reply goes at once, unless a commit has to wait for VDL (SIGMOD'17 §4.2.2). */
-function done(
+function finishStatement(
   writer: Mutable<Writer>,
   session: SessionId,
-  { result, commit }: Part<'done'>,
+  { result, commit }: ProgressOf<'done'>,
   endsTransaction: boolean,
   atUs: Micros,
   effects: Effect[],
@@ -257,14 +272,14 @@ function done(
       note({ type: 'replied', instance: writer.id, session, rows }),
       replyWithResult(session, result, endsTransaction),
     );
-    readViewEnded(writer, effects);
+    onReadViewClosed(writer, effects);
     return;
   }
   const { txn, lsn } = commit;
-  queue(writer, { lsn, txn, session, sinceUs: atUs, result, endsTransaction }, atUs, effects);
+  queueCommit(writer, { lsn, txn, session, sinceUs: atUs, result, endsTransaction }, atUs, effects);
 }
 
-function queue(
+function queueCommit(
   writer: Mutable<Writer>,
   waiting: WaitingCommit,
   atUs: Micros,
@@ -277,16 +292,19 @@ function queue(
     return;
   }
   effects.push(...commitReplyEffects(waiting, atUs));
-  count(writer, 'commits', 1);
+  incrementCounter(writer, 'commits', 1);
 }
 
 /**
  * A transaction of bare records, without statements: for the log alone. Like any change it needs its
  * pages in the cache; without, it only brings one in.
  */
-export function issueRaw(writer: Writer, { message, atUs }: Delivery<Raw>): RuleResult<Writer> {
+export function issueRawTransaction(
+  writer: Writer,
+  { message, atUs }: Delivery<RawWriteMessage>,
+): RuleResult<Writer> {
   const { pages } = message;
-  if (!mayAllocate(writer, pages.length)) return [writer, []];
+  if (!canAllocateLsns(writer, pages.length)) return [writer, []];
   const txn = writer.nextLsn + pages.length - 1;
   const delta = { kind: 'touch' } as const;
   const effects: Effect[] = [];
@@ -297,10 +315,10 @@ export function issueRaw(writer: Writer, { message, atUs }: Delivery<Raw>): Rule
     fetchPage(next, missing, null, atUs, effects);
     return [next, effects];
   }
-  const after = applyMtr(next.db, issue(next, drafts, null, atUs, effects));
+  const after = applyMtr(next.db, issueMtr(next, drafts, null, atUs, effects));
   // It is called by its LSN, so no transaction that begins later may be.
   next.db = databaseWith(after, { nextTxn: Math.max(after.nextTxn, txn + 1) });
-  queue(next, { lsn: txn, txn, session: null, sinceUs: atUs, result: null }, atUs, effects);
+  queueCommit(next, { lsn: txn, txn, session: null, sinceUs: atUs, result: null }, atUs, effects);
   return [next, effects];
 }
 
@@ -319,10 +337,13 @@ function purgeNote(records: readonly LogRecord[]): readonly Effect[] {
 /**
  * One step of purge in the background: undo that no read view of any instance needs (SIGMOD'18 §3.1).
  */
-export function purge(writer: Writer, { atUs }: Delivery<Signal<'PURGE'>>): RuleResult<Writer> {
+export function runPurgeStep(
+  writer: Writer,
+  { atUs }: Delivery<Signal<'PURGE'>>,
+): RuleResult<Writer> {
   const { vdl } = writer.volume;
-  const isBlind = mutated(writer.settings.mutations, 'purge-ignores-views');
-  const step = purgeStep(writer.db, isBlind ? vdl : lowestReadPoint(writer), vdl);
+  const ignoresReadViews = hasMutation(writer.settings.mutations, 'purge-ignores-views');
+  const step = purgeStep(writer.db, ignoresReadViews ? vdl : minReadPoint(writer), vdl);
   const effects: Effect[] = [];
   const next = cloneWriter(writer);
   if (step.kind === 'idle') {
@@ -336,10 +357,10 @@ export function purge(writer: Writer, { atUs }: Delivery<Signal<'PURGE'>>): Rule
     fetchPage(next, step.page, null, atUs, effects);
     return [next, effects];
   }
-  if (!mayAllocate(writer, step.drafts.length)) return [writer, effects];
-  const records = issue(next, step.drafts, null, atUs, effects);
+  if (!canAllocateLsns(writer, step.drafts.length)) return [writer, effects];
+  const records = issueMtr(next, step.drafts, null, atUs, effects);
   effects.push(...purgeNote(records));
   next.db = applyMtr(step.db, records);
-  wake(next, effects);
+  wakeSessions(next, effects);
   return [next, effects];
 }

@@ -6,14 +6,14 @@ import { Vector } from '../../engine/containers/vector.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { PendingRead } from '../access/page-fetch.ts';
-import type { Seats } from '../access/seats.ts';
-import type { StatusQuery } from '../access/status-query.ts';
-import type { Stream } from '../messages/messages.ts';
-import { playsBy } from '../settings/engine-version.ts';
+import type { PendingPageRead } from '../access/page-fetch.ts';
+import type { GroupRouting } from '../access/seats.ts';
+import type { ReplicaStatusQuery } from '../access/status-query.ts';
+import type { RedoStreamMessage } from '../messages/messages.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
 import type { InstanceSettings } from '../settings/instance-settings.ts';
 import type { TruncationRange } from '../volume/epochs.ts';
-import { writeSetByIndex } from '../volume/membership.ts';
+import { writeQuorumByIndex } from '../volume/membership.ts';
 import {
   type GroupPoints,
   newGroupPoints,
@@ -24,11 +24,11 @@ import type { Quorum } from '../volume/quorum.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 import type { SegmentId } from '../volume/topology.ts';
 import type { ForwardedSession } from './forwarded-state.ts';
-import type { WriterPatch } from './patch-state.ts';
-import type { Recovery } from './recovery-state.ts';
+import type { WriterPatchState } from './patch-state.ts';
+import type { RecoveryState } from './recovery-state.ts';
 
 /** A group with records that have been short of a write quorum for longer than a turn of resending. */
-export interface StuckGroup {
+export interface GroupWithoutQuorum {
   readonly group: GroupId;
   readonly sinceUs: Micros;
   /** Members that acknowledged anything since the last turn. */
@@ -39,7 +39,7 @@ export interface StuckGroup {
 }
 
 /** One protection group as the writer's storage driver sees it. */
-export interface WriterGroup extends Seats {
+export interface WriterGroup extends GroupRouting {
   readonly id: GroupId;
   /** Sets of positions in `members` that make a write durable. */
   readonly quorum: Quorum<number>;
@@ -54,7 +54,7 @@ export interface WriterGroup extends Seats {
   /** Who has acknowledged anything since the last look at silent members, one bit each. */
   readonly ackMask: number;
   /** The newest SCL of any member at that look: what all should have acknowledged by the next. */
-  readonly due: Lsn;
+  readonly expectedScl: Lsn;
 }
 
 /** A transaction in the log whose client is told when VDL gets there (SIGMOD'17 §4.2.2). */
@@ -65,7 +65,7 @@ export interface WaitingCommit {
   readonly session: SessionId | null;
   readonly sinceUs: Micros;
   readonly result: QueryResult | null;
-  /** See `Reply.endsTransaction`. */
+  /** See `QueryReply.endsTransaction`. */
   readonly endsTransaction?: boolean;
 }
 
@@ -101,8 +101,8 @@ export interface Writer {
   /** How often it was started. */
   readonly boot: number;
   /** Null when the volume is open. */
-  readonly recovery: Recovery | null;
-  readonly patch: WriterPatch | null;
+  readonly recovery: RecoveryState | null;
+  readonly patch: WriterPatchState | null;
   /** The volume epoch that it opened. */
   readonly epoch: number;
   /** What recoveries annulled, its own included: sent along, for segments that do not know yet. */
@@ -119,39 +119,39 @@ export interface Writer {
   readonly vcpusFreeUs: readonly Micros[];
   readonly commits: AppendLog<WaitingCommit>;
   readonly db: Database;
-  readonly reads: readonly PendingRead[];
+  readonly reads: readonly PendingPageRead[];
   readonly nextRequest: number;
   /** Sessions that want LSNs above the allocation limit. */
   readonly stalled: readonly SessionId[];
   readonly replicas: readonly ReplicaLink[];
   /** Sessions that have written through a replica. */
   readonly forwarded: readonly ForwardedSession[];
-  readonly statusQueries: readonly StatusQuery[];
+  readonly statusQueries: readonly ReplicaStatusQuery[];
   readonly outbox: readonly LogRecord[];
   /** Durable records that recovery came across: caches of replicas may lack them. */
-  readonly survived: readonly LogRecord[];
+  readonly recoveredRecords: readonly LogRecord[];
   /** Parts of the stream that some replica may still ask for again. */
-  readonly parts: AppendLog<Stream>;
-  readonly streaming: boolean;
+  readonly streamParts: AppendLog<RedoStreamMessage>;
+  readonly streamArmed: boolean;
   /** Whether a look at silent replicas is due. */
-  readonly probing: boolean;
+  readonly probeArmed: boolean;
   readonly sequence: number;
   readonly purging: boolean;
   /** Whether a look at missing acknowledgements is due, and what was issued when it was arranged. */
-  readonly resending: boolean;
-  readonly overdue: Lsn;
+  readonly resendArmed: boolean;
+  readonly resendUpToLsn: Lsn;
   /** Groups that have had log, and not heard yet that it is durable. */
-  readonly untold: readonly GroupId[];
+  readonly groupsToNotify: readonly GroupId[];
   /** Groups that have heard it, but keep log for a read that was under way. */
-  readonly unread: readonly GroupId[];
+  readonly pinnedGroups: readonly GroupId[];
   /** A group was asked for, because no page is free. */
-  readonly growing: boolean;
+  readonly growthRequested: boolean;
   /** Replicas have not been told of the newest groups yet. */
-  readonly unstreamed: boolean;
+  readonly geometryChanged: boolean;
   /** Groups whose oldest records have been short of a quorum for long. */
-  readonly stuck: readonly StuckGroup[];
+  readonly stuckGroups: readonly GroupWithoutQuorum[];
   /** Whether a look at members that leave writes unanswered is due. */
-  readonly watching: boolean;
+  readonly suspectCheckArmed: boolean;
   readonly counters: WriterCounters;
 }
 
@@ -161,7 +161,7 @@ export interface WriterInput {
   readonly lsn: Lsn;
   readonly settings: InstanceSettings;
   /** Who keeps each group, in order. */
-  readonly groups: readonly Seats[];
+  readonly groups: readonly GroupRouting[];
   readonly replicas: readonly ActorId[];
   readonly db: Database;
 }
@@ -170,7 +170,7 @@ export interface WriterInput {
 export function newWriter(input: WriterInput): Writer {
   const { id, lsn, settings, db } = input;
   // The replicas that a run starts with are in contact at time 0.
-  const feedback = playsBy(settings.engine, 'replica status is probed')
+  const feedback = engineHasRule(settings.engine, 'replica status is probed')
     ? { lagUs: 0, sequence: 0, atUs: 0 }
     : undefined;
   return {
@@ -185,7 +185,7 @@ export function newWriter(input: WriterInput): Writer {
     nextLsn: lsn + 1,
     prevVolumeLsn: lsn,
     nextMtr: 1,
-    groups: Vector.of(input.groups.map((seats) => newGroup(seats, lsn))),
+    groups: Vector.of(input.groups.map((routing) => newWriterGroup(routing, lsn))),
     volume: newVolumePoints(lsn),
     vdlAtUs: 0,
     senderFreeUs: 0,
@@ -206,27 +206,27 @@ export function newWriter(input: WriterInput): Writer {
     forwarded: [],
     statusQueries: [],
     outbox: [],
-    survived: [],
-    parts: AppendLog.empty(),
-    streaming: false,
-    probing: false,
+    recoveredRecords: [],
+    streamParts: AppendLog.empty(),
+    streamArmed: false,
+    probeArmed: false,
     sequence: 0,
     purging: false,
-    resending: false,
-    overdue: lsn,
-    untold: [],
-    unread: [],
-    growing: false,
-    unstreamed: false,
-    stuck: [],
-    watching: false,
+    resendArmed: false,
+    resendUpToLsn: lsn,
+    groupsToNotify: [],
+    pinnedGroups: [],
+    growthRequested: false,
+    geometryChanged: false,
+    stuckGroups: [],
+    suspectCheckArmed: false,
     counters: { commits: 0, batches: 0, hits: 0, misses: 0 },
   };
 }
 
 /** A group that holds nothing but what is durable at every member. */
-export function newGroup(
-  { membership, members, hosts, latencyUs, epochs }: Seats,
+export function newWriterGroup(
+  { membership, members, hosts, latencyUs, epochs }: GroupRouting,
   lsn: Lsn,
 ): WriterGroup {
   return {
@@ -234,7 +234,7 @@ export function newGroup(
     membership,
     members,
     hosts,
-    quorum: writeSetByIndex(membership),
+    quorum: writeQuorumByIndex(membership),
     epochs,
     points: newGroupPoints(lsn, members.length),
     durableTail: lsn,
@@ -242,7 +242,7 @@ export function newGroup(
     batch: 0,
     sentAtUs: 0,
     ackMask: 0,
-    due: 0,
+    expectedScl: 0,
     latencyUs,
   };
 }
@@ -275,20 +275,20 @@ export function cloneWriter(writer: Writer): Mutable<Writer> {
     forwarded: writer.forwarded,
     statusQueries: writer.statusQueries,
     outbox: writer.outbox,
-    survived: writer.survived,
-    parts: writer.parts,
-    streaming: writer.streaming,
-    probing: writer.probing,
+    recoveredRecords: writer.recoveredRecords,
+    streamParts: writer.streamParts,
+    streamArmed: writer.streamArmed,
+    probeArmed: writer.probeArmed,
     sequence: writer.sequence,
     purging: writer.purging,
-    resending: writer.resending,
-    overdue: writer.overdue,
-    untold: writer.untold,
-    unread: writer.unread,
-    growing: writer.growing,
-    unstreamed: writer.unstreamed,
-    stuck: writer.stuck,
-    watching: writer.watching,
+    resendArmed: writer.resendArmed,
+    resendUpToLsn: writer.resendUpToLsn,
+    groupsToNotify: writer.groupsToNotify,
+    pinnedGroups: writer.pinnedGroups,
+    growthRequested: writer.growthRequested,
+    geometryChanged: writer.geometryChanged,
+    stuckGroups: writer.stuckGroups,
+    suspectCheckArmed: writer.suspectCheckArmed,
     counters: writer.counters,
   };
 }
@@ -307,18 +307,22 @@ export const cloneWriterGroup = (group: WriterGroup): Mutable<WriterGroup> => ({
   batch: group.batch,
   sentAtUs: group.sentAtUs,
   ackMask: group.ackMask,
-  due: group.due,
+  expectedScl: group.expectedScl,
   latencyUs: group.latencyUs,
 });
 
 /** Counts something that happened at the writer. */
-export function count(writer: Mutable<Writer>, what: keyof WriterCounters, times: number): void {
+export function incrementCounter(
+  writer: Mutable<Writer>,
+  counter: keyof WriterCounters,
+  amount: number,
+): void {
   const { commits, batches, hits, misses } = writer.counters;
   const counters: Mutable<WriterCounters> = { commits, batches, hits, misses };
-  counters[what] += times;
+  counters[counter] += amount;
   writer.counters = counters;
 }
 
 /** The highest LSN that may be allocated now (SIGMOD'17 §4.2.1). */
-export const allocationCeiling = (writer: Writer): Lsn =>
+export const maxAllocatableLsn = (writer: Writer): Lsn =>
   writer.volume.vdl + writer.settings.allocationLimit;

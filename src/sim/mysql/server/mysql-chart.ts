@@ -4,82 +4,98 @@ import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
 import { type Delivery, disarm, type RuleResult } from '../../engine/effect.ts';
 import type { Signal, SignalDelivery } from '../../engine/signal.ts';
 import type {
-  AllRead,
-  Hello,
-  LogRead,
-  PageRead,
-  Query,
-  Raw,
-  Role,
-  Stage,
-  Staged,
-  Sync,
-  Written,
+  FullReadReply,
+  LogReadReply,
+  PageReadReply,
+  QueryMessage,
+  RawWriteMessage,
+  ResyncMessage,
+  RoleReply,
+  RoleRequest,
+  StandbyWriteAck,
+  StandbyWriteRequest,
+  WriteBlockAck,
 } from '../messages.ts';
-import type { Mysql } from './mysql.ts';
-import { pageRead } from './mysql-reads.ts';
+import type { MysqlInstance } from './mysql.ts';
+import { onPageRead } from './mysql-reads.ts';
 import {
-  beginRecovery,
-  crash,
-  logRead,
-  open,
-  pageForReplay,
-  refuse,
-  replay,
+  crashInstance,
+  finishRecovery,
+  onLogRead,
+  onRecoveryWriteAck,
+  onReplayPageRead,
+  promoteStandby,
+  rejectQuery,
+  replayRedoBatch,
   retryRecoveryIo,
-  takeOver,
-  writtenInRecovery,
+  startRecovery,
 } from './mysql-recovery.ts';
-import { purge, runStatement, startStatement, writeRaw } from './mysql-sessions.ts';
 import {
-  beat,
-  confirmed,
-  copyOver,
-  greet,
-  greeting,
-  inSync,
-  prepare,
-  readmit,
-  receiveCopy,
-  repeatWrites,
+  commitRawRecord,
+  resumeStatement,
+  runPurgeStep,
+  startStatement,
+} from './mysql-sessions.ts';
+import {
+  ackStandbyWrite,
+  markStandbyInSync,
+  onHeartbeatDue,
+  onResyncWriteAck,
+  onStandbyWriteRequest,
+  prepareForResync,
+  readmitStandby,
+  receiveResyncCopy,
+  replyToRoleRequest,
+  resendPendingIo,
   resetFailoverTimer,
   retryRoleRequest,
-  stage,
-  startSync,
-  stored,
-  writeCopy,
+  roleRequestEffects,
+  sendResyncCopy,
+  startResync,
+  writeResyncCopy,
 } from './mysql-standby.ts';
-import { flushDue, giveUp, staged, written } from './mysql-writes.ts';
+import {
+  onFlushDue,
+  onLocalWriteAck,
+  onStandbyTimeout,
+  onStandbyWriteAck,
+} from './mysql-writes.ts';
 
 /** Power is back: who is active now? */
-const startRoleRequests = (mysql: Mysql): RuleResult<Mysql> => [mysql, greeting(mysql)];
+const startRoleRequests = (mysql: MysqlInstance): RuleResult<MysqlInstance> => [
+  mysql,
+  roleRequestEffects(mysql),
+];
 
 /** Nobody took over. */
-const resume = (mysql: Mysql, delivery: Delivery<Role>): RuleResult<Mysql> => {
-  const [next, effects] = beginRecovery(mysql, delivery);
+const resumeAsActive = (
+  mysql: MysqlInstance,
+  delivery: Delivery<RoleReply>,
+): RuleResult<MysqlInstance> => {
+  const [next, effects] = startRecovery(mysql, delivery);
   return [next, [disarm('hello'), ...effects]];
 };
 
 /** The other one is active: wait for what it has to say. */
-const follow = (mysql: Mysql): RuleResult<Mysql> => [
+const becomeStandby = (mysql: MysqlInstance): RuleResult<MysqlInstance> => [
   { ...mysql, role: 'standby' },
   [disarm('hello')],
 ];
 
 type MysqlEvent =
-  | Delivery<Query>
+  | Delivery<QueryMessage>
   | Delivery<RunSessionTimer>
-  | Delivery<Raw>
-  | Delivery<Written>
-  | Delivery<Stage>
-  | Delivery<Staged>
-  | Delivery<PageRead>
-  | Delivery<LogRead>
-  | Delivery<AllRead>
-  | Delivery<Hello>
-  | Delivery<Role>
-  | Delivery<Sync>
-  | Delivery<Omit<Sync, 'type'> & Signal<'COPIED'>>
+  | Delivery<RawWriteMessage>
+  | Delivery<WriteBlockAck>
+  | Delivery<StandbyWriteRequest>
+  | Delivery<StandbyWriteAck>
+  | Delivery<PageReadReply>
+  | Delivery<LogReadReply>
+  | Delivery<FullReadReply>
+  | Delivery<RoleRequest>
+  | Delivery<RoleReply>
+  | Delivery<ResyncMessage>
+  | Delivery<Omit<ResyncMessage, 'type'> & Signal<'COPIED'>>
   | SignalDelivery<
       | 'FLUSH'
       | 'PURGE'
@@ -100,7 +116,7 @@ type MysqlEvent =
     >;
 
 const chart = setup({
-  types: {} as { context: Mysql; events: MysqlEvent; input: Mysql },
+  types: {} as { context: MysqlInstance; events: MysqlEvent; input: MysqlInstance },
   actions: protocolActions,
   guards: {
     alone: ({ context }) => context.role === 'active' && context.standby !== 'in sync',
@@ -111,18 +127,18 @@ const chart = setup({
 });
 
 /** Nothing runs. */
-const down = chart.createStateConfig({
+const downState = chart.createStateConfig({
   on: {
-    QUERY: { actions: ruleAction(refuse) },
+    QUERY: { actions: ruleAction(rejectQuery) },
     RESTORE: [
-      { guard: 'alone', target: 'recovering', actions: ruleAction(beginRecovery) },
+      { guard: 'alone', target: 'recovering', actions: ruleAction(startRecovery) },
       { target: 'starting', actions: ruleAction(startRoleRequests) },
     ],
   },
 });
 
 /** One of the two instances: open or recovering, standing by or being brought up to date, or down. */
-const instance = (initial: 'open' | 'standing by') =>
+const createInstanceMachine = (initial: 'open' | 'standing by') =>
   chart.createMachine({
     id: `mysql ${initial}`,
     context: ({ input }) => input,
@@ -131,85 +147,85 @@ const instance = (initial: 'open' | 'standing by') =>
       open: {
         on: {
           QUERY: { actions: ruleAction(startStatement) },
-          RUN: { actions: ruleAction(runStatement) },
-          RAW: { actions: ruleAction(writeRaw) },
-          WRITTEN: { actions: ruleAction(written) },
+          RUN: { actions: ruleAction(resumeStatement) },
+          RAW: { actions: ruleAction(commitRawRecord) },
+          WRITTEN: { actions: ruleAction(onLocalWriteAck) },
           STAGED: [
-            { guard: 'awaited', actions: ruleAction(confirmed) },
-            { actions: ruleAction(staged) },
+            { guard: 'awaited', actions: ruleAction(onResyncWriteAck) },
+            { actions: ruleAction(onStandbyWriteAck) },
           ],
-          PAGE_READ: { actions: ruleAction(pageRead) },
-          FLUSH: { actions: ruleAction(flushDue) },
-          PURGE: { actions: ruleAction(purge) },
-          GIVE_UP: { actions: ruleAction(giveUp) },
-          BEAT: { actions: ruleAction(beat) },
-          HELLO: { actions: ruleAction(readmit) },
-          READY: { actions: ruleAction(startSync) },
-          ALL_READ: { actions: ruleAction(copyOver) },
-          SYNCED: { actions: ruleAction(inSync) },
-          VOLUME_UP: { actions: ruleAction(repeatWrites) },
-          CRASH: { target: 'down', actions: ruleAction(crash) },
+          PAGE_READ: { actions: ruleAction(onPageRead) },
+          FLUSH: { actions: ruleAction(onFlushDue) },
+          PURGE: { actions: ruleAction(runPurgeStep) },
+          GIVE_UP: { actions: ruleAction(onStandbyTimeout) },
+          BEAT: { actions: ruleAction(onHeartbeatDue) },
+          HELLO: { actions: ruleAction(readmitStandby) },
+          READY: { actions: ruleAction(startResync) },
+          ALL_READ: { actions: ruleAction(sendResyncCopy) },
+          SYNCED: { actions: ruleAction(markStandbyInSync) },
+          VOLUME_UP: { actions: ruleAction(resendPendingIo) },
+          CRASH: { target: 'down', actions: ruleAction(crashInstance) },
         },
       },
       recovering: {
         on: {
-          QUERY: { actions: ruleAction(refuse) },
-          LOG_READ: { actions: ruleAction(logRead) },
-          PAGE_READ: { actions: ruleAction(pageForReplay) },
-          REPLAY: { actions: ruleAction(replay) },
-          WRITTEN: { actions: ruleAction(writtenInRecovery) },
-          OPEN: { target: 'open', actions: ruleAction(open) },
-          BEAT: { actions: ruleAction(beat) },
-          HELLO: { actions: ruleAction(greet) },
+          QUERY: { actions: ruleAction(rejectQuery) },
+          LOG_READ: { actions: ruleAction(onLogRead) },
+          PAGE_READ: { actions: ruleAction(onReplayPageRead) },
+          REPLAY: { actions: ruleAction(replayRedoBatch) },
+          WRITTEN: { actions: ruleAction(onRecoveryWriteAck) },
+          OPEN: { target: 'open', actions: ruleAction(finishRecovery) },
+          BEAT: { actions: ruleAction(onHeartbeatDue) },
+          HELLO: { actions: ruleAction(replyToRoleRequest) },
           VOLUME_UP: { actions: ruleAction(retryRecoveryIo) },
-          CRASH: { target: 'down', actions: ruleAction(crash) },
+          CRASH: { target: 'down', actions: ruleAction(crashInstance) },
         },
       },
       'standing by': {
         on: {
-          QUERY: { actions: ruleAction(refuse) },
-          STAGE: { actions: ruleAction(stage) },
-          WRITTEN: { actions: ruleAction(stored) },
+          QUERY: { actions: ruleAction(rejectQuery) },
+          STAGE: { actions: ruleAction(onStandbyWriteRequest) },
+          WRITTEN: { actions: ruleAction(ackStandbyWrite) },
           HEARTBEAT: { actions: ruleAction(resetFailoverTimer) },
-          HELLO: { actions: ruleAction(greet) },
-          VOLUME_UP: { actions: ruleAction(repeatWrites) },
-          SILENCE: { target: 'recovering', actions: ruleAction(takeOver) },
-          PREPARE: { target: 'resyncing', actions: ruleAction(prepare) },
-          CRASH: { target: 'down', actions: ruleAction(crash) },
+          HELLO: { actions: ruleAction(replyToRoleRequest) },
+          VOLUME_UP: { actions: ruleAction(resendPendingIo) },
+          SILENCE: { target: 'recovering', actions: ruleAction(promoteStandby) },
+          PREPARE: { target: 'resyncing', actions: ruleAction(prepareForResync) },
+          CRASH: { target: 'down', actions: ruleAction(crashInstance) },
         },
       },
       resyncing: {
         on: {
-          QUERY: { actions: ruleAction(refuse) },
-          PREPARE: { actions: ruleAction(prepare) },
-          STAGE: { actions: ruleAction(stage) },
-          WRITTEN: { actions: ruleAction(stored) },
-          SYNC: { actions: ruleAction(receiveCopy) },
-          COPIED: { actions: ruleAction(writeCopy) },
-          HELLO: { actions: ruleAction(greet) },
-          VOLUME_UP: { actions: ruleAction(repeatWrites) },
+          QUERY: { actions: ruleAction(rejectQuery) },
+          PREPARE: { actions: ruleAction(prepareForResync) },
+          STAGE: { actions: ruleAction(onStandbyWriteRequest) },
+          WRITTEN: { actions: ruleAction(ackStandbyWrite) },
+          SYNC: { actions: ruleAction(receiveResyncCopy) },
+          COPIED: { actions: ruleAction(writeResyncCopy) },
+          HELLO: { actions: ruleAction(replyToRoleRequest) },
+          VOLUME_UP: { actions: ruleAction(resendPendingIo) },
           IN_SYNC: { target: 'standing by', actions: ruleAction(resetFailoverTimer) },
-          CRASH: { target: 'down', actions: ruleAction(crash) },
+          CRASH: { target: 'down', actions: ruleAction(crashInstance) },
         },
       },
       starting: {
         on: {
-          QUERY: { actions: ruleAction(refuse) },
+          QUERY: { actions: ruleAction(rejectQuery) },
           SAY_HELLO: { actions: ruleAction(retryRoleRequest) },
-          HELLO: { actions: ruleAction(greet) },
+          HELLO: { actions: ruleAction(replyToRoleRequest) },
           ROLE: [
-            { guard: 'isActive', target: 'recovering', actions: ruleAction(resume) },
-            { target: 'resyncing', actions: ruleAction(follow) },
+            { guard: 'isActive', target: 'recovering', actions: ruleAction(resumeAsActive) },
+            { target: 'resyncing', actions: ruleAction(becomeStandby) },
           ],
-          PREPARE: { target: 'resyncing', actions: ruleAction(prepare) },
-          CRASH: { target: 'down', actions: ruleAction(crash) },
+          PREPARE: { target: 'resyncing', actions: ruleAction(prepareForResync) },
+          CRASH: { target: 'down', actions: ruleAction(crashInstance) },
         },
       },
-      down,
+      down: downState,
     },
   });
 
 /** The instance that is active at the start. */
-export const activeMachine = instance('open');
+export const activeInstanceMachine = createInstanceMachine('open');
 /** The one that stands by then. */
-export const standbyMachine = instance('standing by');
+export const standbyInstanceMachine = createInstanceMachine('standing by');

@@ -3,10 +3,15 @@ import { arm, disarm, type Effect, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
-import { bytesOf, iosOf, type VolumeBlock } from '../blocks.ts';
-import type { Stage, Staged, WriteBlock, Written } from '../messages.ts';
-import { type Hop, note } from '../notes.ts';
-import type { Io, Mysql } from './mysql.ts';
+import { blockBytes, ioCountForBytes, type VolumeBlock } from '../blocks.ts';
+import type {
+  StandbyWriteAck,
+  StandbyWriteRequest,
+  WriteBlockAck,
+  WriteBlockRequest,
+} from '../messages.ts';
+import { noteEffect, type WriteHop } from '../notes.ts';
+import type { MysqlInstance, PendingBlockWrite } from './mysql.ts';
 
 /** Blocks that a client waits for: their way is kept for the picture of one commit. */
 
@@ -15,38 +20,54 @@ import type { Io, Mysql } from './mysql.ts';
  * 5 follow when both have it: 1, 3 and 5 are sequential and synchronous (SIGMOD'17 §3.1).
  */
 export function writeBlock(
-  mysql: Mutable<Mysql>,
+  mysql: Mutable<MysqlInstance>,
   block: VolumeBlock,
   atUs: Micros,
   effects: Effect[],
-  origin: number | null = null,
+  activeIoId: number | null = null,
 ): void {
   const id = mysql.nextIo++;
-  mysql.ios = put(mysql.ios, id, { id, block, startedUs: atUs, origin, local: null });
-  effects.push(toVolume(mysql, id, block));
-  if (origin !== null) return;
-  const bytes = bytesOf(block);
-  const ios = iosOf(bytes);
+  mysql.pendingWrites = put(mysql.pendingWrites, id, {
+    id,
+    block,
+    startedUs: atUs,
+    activeIoId,
+    local: null,
+  });
+  effects.push(sendBlockToVolume(mysql, id, block));
+  if (activeIoId !== null) return;
+  const bytes = blockBytes(block);
+  const ios = ioCountForBytes(bytes);
   const { id: instance } = mysql.setup;
-  effects.push(note({ type: 'write-begun', instance, io: id, block: block.kind, bytes, ios }));
-  counted(mysql, block.kind, ios, bytes);
+  effects.push(
+    noteEffect({ type: 'write-begun', instance, io: id, block: block.kind, bytes, ios }),
+  );
+  countBlockWrite(mysql, block.kind, ios, bytes);
 }
 
 /** Sends a block to the instance's own volume, for the first time or again. */
-export function toVolume({ setup }: Mysql, io: number, block: VolumeBlock): Effect {
-  const write: WriteBlock = { type: 'WRITE_BLOCK', io, block };
+export function sendBlockToVolume(
+  { setup }: MysqlInstance,
+  io: number,
+  block: VolumeBlock,
+): Effect {
+  const write: WriteBlockRequest = { type: 'WRITE_BLOCK', io, block };
   return send(setup.volume, write);
 }
 
-function counted(
-  mysql: Mutable<Mysql>,
+function countBlockWrite(
+  mysql: Mutable<MysqlInstance>,
   kind: VolumeBlock['kind'],
   ios: number,
   bytes: number,
 ): void {
   const { commits, hits, misses, written } = mysql.counters;
-  const sofar = written[kind] ?? { writes: 0, ios: 0, bytes: 0 };
-  const next = { writes: sofar.writes + 1, ios: sofar.ios + ios, bytes: sofar.bytes + bytes };
+  const previous = written[kind] ?? { writes: 0, ios: 0, bytes: 0 };
+  const next = {
+    writes: previous.writes + 1,
+    ios: previous.ios + ios,
+    bytes: previous.bytes + bytes,
+  };
   mysql.counters = { commits, hits, misses, written: { ...written, [kind]: next } };
 }
 
@@ -54,100 +75,107 @@ function counted(
  * Steps 1 and 2 are done. Step 3 sends the block on to the standby; without one, the write is done.
  * Returns the write when it is.
  */
-export function writtenHere(
-  mysql: Mutable<Mysql>,
-  { io: id, persistedUs, mirroredUs }: Written,
+export function completeLocalWrite(
+  mysql: Mutable<MysqlInstance>,
+  { io: id, persistedUs, mirroredUs }: WriteBlockAck,
   atUs: Micros,
   effects: Effect[],
-): Io | null {
-  const io = get(mysql.ios, id);
+): PendingBlockWrite | null {
+  const io = get(mysql.pendingWrites, id);
   if (io === undefined || io.local !== null) return null;
   const local = { persistedUs, mirroredUs };
   if (mysql.role === 'active' && mysql.standby !== 'lost') {
-    const stage: Stage = { type: 'STAGE', io: id, block: io.block };
-    effects.push(send(mysql.setup.peer, stage));
+    const request: StandbyWriteRequest = { type: 'STAGE', io: id, block: io.block };
+    effects.push(send(mysql.setup.peer, request));
     if (mysql.standby === 'in sync') {
-      const { block, startedUs, origin } = io;
-      if (!isStaging(mysql)) effects.push(giveUpLater(mysql));
-      mysql.ios = put(mysql.ios, id, { id, block, startedUs, origin, local });
+      const { block, startedUs, activeIoId } = io;
+      if (!hasPendingStandbyWrites(mysql)) effects.push(armStandbyTimeout(mysql));
+      mysql.pendingWrites = put(mysql.pendingWrites, id, {
+        id,
+        block,
+        startedUs,
+        activeIoId,
+        local,
+      });
       return null;
     }
     mysql.unconfirmed = [...mysql.unconfirmed, id];
   }
-  mysql.ios = remove(mysql.ios, id);
-  if (io.origin === null) finished(io, hopsHere(io, local), atUs, effects);
+  mysql.pendingWrites = remove(mysql.pendingWrites, id);
+  if (io.activeIoId === null) noteWriteDone(io, localHops(io, local), atUs, effects);
   return io;
 }
 
-const GIVE_UP = 'give up';
+const STANDBY_TIMER = 'give up';
 
 /** Each confirmation puts off the moment at which the standby is given up. */
-const giveUpLater = ({ setup }: Mysql): Effect => arm(GIVE_UP, setup.giveUpUs, signal('GIVE_UP'));
+const armStandbyTimeout = ({ setup }: MysqlInstance): Effect =>
+  arm(STANDBY_TIMER, setup.standbyTimeoutUs, signal('GIVE_UP'));
 
 /** Whether any block is on its way to the standby and back. */
-function isStaging({ ios }: Mysql): boolean {
-  let staging = false;
-  forEachEntry(ios, (_, { local }) => {
-    staging ||= local !== null;
+function hasPendingStandbyWrites({ pendingWrites }: MysqlInstance): boolean {
+  let isPending = false;
+  forEachEntry(pendingWrites, (_, { local }) => {
+    isPending ||= local !== null;
   });
-  return staging;
+  return isPending;
 }
 
 /** The standby has it on both its volumes and has said so: all five steps are done. */
 export function completeStandbyWrite(
-  mysql: Mutable<Mysql>,
-  staged: Staged,
+  mysql: Mutable<MysqlInstance>,
+  ack: StandbyWriteAck,
   atUs: Micros,
   effects: Effect[],
-): Io | null {
-  const io = get(mysql.ios, staged.io);
+): PendingBlockWrite | null {
+  const io = get(mysql.pendingWrites, ack.io);
   if (io === undefined || io.local === null) return null;
-  mysql.ios = remove(mysql.ios, io.id);
-  effects.push(isStaging(mysql) ? giveUpLater(mysql) : disarm(GIVE_UP));
-  const { arrivedUs, persistedUs, mirroredUs } = staged;
-  const hops: readonly Hop[] = [
-    ...hopsHere(io, io.local),
+  mysql.pendingWrites = remove(mysql.pendingWrites, io.id);
+  effects.push(hasPendingStandbyWrites(mysql) ? armStandbyTimeout(mysql) : disarm(STANDBY_TIMER));
+  const { arrivedUs, persistedUs, mirroredUs } = ack;
+  const hops: readonly WriteHop[] = [
+    ...localHops(io, io.local),
     { step: 'to standby', fromUs: io.local.mirroredUs, toUs: arrivedUs },
     { step: 'standby volume', fromUs: arrivedUs, toUs: persistedUs },
     { step: 'standby mirror', fromUs: persistedUs, toUs: mirroredUs },
     { step: 'ack', fromUs: mirroredUs, toUs: atUs },
   ];
-  finished(io, hops, atUs, effects);
+  noteWriteDone(io, hops, atUs, effects);
   return io;
 }
 
-const hopsHere = (
-  { startedUs }: Io,
-  { persistedUs, mirroredUs }: NonNullable<Io['local']>,
-): readonly Hop[] => [
+const localHops = (
+  { startedUs }: PendingBlockWrite,
+  { persistedUs, mirroredUs }: NonNullable<PendingBlockWrite['local']>,
+): readonly WriteHop[] => [
   { step: 'volume', fromUs: startedUs, toUs: persistedUs },
   { step: 'mirror', fromUs: persistedUs, toUs: mirroredUs },
 ];
 
-function finished(
-  { id, block, startedUs }: Io,
-  hops: readonly Hop[],
+function noteWriteDone(
+  { id, block, startedUs }: PendingBlockWrite,
+  hops: readonly WriteHop[],
   atUs: Micros,
   effects: Effect[],
 ): void {
   const tookUs = atUs - startedUs;
-  effects.push(note({ type: 'write-done', io: id, block: block.kind, tookUs, hops }));
+  effects.push(noteEffect({ type: 'write-done', io: id, block: block.kind, tookUs, hops }));
 }
 
 /** The standby is written off: what waited for it alone is done, oldest first. */
-export function withoutStandby(
-  mysql: Mutable<Mysql>,
+export function completeWritesWithoutStandby(
+  mysql: Mutable<MysqlInstance>,
   atUs: Micros,
   effects: Effect[],
-): readonly Io[] {
-  const done: Io[] = [];
-  forEachEntry(mysql.ios, (_, io) => {
+): readonly PendingBlockWrite[] {
+  const done: PendingBlockWrite[] = [];
+  forEachEntry(mysql.pendingWrites, (_, io) => {
     if (io.local !== null) done.push(io);
   });
   for (const io of done) {
-    mysql.ios = remove(mysql.ios, io.id);
-    if (io.local !== null) finished(io, hopsHere(io, io.local), atUs, effects);
+    mysql.pendingWrites = remove(mysql.pendingWrites, io.id);
+    if (io.local !== null) noteWriteDone(io, localHops(io, io.local), atUs, effects);
   }
-  effects.push(disarm(GIVE_UP));
+  effects.push(disarm(STANDBY_TIMER));
   return done;
 }

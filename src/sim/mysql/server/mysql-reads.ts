@@ -5,42 +5,45 @@ import { scheduleSession } from '../../database/turn.ts';
 import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
-import type { PageRead, Reading, ReadVolume } from '../messages.ts';
-import { cloneInstance, count, type Mysql } from './mysql.ts';
-import { flushSoon } from './mysql-flush.ts';
-import { wake } from './mysql-wake.ts';
+import type { PageReadReply, VolumeReadRequest, VolumeReadTarget } from '../messages.ts';
+import { cloneInstance, incrementCounter, type MysqlInstance } from './mysql.ts';
+import { scheduleFlush } from './mysql-flush.ts';
+import { wakeSessions } from './mysql-wake.ts';
 
 /** Asks the instance's own volume; the mirrors are never read. */
-export function requestVolumeRead({ setup }: Mysql, what: Reading): Effect {
-  const read: ReadVolume = { type: 'READ_VOLUME', what };
+export function requestVolumeRead({ setup }: MysqlInstance, target: VolumeReadTarget): Effect {
+  const read: VolumeReadRequest = { type: 'READ_VOLUME', what: target };
   return send(setup.volume, read);
 }
 
 /** A page is not in the cache: it is read from the volume, once for all who want it. Null: for purge. */
 export function fetchPage(
-  mysql: Mutable<Mysql>,
+  mysql: Mutable<MysqlInstance>,
   page: PageNo,
   session: SessionId | null,
   effects: Effect[],
 ): void {
-  const pending = mysql.reads.find((each) => each.page === page);
+  const pending = mysql.pendingReads.find((each) => each.page === page);
   if (pending === undefined) {
-    mysql.reads = [...mysql.reads, { page, sessions: [session] }];
+    mysql.pendingReads = [...mysql.pendingReads, { page, sessions: [session] }];
     effects.push(requestVolumeRead(mysql, { kind: 'page', page }));
-    count(mysql, 'misses', 1);
+    incrementCounter(mysql, 'misses', 1);
     return;
   }
   const joined = { page, sessions: [...pending.sessions, session] };
-  mysql.reads = mysql.reads.map((each) => (each === pending ? joined : each));
+  mysql.pendingReads = mysql.pendingReads.map((each) => (each === pending ? joined : each));
 }
 
 /** The page is here. It may only push out pages that are on the volumes: page LSN at or below the checkpoint. */
-export function pageRead(mysql: Mysql, { message }: Delivery<PageRead>): RuleResult<Mysql> {
+export function onPageRead(
+  mysql: MysqlInstance,
+  { message }: Delivery<PageReadReply>,
+): RuleResult<MysqlInstance> {
   const { page } = message;
-  const pending = mysql.reads.find((each) => each.page === page.no);
+  const pending = mysql.pendingReads.find((each) => each.page === page.no);
   if (pending === undefined) return [mysql, []];
   const next = cloneInstance(mysql);
-  next.reads = mysql.reads.filter((each) => each !== pending);
+  next.pendingReads = mysql.pendingReads.filter((each) => each !== pending);
   next.db = admitToCache(mysql.db, page, mysql.checkpoint);
   const effects: Effect[] = [];
   for (const session of pending.sessions) {
@@ -48,7 +51,7 @@ export function pageRead(mysql: Mysql, { message }: Delivery<PageRead>): RuleRes
     else if (peekPage(next.db.cache, page.no) !== undefined)
       effects.push({ kind: 'arm', timer: 'purge', delay: 0, message: signal('PURGE') });
   }
-  wake(next, effects);
-  flushSoon(next, effects);
+  wakeSessions(next, effects);
+  scheduleFlush(next, effects);
   return [next, effects];
 }

@@ -17,43 +17,43 @@ import {
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { LogRead, PageRead, Query, Written } from '../messages.ts';
-import { note } from '../notes.ts';
-import { unanswered } from '../reply.ts';
+import type { LogReadReply, PageReadReply, QueryMessage, WriteBlockAck } from '../messages.ts';
+import { noteEffect } from '../notes.ts';
+import { sendError } from '../reply.ts';
 import {
   cloneInstance,
-  type Mysql,
-  newMemory,
-  type Recovery,
+  createInstanceMemory,
+  type MysqlInstance,
+  type RecoveryState,
   type WaitingCommit,
-  withMemory,
+  withInstanceMemory,
 } from './mysql.ts';
-import { pageWritten, writePages } from './mysql-flush.ts';
-import { writeBlock, writtenHere } from './mysql-io.ts';
+import { completePageWrite, writeFlushPages } from './mysql-flush.ts';
+import { completeLocalWrite, writeBlock } from './mysql-io.ts';
 import { requestVolumeRead } from './mysql-reads.ts';
-import { beating, repeatWrites } from './mysql-standby.ts';
+import { heartbeatEffects, resendPendingIo } from './mysql-standby.ts';
 
 /** Redo is replayed in runs of so many records; the pages of a run are read together. */
-const RUN_RECORDS = 64;
+const REPLAY_BATCH_RECORDS = 64;
 
-const LOST =
+const CONNECTION_LOST_MESSAGE =
   'The connection to MySQL was lost. If a commit was in progress, its outcome is unknown.';
-const REFUSED = 'Cannot connect: this instance is down or still recovering.';
+const CONNECTION_REFUSED_MESSAGE = 'Cannot connect: this instance is down or still recovering.';
 
 /** What an instance knows only in memory is gone; clients that waited see their connections end. */
-export function crash(mysql: Mysql): RuleResult<Mysql> {
+export function crashInstance(mysql: MysqlInstance): RuleResult<MysqlInstance> {
   const effects: Effect[] = [disarm('*')];
   const waiting = new Set([...mysql.commits, ...(mysql.group?.commits ?? [])].map(sessionOf));
   forEachEntry(mysql.db.sessions, (session, { work }) => {
     if (session > 0 && (work !== null || waiting.has(session)))
-      effects.push(unanswered(session, LOST, true));
+      effects.push(sendError(session, CONNECTION_LOST_MESSAGE, true));
   });
-  return [withMemory(mysql, newMemory(emptyDatabase(mysql, 0), 0)), effects];
+  return [withInstanceMemory(mysql, createInstanceMemory(emptyDatabase(mysql, 0), 0)), effects];
 }
 
 const sessionOf = ({ session }: WaitingCommit): WaitingCommit['session'] => session;
 
-const emptyDatabase = ({ setup }: Mysql, lsn: number, pages: readonly Page[] = []) => {
+const emptyDatabase = ({ setup }: MysqlInstance, lsn: number, pages: readonly Page[] = []) => {
   const { groups, pagesPerGroup, cachePages, undoEntries, undoLimit, byManual } = setup;
   const options = {
     groups,
@@ -67,114 +67,130 @@ const emptyDatabase = ({ setup }: Mysql, lsn: number, pages: readonly Page[] = [
 };
 
 /** Nobody is open here. */
-export const refuse = (mysql: Mysql, { message }: Delivery<Query>): RuleResult<Mysql> => [
+export const rejectQuery = (
+  mysql: MysqlInstance,
+  { message }: Delivery<QueryMessage>,
+): RuleResult<MysqlInstance> => [
   mysql,
-  [unanswered(message.session, REFUSED, true)],
+  [sendError(message.session, CONNECTION_REFUSED_MESSAGE, true)],
 ];
 
 /**
  * Recovery begins: read the redo log from the last checkpoint on. Unlike in Aurora, nothing is served
  * before it has been replayed (SIGMOD'17 §4.3).
  */
-export function beginRecovery(mysql: Mysql, { atUs }: Delivery): RuleResult<Mysql> {
+export function startRecovery(mysql: MysqlInstance, { atUs }: Delivery): RuleResult<MysqlInstance> {
   const next = cloneInstance(mysql);
   next.standby = 'lost';
   next.recovery = {
-    beganUs: atUs,
+    startedUs: atUs,
     checkpoint: 0,
     records: [],
-    next: 0,
+    appliedCount: 0,
     pages: null,
-    awaited: [],
+    pendingPages: [],
   };
-  return [next, [requestVolumeRead(mysql, { kind: 'log' }), ...beating(mysql)]];
+  return [next, [requestVolumeRead(mysql, { kind: 'log' }), ...heartbeatEffects(mysql)]];
 }
 
 /** The standby has heard nothing for too long: it becomes the active instance, with its own volumes. */
-export function takeOver(mysql: Mysql, delivery: Delivery<Signal<'SILENCE'>>): RuleResult<Mysql> {
+export function promoteStandby(
+  mysql: MysqlInstance,
+  delivery: Delivery<Signal<'SILENCE'>>,
+): RuleResult<MysqlInstance> {
   const next = cloneInstance(mysql);
   next.role = 'active';
   next.term = mysql.term + 1;
-  next.ios = null;
-  return beginRecovery(next, delivery);
+  next.pendingWrites = null;
+  return startRecovery(next, delivery);
 }
 
 /** The log is here: its pages are read and its records applied, in runs. */
-export function logRead(mysql: Mysql, { message }: Delivery<LogRead>): RuleResult<Mysql> {
+export function onLogRead(
+  mysql: MysqlInstance,
+  { message }: Delivery<LogReadReply>,
+): RuleResult<MysqlInstance> {
   const { checkpoint, records } = message;
   const { recovery } = mysql;
   if (recovery === null || recovery.checkpoint > 0) return [mysql, []];
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
   next.recovery = { ...recovery, checkpoint, records };
-  goOn(next, effects);
+  continueReplay(next, effects);
   return [next, effects];
 }
 
 /** Pages for the next run of records; when none is missing, the time to apply them. */
-function goOn(mysql: Mutable<Mysql>, effects: Effect[]): void {
+function continueReplay(mysql: Mutable<MysqlInstance>, effects: Effect[]): void {
   const { recovery } = mysql;
   if (recovery === null) return;
-  const run = runOf(recovery);
-  const needed = run.length > 0 ? run.map(({ page }) => page) : undoPages(mysql, recovery);
+  const batch = nextReplayBatch(recovery);
+  const needed =
+    batch.length > 0 ? batch.map(({ page }) => page) : requiredUndoPages(mysql, recovery);
   const missing = [...new Set(needed)].filter((no) => get(recovery.pages, no) === undefined);
-  mysql.recovery = { ...recovery, awaited: missing };
+  mysql.recovery = { ...recovery, pendingPages: missing };
   for (const page of missing) effects.push(requestVolumeRead(mysql, { kind: 'page', page }));
   if (missing.length > 0) return;
-  const permille = 1_000 * run.length;
+  const permille = 1_000 * batch.length;
   effects.push(arm('replay', { table: 'applyRecord', permille }, signal('REPLAY')));
 }
 
-const runOf = ({ records, next }: Recovery): readonly RecordWithLsn[] =>
-  records.slice(next, next + RUN_RECORDS);
+const nextReplayBatch = ({ records, appliedCount }: RecoveryState): readonly RecordWithLsn[] =>
+  records.slice(appliedCount, appliedCount + REPLAY_BATCH_RECORDS);
 
 /** Behind the last record: what it takes to know which transactions were cut off. */
-function undoPages({ setup }: Mysql, { pages }: Recovery): readonly PageNo[] {
+function requiredUndoPages({ setup }: MysqlInstance, { pages }: RecoveryState): readonly PageNo[] {
   const catalog = get(pages, CATALOG_PAGE);
   return catalog === undefined ? [CATALOG_PAGE] : listUndoPages(setup, catalog);
 }
 
 /** One page of a run is here. */
-export function pageForReplay(mysql: Mysql, { message }: Delivery<PageRead>): RuleResult<Mysql> {
+export function onReplayPageRead(
+  mysql: MysqlInstance,
+  { message }: Delivery<PageReadReply>,
+): RuleResult<MysqlInstance> {
   const { recovery } = mysql;
   const { page } = message;
-  if (recovery === null || !recovery.awaited.includes(page.no)) return [mysql, []];
-  const awaited = recovery.awaited.filter((no) => no !== page.no);
+  if (recovery === null || !recovery.pendingPages.includes(page.no)) return [mysql, []];
+  const pendingPages = recovery.pendingPages.filter((no) => no !== page.no);
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
-  next.recovery = { ...recovery, awaited, pages: put(recovery.pages, page.no, page) };
-  if (awaited.length === 0) goOn(next, effects);
+  next.recovery = { ...recovery, pendingPages, pages: put(recovery.pages, page.no, page) };
+  if (pendingPages.length === 0) continueReplay(next, effects);
   return [next, effects];
 }
 
 /** A run is applied: each record to its page, unless the page has it already. */
-export function replay(mysql: Mysql, { atUs }: Delivery<Signal<'REPLAY'>>): RuleResult<Mysql> {
+export function replayRedoBatch(
+  mysql: MysqlInstance,
+  { atUs }: Delivery<Signal<'REPLAY'>>,
+): RuleResult<MysqlInstance> {
   const { recovery } = mysql;
   if (recovery === null) return [mysql, []];
-  const run = runOf(recovery);
+  const batch = nextReplayBatch(recovery);
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
-  if (run.length === 0) {
-    if (undoPages(mysql, recovery).some((no) => get(recovery.pages, no) === undefined))
-      goOn(next, effects);
-    else writeBack(next, recovery, atUs, effects);
+  if (batch.length === 0) {
+    if (requiredUndoPages(mysql, recovery).some((no) => get(recovery.pages, no) === undefined))
+      continueReplay(next, effects);
+    else writeBackReplayedPages(next, recovery, atUs, effects);
     return [next, effects];
   }
   let { pages } = recovery;
-  for (const { page, lsn, delta } of run) {
+  for (const { page, lsn, delta } of batch) {
     const before = get(pages, page);
     if (before === undefined || before.lsn < lsn)
       pages = put(pages, page, applyDelta(before, page, lsn, delta));
   }
-  next.recovery = { ...recovery, pages, next: recovery.next + run.length };
-  goOn(next, effects);
+  next.recovery = { ...recovery, pages, appliedCount: recovery.appliedCount + batch.length };
+  continueReplay(next, effects);
   return [next, effects];
 }
 
 /** What was replayed goes back to the volume, so that recovery need not be repeated (protocol choice). */
-function writeBack(
-  mysql: Mutable<Mysql>,
-  recovery: Recovery,
+function writeBackReplayedPages(
+  mysql: Mutable<MysqlInstance>,
+  recovery: RecoveryState,
   atUs: Micros,
   effects: Effect[],
 ): void {
@@ -188,32 +204,35 @@ function writeBack(
     writeBlock(mysql, { kind: 'checkpoint', lsn }, atUs, effects);
     return;
   }
-  mysql.flush = { pages, oldest: lsn, left: null };
+  mysql.flush = { pages, oldestLsn: lsn, remainingWrites: null };
   writeBlock(mysql, { kind: 'double-write', pages }, atUs, effects);
 }
 
-const lastLsn = ({ records, checkpoint }: Recovery): number =>
+const lastLsn = ({ records, checkpoint }: RecoveryState): number =>
   records[records.length - 1]?.lsn ?? checkpoint;
 
 /** The pages, and then a checkpoint at the end of the log, are on the volume. */
-export function writtenInRecovery(
-  mysql: Mysql,
-  { message, atUs }: Delivery<Written>,
-): RuleResult<Mysql> {
+export function onRecoveryWriteAck(
+  mysql: MysqlInstance,
+  { message, atUs }: Delivery<WriteBlockAck>,
+): RuleResult<MysqlInstance> {
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
-  const io = writtenHere(next, message, atUs, effects);
+  const io = completeLocalWrite(next, message, atUs, effects);
   const { recovery } = mysql;
   if (io === null || recovery === null) return [next, effects];
-  if (io.block.kind === 'double-write') writePages(next, atUs, effects);
-  if (io.block.kind === 'page' && pageWritten(next))
+  if (io.block.kind === 'double-write') writeFlushPages(next, atUs, effects);
+  if (io.block.kind === 'page' && completePageWrite(next))
     writeBlock(next, { kind: 'checkpoint', lsn: lastLsn(recovery) }, atUs, effects);
   if (io.block.kind === 'checkpoint') effects.push(arm('open', 0, signal('OPEN')));
   return [next, effects];
 }
 
 /** Open again. Transactions that the crash cut off are rolled back beside new work. */
-export function open(mysql: Mysql, { atUs }: Delivery<Signal<'OPEN'>>): RuleResult<Mysql> {
+export function finishRecovery(
+  mysql: MysqlInstance,
+  { atUs }: Delivery<Signal<'OPEN'>>,
+): RuleResult<MysqlInstance> {
   const { recovery, setup } = mysql;
   const effects: Effect[] = [];
   if (recovery === null) return [mysql, effects];
@@ -225,21 +244,21 @@ export function open(mysql: Mysql, { atUs }: Delivery<Signal<'OPEN'>>): RuleResu
   const catalog = pages.find(({ no }) => no === CATALOG_PAGE);
   const start = emptyDatabase(mysql, lsn, pages);
   const undo = pages.filter(({ body }) => body.kind === 'undo');
-  const back =
+  const reopened =
     catalog === undefined
       ? { db: start, sessions: [] }
       : recoverOpenTransactions(start, catalog, undo);
-  const next = withMemory(mysql, newMemory(back.db, lsn));
-  for (const session of back.sessions)
-    if (hasActiveStatement(back.db, session)) effects.push(scheduleSession(session));
+  const next = withInstanceMemory(mysql, createInstanceMemory(reopened.db, lsn));
+  for (const session of reopened.sessions)
+    if (hasActiveStatement(reopened.db, session)) effects.push(scheduleSession(session));
   effects.push(
-    note({
+    noteEffect({
       type: 'recovered',
       instance: setup.id,
       records: recovery.records.length,
       pages: pages.length,
-      cutOff: back.sessions.length,
-      tookUs: atUs - recovery.beganUs,
+      cutOff: reopened.sessions.length,
+      tookUs: atUs - recovery.startedUs,
     }),
     send(setup.peer, signal('PREPARE')),
   );
@@ -247,11 +266,13 @@ export function open(mysql: Mysql, { atUs }: Delivery<Signal<'OPEN'>>): RuleResu
 }
 
 /** The volume is back while recovery needs it: everything that is missing is asked for again. */
-export function retryRecoveryIo(mysql: Mysql): RuleResult<Mysql> {
+export function retryRecoveryIo(mysql: MysqlInstance): RuleResult<MysqlInstance> {
   const { recovery } = mysql;
-  const [, writes] = repeatWrites(mysql);
+  const [, writes] = resendPendingIo(mysql);
   if (recovery === null) return [mysql, writes];
-  const reads = recovery.awaited.map((page) => requestVolumeRead(mysql, { kind: 'page', page }));
+  const reads = recovery.pendingPages.map((page) =>
+    requestVolumeRead(mysql, { kind: 'page', page }),
+  );
   const log = recovery.checkpoint === 0 ? [requestVolumeRead(mysql, { kind: 'log' })] : [];
   return [mysql, [...writes, ...reads, ...log]];
 }

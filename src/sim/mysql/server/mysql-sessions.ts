@@ -16,60 +16,63 @@ import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/e
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { Query, Raw } from '../messages.ts';
-import { note } from '../notes.ts';
-import { sendResult, unanswered } from '../reply.ts';
-import { cloneInstance, count, type Mysql } from './mysql.ts';
-import { flushSoon } from './mysql-flush.ts';
-import { commitSoon, hasLogSpace, stamp } from './mysql-log.ts';
+import type { QueryMessage, RawWriteMessage } from '../messages.ts';
+import { noteEffect } from '../notes.ts';
+import { sendError, sendResult } from '../reply.ts';
+import { cloneInstance, incrementCounter, type MysqlInstance } from './mysql.ts';
+import { scheduleFlush } from './mysql-flush.ts';
+import { appendToLogBuffer, enqueueCommit, hasLogSpace } from './mysql-log.ts';
 import { fetchPage } from './mysql-reads.ts';
-import { wake } from './mysql-wake.ts';
+import { wakeSessions } from './mysql-wake.ts';
 
-type Part<K extends StatementProgress['kind']> = Extract<StatementProgress, { readonly kind: K }>;
+type ProgressOfKind<K extends StatementProgress['kind']> = Extract<
+  StatementProgress,
+  { readonly kind: K }
+>;
 
-const PURGE_PAUSE_US = 500;
+const PURGE_DELAY_US = 500;
 
 /** A statement arrives on a connection; the connection is opened with the first one. */
 export function startStatement(
-  mysql: Mysql,
-  { message, atUs }: Delivery<Query>,
-): RuleResult<Mysql> {
+  mysql: MysqlInstance,
+  { message, atUs }: Delivery<QueryMessage>,
+): RuleResult<MysqlInstance> {
   const { session, statement, text } = message;
   const { id, firstDatabase } = mysql.setup;
   if (hasActiveStatement(mysql.db, session)) return [mysql, []];
   const hasSession = get(mysql.db.sessions, session) !== undefined;
   const db = hasSession ? mysql.db : openSession(mysql.db, session, firstDatabase);
-  const effects: Effect[] = [note({ type: 'statement', instance: id, session, text })];
+  const effects: Effect[] = [noteEffect({ type: 'statement', instance: id, session, text })];
   const next = cloneInstance(mysql);
   next.db = submitStatement(db, session, statement);
-  progress(next, session, atUs, effects);
+  stepStatement(next, session, atUs, effects);
   return [next, effects];
 }
 
 /** Goes on with a statement after a mini-transaction, a page, a lock or room in the log. */
-export function runStatement(
-  mysql: Mysql,
+export function resumeStatement(
+  mysql: MysqlInstance,
   { message, atUs }: Delivery<RunSessionTimer>,
-): RuleResult<Mysql> {
+): RuleResult<MysqlInstance> {
   if (!hasActiveStatement(mysql.db, message.session)) return [mysql, []];
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
-  progress(next, message.session, atUs, effects);
+  stepStatement(next, message.session, atUs, effects);
   return [next, effects];
 }
 
 /** One step of a statement: a mini-transaction, a wait, or the end. */
-function progress(
-  mysql: Mutable<Mysql>,
+function stepStatement(
+  mysql: Mutable<MysqlInstance>,
   session: SessionId,
   atUs: Micros,
   effects: Effect[],
 ): void {
-  const { db: before, checkpoint, committed } = mysql;
-  const step = advanceStatement(before, session, { vdl: checkpoint, readable: committed, atUs });
-  count(mysql, 'hits', step.db.cache.uses - before.cache.uses);
+  const { db: before, checkpoint, committedLsn } = mysql;
+  const step = advanceStatement(before, session, { vdl: checkpoint, readable: committedLsn, atUs });
+  incrementCounter(mysql, 'hits', step.db.cache.uses - before.cache.uses);
   if (step.kind === 'mtr') {
-    putInLog(mysql, step, session, effects);
+    logMiniTransaction(mysql, step, session, effects);
     return;
   }
   mysql.db = step.db;
@@ -78,8 +81,9 @@ function progress(
       fetchPage(mysql, step.page, session, effects);
       return;
     case 'wait':
-      if (step.on.reason === 'cache-full') effects.push(note({ type: 'cache-full', session }));
-      flushSoon(mysql, effects);
+      if (step.on.reason === 'cache-full')
+        effects.push(noteEffect({ type: 'cache-full', session }));
+      scheduleFlush(mysql, effects);
       mysql.db = armLockWaitTimeout(step.db, session, atUs, effects);
       return;
     case 'deadlock':
@@ -87,55 +91,58 @@ function progress(
       mysql.db = armLockWaitTimeout(step.db, session, atUs, effects);
       break;
     case 'done':
-      done(mysql, session, step, atUs, effects);
+      finishStatement(mysql, session, step, atUs, effects);
       break;
     case 'failed':
-      effects.push(unanswered(session, step.problem));
+      effects.push(sendError(session, step.problem));
   }
-  wake(mysql, effects);
+  wakeSessions(mysql, effects);
 }
 
 /** The mini-transaction goes into the log buffer, or the statement waits for a checkpoint as if untouched. */
-function putInLog(
-  mysql: Mutable<Mysql>,
-  { db, drafts }: Part<'mtr'>,
+function logMiniTransaction(
+  mysql: Mutable<MysqlInstance>,
+  { db, drafts }: ProgressOfKind<'mtr'>,
   session: SessionId,
   effects: Effect[],
 ): void {
   if (!hasLogSpace(mysql, drafts.length)) {
-    const { logRecords: limit } = mysql.setup;
+    const { logCapacity: limit } = mysql.setup;
     const records = mysql.nextLsn - 1 - mysql.checkpoint;
-    effects.push(note({ type: 'log-full', session, records, limit }));
-    mysql.stalled = [...mysql.stalled.filter((id) => id !== session), session];
-    flushSoon(mysql, effects);
+    effects.push(noteEffect({ type: 'log-full', session, records, limit }));
+    mysql.stalledSessions = [...mysql.stalledSessions.filter((id) => id !== session), session];
+    scheduleFlush(mysql, effects);
     return;
   }
-  mysql.db = applyMtr(db, stamp(mysql, drafts));
+  mysql.db = applyMtr(db, appendToLogBuffer(mysql, drafts));
   effects.push(scheduleSession(session));
-  flushSoon(mysql, effects);
-  wake(mysql, effects);
+  scheduleFlush(mysql, effects);
+  wakeSessions(mysql, effects);
 }
 
 /** The reply goes at once, unless a commit has to wait for its group's log writes. */
-function done(
-  mysql: Mutable<Mysql>,
+function finishStatement(
+  mysql: Mutable<MysqlInstance>,
   session: SessionId,
-  { result, commit }: Part<'done'>,
+  { result, commit }: ProgressOfKind<'done'>,
   atUs: Micros,
   effects: Effect[],
 ): void {
   if (commit === null) {
     effects.push(sendResult(session, result));
     // A read view may have ended.
-    if (mysql.db.undoOverflow > 0) purgeSoon(mysql, effects);
+    if (mysql.db.undoOverflow > 0) schedulePurge(mysql, effects);
     return;
   }
   const { txn, lsn } = commit;
-  commitSoon(mysql, { lsn, txn, session, sinceUs: atUs, result }, atUs, effects);
+  enqueueCommit(mysql, { lsn, txn, session, sinceUs: atUs, result }, atUs, effects);
 }
 
 /** A transaction of one log record, without statements: for measuring the five steps alone. */
-export function writeRaw(mysql: Mysql, { message, atUs }: Delivery<Raw>): RuleResult<Mysql> {
+export function commitRawRecord(
+  mysql: MysqlInstance,
+  { message, atUs }: Delivery<RawWriteMessage>,
+): RuleResult<MysqlInstance> {
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
   if (peekPage(mysql.db.cache, message.page) === undefined) {
@@ -145,28 +152,28 @@ export function writeRaw(mysql: Mysql, { message, atUs }: Delivery<Raw>): RuleRe
   if (!hasLogSpace(mysql, 1)) return [mysql, []];
   const txn = mysql.nextLsn;
   const draft = { page: message.page, kind: 'commit', txn, delta: { kind: 'touch' } } as const;
-  const after = applyMtr(mysql.db, stamp(next, [draft]));
+  const after = applyMtr(mysql.db, appendToLogBuffer(next, [draft]));
   // It is called by its LSN, so no transaction that begins later may be.
   next.db = databaseWith(after, { nextTxn: Math.max(after.nextTxn, txn + 1) });
-  commitSoon(next, { lsn: txn, txn, session: null, sinceUs: atUs, result: null }, atUs, effects);
-  flushSoon(next, effects);
+  enqueueCommit(next, { lsn: txn, txn, session: null, sinceUs: atUs, result: null }, atUs, effects);
+  scheduleFlush(next, effects);
   return [next, effects];
 }
 
 /** Arranges for old versions to be thrown away, one mini-transaction at a time. */
-export function purgeSoon(mysql: Mutable<Mysql>, effects: Effect[]): void {
-  if (mysql.purging) return;
-  mysql.purging = true;
-  effects.push(arm('purge', PURGE_PAUSE_US, signal('PURGE')));
+export function schedulePurge(mysql: Mutable<MysqlInstance>, effects: Effect[]): void {
+  if (mysql.isPurgeScheduled) return;
+  mysql.isPurgeScheduled = true;
+  effects.push(arm('purge', PURGE_DELAY_US, signal('PURGE')));
 }
 
 /** One step of purge: undo that no read view needs. It writes redo and dirties pages like any change. */
-export function purge(mysql: Mysql): RuleResult<Mysql> {
-  const oldest = Math.min(oldestReadPoint(mysql.db) ?? mysql.committed, mysql.committed);
-  const step = purgeStep(mysql.db, oldest, mysql.committed);
+export function runPurgeStep(mysql: MysqlInstance): RuleResult<MysqlInstance> {
+  const oldest = Math.min(oldestReadPoint(mysql.db) ?? mysql.committedLsn, mysql.committedLsn);
+  const step = purgeStep(mysql.db, oldest, mysql.committedLsn);
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
-  next.purging = false;
+  next.isPurgeScheduled = false;
   if (step.kind === 'idle') {
     next.db = step.db;
     return [next, effects];
@@ -176,10 +183,10 @@ export function purge(mysql: Mysql): RuleResult<Mysql> {
     fetchPage(next, step.page, null, effects);
     return [next, effects];
   }
-  purgeSoon(next, effects);
+  schedulePurge(next, effects);
   if (!hasLogSpace(mysql, step.drafts.length)) return [next, effects];
-  next.db = applyMtr(step.db, stamp(next, step.drafts));
-  flushSoon(next, effects);
-  wake(next, effects);
+  next.db = applyMtr(step.db, appendToLogBuffer(next, step.drafts));
+  scheduleFlush(next, effects);
+  wakeSessions(next, effects);
   return [next, effects];
 }

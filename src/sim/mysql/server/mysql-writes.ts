@@ -8,79 +8,98 @@ import {
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { Staged, Written } from '../messages.ts';
-import { cloneInstance, type Io, type Mysql } from './mysql.ts';
+import type { StandbyWriteAck, WriteBlockAck } from '../messages.ts';
+import { cloneInstance, type MysqlInstance, type PendingBlockWrite } from './mysql.ts';
 import {
-  checkpointMoved,
-  pageWritten,
+  completePageWrite,
+  onCheckpointWritten,
   startFlush,
   writeCheckpoint,
-  writePages,
+  writeFlushPages,
 } from './mysql-flush.ts';
-import { completeStandbyWrite, withoutStandby, writtenHere } from './mysql-io.ts';
-import { logWritten } from './mysql-log.ts';
-import { purgeSoon } from './mysql-sessions.ts';
-import { wake } from './mysql-wake.ts';
+import {
+  completeLocalWrite,
+  completeStandbyWrite,
+  completeWritesWithoutStandby,
+} from './mysql-io.ts';
+import { advanceGroupCommit } from './mysql-log.ts';
+import { schedulePurge } from './mysql-sessions.ts';
+import { wakeSessions } from './mysql-wake.ts';
 
 /** Steps 1 and 2 of a write are done at the active instance. */
-export function written(mysql: Mysql, { message, atUs }: Delivery<Written>): RuleResult<Mysql> {
+export function onLocalWriteAck(
+  mysql: MysqlInstance,
+  { message, atUs }: Delivery<WriteBlockAck>,
+): RuleResult<MysqlInstance> {
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
-  const io = writtenHere(next, message, atUs, effects);
-  if (io !== null) completed(next, io, atUs, effects);
+  const io = completeLocalWrite(next, message, atUs, effects);
+  if (io !== null) onWriteComplete(next, io, atUs, effects);
   return [next, effects];
 }
 
 /** All five are. */
-export function staged(mysql: Mysql, { message, atUs }: Delivery<Staged>): RuleResult<Mysql> {
+export function onStandbyWriteAck(
+  mysql: MysqlInstance,
+  { message, atUs }: Delivery<StandbyWriteAck>,
+): RuleResult<MysqlInstance> {
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
   const io = completeStandbyWrite(next, message, atUs, effects);
   if (io === null) return [mysql, NO_EFFECTS];
-  completed(next, io, atUs, effects);
+  onWriteComplete(next, io, atUs, effects);
   return [next, effects];
 }
 
 /** The standby has kept silent too long: from now on this instance's zone has to be enough. */
-export function giveUp(mysql: Mysql, { atUs }: Delivery<Signal<'GIVE_UP'>>): RuleResult<Mysql> {
+export function onStandbyTimeout(
+  mysql: MysqlInstance,
+  { atUs }: Delivery<Signal<'GIVE_UP'>>,
+): RuleResult<MysqlInstance> {
   const effects: Effect[] = [
     // If it lives after all it must not take over without what is written from here on.
     send(mysql.setup.peer, signal('PREPARE')),
   ];
   const next = cloneInstance(mysql);
-  letGo(next, 'lost', atUs, effects);
+  stopWaitingForStandby(next, 'lost', atUs, effects);
   return [next, effects];
 }
 
 /** The standby counts no more until it is in sync again: writes that waited for it alone are done. */
-export function letGo(
-  mysql: Mutable<Mysql>,
+export function stopWaitingForStandby(
+  mysql: Mutable<MysqlInstance>,
   standby: 'lost' | 'resyncing',
   atUs: Micros,
   effects: Effect[],
 ): void {
   mysql.standby = standby;
-  for (const io of withoutStandby(mysql, atUs, effects)) completed(mysql, io, atUs, effects);
+  for (const io of completeWritesWithoutStandby(mysql, atUs, effects))
+    onWriteComplete(mysql, io, atUs, effects);
 }
 
 /** What follows a write, by what was written. */
-function completed(mysql: Mutable<Mysql>, { block }: Io, atUs: Micros, effects: Effect[]): void {
+function onWriteComplete(
+  mysql: Mutable<MysqlInstance>,
+  { block }: PendingBlockWrite,
+  atUs: Micros,
+  effects: Effect[],
+): void {
   switch (block.kind) {
     case 'redo':
     case 'metadata':
     case 'binlog':
-      logWritten(mysql, atUs, effects);
-      purgeSoon(mysql, effects);
-      wake(mysql, effects);
+      advanceGroupCommit(mysql, atUs, effects);
+      schedulePurge(mysql, effects);
+      wakeSessions(mysql, effects);
       return;
     case 'double-write':
-      writePages(mysql, atUs, effects);
+      writeFlushPages(mysql, atUs, effects);
       return;
     case 'page':
-      if (pageWritten(mysql)) writeCheckpoint(mysql, atUs, effects);
+      if (completePageWrite(mysql)) writeCheckpoint(mysql, atUs, effects);
       return;
     case 'checkpoint':
-      checkpointMoved(mysql, block.lsn, effects);
+      onCheckpointWritten(mysql, block.lsn, effects);
       return;
     case 'erase':
     case 'copy':
@@ -89,7 +108,10 @@ function completed(mysql: Mutable<Mysql>, { block }: Io, atUs: Micros, effects: 
 }
 
 /** A look at dirty pages is due. */
-export function flushDue(mysql: Mysql, { atUs }: Delivery<Signal<'FLUSH'>>): RuleResult<Mysql> {
+export function onFlushDue(
+  mysql: MysqlInstance,
+  { atUs }: Delivery<Signal<'FLUSH'>>,
+): RuleResult<MysqlInstance> {
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
   startFlush(next, atUs, effects);

@@ -10,12 +10,12 @@ import type { Micros } from '../../engine/time.ts';
 import type { BlockKind, VolumeBlock } from '../blocks.ts';
 
 /** A block on its way through the five steps. */
-export interface Io {
+export interface PendingBlockWrite {
   readonly id: number;
   readonly block: VolumeBlock;
   readonly startedUs: Micros;
   /** At the standby: the active instance's number of the same write. */
-  readonly origin: number | null;
+  readonly activeIoId: number | null;
   /** Steps 1 and 2 are done: when the own volume and its mirror had the block. */
   readonly local: { readonly persistedUs: Micros; readonly mirroredUs: Micros } | null;
 }
@@ -33,9 +33,9 @@ export interface WaitingCommit {
 /** What is written together: all log there was when the one before was done, and its commits. */
 export interface CommitGroup {
   readonly phase: 'redo' | 'metadata' | 'binlog';
-  readonly last: Lsn;
+  readonly lastLsn: Lsn;
   readonly commits: readonly WaitingCommit[];
-  readonly files: number;
+  readonly metadataFiles: number;
   readonly binlogBytes: number;
 }
 
@@ -43,27 +43,27 @@ export interface CommitGroup {
 interface Flush {
   readonly pages: readonly Page[];
   /** The first change among them that is on no page of a volume yet. */
-  readonly oldest: Lsn;
+  readonly oldestLsn: Lsn;
   /** Page writes that are not done; null while the double-write is under way. */
-  readonly left: number | null;
+  readonly remainingWrites: number | null;
 }
 
 /** A page that sessions wait for. */
-interface PendingPage {
+interface PendingPageRead {
   readonly page: PageNo;
   readonly sessions: readonly (SessionId | null)[];
 }
 
 /** The way back from a crash: redo since the last checkpoint, page by page (SIGMOD'17 §4.3 on others). */
-export interface Recovery {
-  readonly beganUs: Micros;
+export interface RecoveryState {
+  readonly startedUs: Micros;
   readonly checkpoint: Lsn;
   readonly records: readonly RecordWithLsn[];
   /** Records applied so far. */
-  readonly next: number;
+  readonly appliedCount: number;
   readonly pages: SortedMap<PageNo, Page>;
   /** Pages asked for and not here yet. */
-  readonly awaited: readonly PageNo[];
+  readonly pendingPages: readonly PageNo[];
 }
 
 interface IoCount {
@@ -91,17 +91,17 @@ interface MysqlSetup {
   readonly undoEntries: number;
   readonly undoLimit: number;
   readonly byManual: boolean;
-  readonly logRecords: number;
+  readonly logCapacity: number;
   readonly flushEveryUs: Micros;
-  readonly flushPages: number;
-  readonly takeOverUs: Micros;
-  readonly giveUpUs: Micros;
+  readonly flushBatchPages: number;
+  readonly failoverTimeoutUs: Micros;
+  readonly standbyTimeoutUs: Micros;
   readonly binlog: boolean;
   readonly firstDatabase: string | null;
 }
 
 /** One of the two instances. What both parts have is here; what is lost in a crash is `InstanceMemory`. */
-export interface Mysql extends InstanceMemory {
+export interface MysqlInstance extends InstanceMemory {
   readonly setup: MysqlSetup;
   readonly role: 'active' | 'standby';
   /** Raised at each take-over, so that of two who think they are active the later one is. */
@@ -119,48 +119,48 @@ export interface InstanceMemory {
   readonly db: Database;
   readonly nextLsn: Lsn;
   /** Redo that no write has taken along yet: the log buffer. */
-  readonly buffer: readonly RecordWithLsn[];
+  readonly logBuffer: readonly RecordWithLsn[];
   /** On all volumes up to here, binary log included: new read views stand here. */
-  readonly committed: Lsn;
-  readonly logged: Lsn;
+  readonly committedLsn: Lsn;
+  readonly loggedLsn: Lsn;
   readonly commits: readonly WaitingCommit[];
   readonly group: CommitGroup | null;
-  readonly ios: SortedMap<number, Io>;
-  readonly reads: readonly PendingPage[];
+  readonly pendingWrites: SortedMap<number, PendingBlockWrite>;
+  readonly pendingReads: readonly PendingPageRead[];
   /** By page, its first change that is not on the volumes: what a checkpoint may not pass. */
   readonly dirty: SortedMap<PageNo, Lsn>;
   readonly flush: Flush | null;
   /** Whether a look at dirty pages is due. */
-  readonly flushing: boolean;
-  readonly purging: boolean;
+  readonly isFlushScheduled: boolean;
+  readonly isPurgeScheduled: boolean;
   readonly checkpoint: Lsn;
   /** Sessions that wait for room in the redo log. */
-  readonly stalled: readonly SessionId[];
-  readonly recovery: Recovery | null;
+  readonly stalledSessions: readonly SessionId[];
+  readonly recovery: RecoveryState | null;
 }
 
 /** The memory of an instance whose volume is complete up to `lsn`. */
-export const newMemory = (db: Database, lsn: Lsn): InstanceMemory => ({
+export const createInstanceMemory = (db: Database, lsn: Lsn): InstanceMemory => ({
   db,
   nextLsn: lsn + 1,
-  buffer: [],
-  committed: lsn,
-  logged: lsn,
+  logBuffer: [],
+  committedLsn: lsn,
+  loggedLsn: lsn,
   commits: [],
   group: null,
-  ios: null,
-  reads: [],
+  pendingWrites: null,
+  pendingReads: [],
   dirty: null,
   flush: null,
-  flushing: false,
-  purging: false,
+  isFlushScheduled: false,
+  isPurgeScheduled: false,
   checkpoint: lsn,
-  stalled: [],
+  stalledSessions: [],
   recovery: null,
 });
 
 /** A copy to change. Written out: a spread costs V8 twenty times as much. */
-export function cloneInstance(mysql: Mysql): Mutable<Mysql> {
+export function cloneInstance(mysql: MysqlInstance): Mutable<MysqlInstance> {
   return {
     setup: mysql.setup,
     role: mysql.role,
@@ -171,48 +171,51 @@ export function cloneInstance(mysql: Mysql): Mutable<Mysql> {
     counters: mysql.counters,
     db: mysql.db,
     nextLsn: mysql.nextLsn,
-    buffer: mysql.buffer,
-    committed: mysql.committed,
-    logged: mysql.logged,
+    logBuffer: mysql.logBuffer,
+    committedLsn: mysql.committedLsn,
+    loggedLsn: mysql.loggedLsn,
     commits: mysql.commits,
     group: mysql.group,
-    ios: mysql.ios,
-    reads: mysql.reads,
+    pendingWrites: mysql.pendingWrites,
+    pendingReads: mysql.pendingReads,
     dirty: mysql.dirty,
     flush: mysql.flush,
-    flushing: mysql.flushing,
-    purging: mysql.purging,
+    isFlushScheduled: mysql.isFlushScheduled,
+    isPurgeScheduled: mysql.isPurgeScheduled,
     checkpoint: mysql.checkpoint,
-    stalled: mysql.stalled,
+    stalledSessions: mysql.stalledSessions,
     recovery: mysql.recovery,
   };
 }
 
 /** The instance with a new memory, as after a crash. */
-export const withMemory = (mysql: Mysql, memory: InstanceMemory): Mutable<Mysql> => ({
+export const withInstanceMemory = (
+  mysql: MysqlInstance,
+  memory: InstanceMemory,
+): Mutable<MysqlInstance> => ({
   ...cloneInstance(mysql),
   ...memory,
 });
 
-export const NO_COUNTERS: BaselineCounters = { commits: 0, hits: 0, misses: 0, written: {} };
+export const ZERO_COUNTERS: BaselineCounters = { commits: 0, hits: 0, misses: 0, written: {} };
 
 /** Counts commits, hits or misses. */
-export function count(
-  mysql: Mutable<Mysql>,
-  what: 'commits' | 'hits' | 'misses',
-  times: number,
+export function incrementCounter(
+  mysql: Mutable<MysqlInstance>,
+  counter: 'commits' | 'hits' | 'misses',
+  amount: number,
 ): void {
   const { commits, hits, misses, written } = mysql.counters;
   const counters: Mutable<BaselineCounters> = { commits, hits, misses, written };
-  counters[what] += times;
+  counters[counter] += amount;
   mysql.counters = counters;
 }
 
 /** The first change that is on no page of a volume yet; what recovery would have to begin with. */
-export function oldestUnwritten({ dirty, flush, nextLsn }: InstanceMemory): Lsn {
+export function oldestUnflushedLsn({ dirty, flush, nextLsn }: InstanceMemory): Lsn {
   let oldest = nextLsn;
-  forEachEntry(dirty, (_, since) => {
-    oldest = Math.min(oldest, since);
+  forEachEntry(dirty, (_, dirtyLsn) => {
+    oldest = Math.min(oldest, dirtyLsn);
   });
-  return Math.min(oldest, flush?.oldest ?? oldest);
+  return Math.min(oldest, flush?.oldestLsn ?? oldest);
 }

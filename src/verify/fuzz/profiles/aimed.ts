@@ -2,12 +2,12 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import {
   AZS,
-  CONTROL,
+  CONTROL_PLANE_ID,
+  INITIAL_WRITER_ID,
+  OBJECT_STORE_ID,
   replicaId,
   SLOTS,
-  STORE,
   segmentId,
-  WRITER,
 } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { millis } from '../../../sim/engine/time.ts';
@@ -33,7 +33,9 @@ function writtenTo(rng: SeededRng): TimedActs {
     allAt(rng.between(60, 320), [{ op: 'write', count: rng.between(1, 3) }]),
   );
   return [
-    ...allAt(rng.between(5, 20), [{ op: 'partition', from: [WRITER], to: [CONTROL], on: true }]),
+    ...allAt(rng.between(5, 20), [
+      { op: 'partition', from: [INITIAL_WRITER_ID], to: [CONTROL_PLANE_ID], on: true },
+    ]),
     ...writes.flat(),
   ];
 }
@@ -61,7 +63,7 @@ const OPEN_READ_STATEMENTS: readonly Statement[] = [
 
 /** Somebody looks once and leaves the transaction open, or the object store hears nothing. */
 function oldLog(rng: SeededRng, cluster: ClusterConfig): TimedActs {
-  const deaf: Act = { op: 'partition', from: f.hostsOf(cluster), to: [STORE], on: true };
+  const deaf: Act = { op: 'partition', from: f.hostsOf(cluster), to: [OBJECT_STORE_ID], on: true };
   const endpoint = replicaId(0);
   const open: Act = {
     op: 'sql',

@@ -2,11 +2,11 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import {
   AZS,
-  hostOf,
+  INITIAL_WRITER_ID,
+  initialHostOf,
   replicaId,
   SLOTS,
   segmentId,
-  WRITER,
   zoneOfHost,
 } from '../../../sim/aurora/volume/topology.ts';
 import type { ClusterChanges } from '../cluster.ts';
@@ -34,7 +34,7 @@ export const calm = (rng: SeededRng): ClusterChanges => ({
 });
 
 export const cutWriter = (hosts: readonly string[], on: boolean): readonly Act[] =>
-  hosts.length === 0 ? [] : [{ op: 'partition', from: [WRITER], to: hosts, on }];
+  hosts.length === 0 ? [] : [{ op: 'partition', from: [INITIAL_WRITER_ID], to: hosts, on }];
 
 /** Acts one after another. */
 class Script {
@@ -97,7 +97,7 @@ type Between = (rng: SeededRng, complete: readonly string[]) => readonly Act[];
 const apart =
   (between: Between = () => []) =>
   (rng: SeededRng, { hostsPerZone }: ClusterConfig): TimedActs => {
-    const hosts = SLOTS.map((slot) => hostOf(hostsPerZone, 0, slot));
+    const hosts = SLOTS.map((slot) => initialHostOf(hostsPerZone, 0, slot));
     const script = new Script(rng).wait(5, 20);
     script.perhaps(700, { op: 'partition', from: hosts, to: hosts, on: true });
     const complete = writeApart(script, rng, hosts);
@@ -105,12 +105,14 @@ const apart =
     script.perhaps(200, { op: 'read', target: REPLICA }).do(...meanwhile);
     script.wait(0, meanwhile.length > 0 ? 150 : 10);
     const crashed = rng.permille(700) ? complete.slice(0, 4) : rng.some(hosts, rng.below(4));
-    script.do(...crashes([WRITER, ...crashed]));
+    script.do(...crashes([INITIAL_WRITER_ID, ...crashed]));
     if (rng.permille(400)) {
       const next = rng.permille(700) ? complete : rng.some(hosts, 2);
       script.wait(130, 200).do({ op: 'read', target: REPLICA }).wait(10, 40);
       script.do(...crashes([REPLICA, ...next]));
-      script.do(...[WRITER, ...crashed].map((target): Act => ({ op: 'restore', target })));
+      script.do(
+        ...[INITIAL_WRITER_ID, ...crashed].map((target): Act => ({ op: 'restore', target })),
+      );
     }
     return script.acts.flat();
   };

@@ -1,6 +1,6 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
-import { WRITER } from '../../../sim/aurora/volume/topology.ts';
+import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { DiskFaultTarget, FaultInjection } from '../../../sim/database/statements/system.ts';
 import type { SeededRng } from '../dice.ts';
@@ -16,7 +16,7 @@ const statementActs = (
   {
     op: 'sql',
     session: rng.between(130, 139),
-    endpoint: rng.pick([WRITER, ...f.instancesOf(cluster)]) ?? WRITER,
+    endpoint: rng.pick([INITIAL_WRITER_ID, ...f.instancesOf(cluster)]) ?? INITIAL_WRITER_ID,
     statements: [statement],
     text: '',
   },

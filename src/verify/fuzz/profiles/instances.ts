@@ -1,5 +1,5 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
-import { WRITER } from '../../../sim/aurora/volume/topology.ts';
+import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import * as f from '../faults.ts';
 import type { Profile } from './profile.ts';
 import { allAt, crashes, NONE, slotsDown, type TimedActs } from './profile-parts.ts';
@@ -12,7 +12,9 @@ export const INSTANCE_PROFILES: readonly Profile[] = [
     says: 'The writer and its successors crash, sometimes in the middle of crash recovery.',
     rows: ['F9'],
     changes: (rng) => ({ detects: rng.permille(700) }),
-    always: (rng) => [{ atPermille: rng.between(150, 500), act: { op: 'crash', target: WRITER } }],
+    always: (rng) => [
+      { atPermille: rng.between(150, 500), act: { op: 'crash', target: INITIAL_WRITER_ID } },
+    ],
     faults: [
       f.crashInstance,
       f.crashInstance,
@@ -41,10 +43,10 @@ export const INSTANCE_PROFILES: readonly Profile[] = [
       const hosts = f.hostsOf(cluster);
       return [
         ...allAt(first, crashes(rng.some(hosts, rng.below(3)))),
-        ...allAt(first, [{ op: 'crash', target: WRITER }]),
-        ...allAt(first + rng.between(50, 300), [{ op: 'restore', target: WRITER }]),
+        ...allAt(first, [{ op: 'crash', target: INITIAL_WRITER_ID }]),
+        ...allAt(first + rng.between(50, 300), [{ op: 'restore', target: INITIAL_WRITER_ID }]),
         ...allAt(first + rng.between(300, 450), crashes(rng.some(hosts, rng.below(3)))),
-        ...allAt(first + rng.between(300, 490), [{ op: 'crash', target: WRITER }]),
+        ...allAt(first + rng.between(300, 490), [{ op: 'crash', target: INITIAL_WRITER_ID }]),
       ];
     },
     faults: [
@@ -77,7 +79,7 @@ export const INSTANCE_PROFILES: readonly Profile[] = [
       const first = rng.between(150, 400);
       const down = (atPermille: number): TimedActs => [
         ...slotsDown(3, 'crash')(rng, cluster).map(({ act }) => ({ atPermille, act })),
-        { atPermille, act: { op: 'crash', target: WRITER } },
+        { atPermille, act: { op: 'crash', target: INITIAL_WRITER_ID } },
       ];
       const hosts = f.hostsOf(cluster);
       const back = hosts.map((target): Act => ({ op: 'restore', target }));
@@ -86,7 +88,7 @@ export const INSTANCE_PROFILES: readonly Profile[] = [
       return [
         { atPermille: 0, act: silence },
         ...down(first),
-        { atPermille: first + 10, act: { op: 'restore', target: WRITER } },
+        { atPermille: first + 10, act: { op: 'restore', target: INITIAL_WRITER_ID } },
         ...allAt(first + 300, back),
         ...down(first + rng.between(250, 500)),
       ];

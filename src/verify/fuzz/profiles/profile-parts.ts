@@ -1,6 +1,6 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
-import { AZS, hostOf, SLOTS, type Slot } from '../../../sim/aurora/volume/topology.ts';
+import { AZS, initialHostOf, SLOTS, type Slot } from '../../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
@@ -15,7 +15,7 @@ function hostsOfSlots(
   slots: readonly Slot[],
 ): readonly ActorId[] {
   const group = rng.below(cluster.groups);
-  return slots.map((slot) => hostOf(cluster.hostsPerZone, group, slot));
+  return slots.map((slot) => initialHostOf(cluster.hostsPerZone, group, slot));
 }
 
 export const allAt = (atPermille: number, acts: readonly Act[]): TimedActs =>

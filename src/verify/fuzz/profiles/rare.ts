@@ -1,13 +1,13 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import {
-  CONTROL,
+  CONTROL_PLANE_ID,
   hostIds,
-  hostOf,
+  INITIAL_WRITER_ID,
+  initialHostOf,
   replicaId,
   SLOTS,
   segmentId,
-  WRITER,
   zoneOfHost,
 } from '../../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
@@ -59,10 +59,13 @@ const cutBothWays = (from: readonly ActorId[], to: readonly ActorId[]): readonly
 /** A member is replaced that the control plane cannot tell: it stays, asks, goes down and comes back. */
 function leftBehind(rng: SeededRng, { hostsPerZone }: ClusterConfig): TimedActs {
   const slot = rng.pick(SLOTS) ?? 'a';
-  const host = hostOf(hostsPerZone, 0, slot);
+  const host = initialHostOf(hostsPerZone, 0, slot);
   const target = segmentId(0, slot);
   return [
-    ...allAt(50, [{ op: 'replace', target, reason: 'hot' }, ...cutBothWays([CONTROL], [host])]),
+    ...allAt(50, [
+      { op: 'replace', target, reason: 'hot' },
+      ...cutBothWays([CONTROL_PLANE_ID], [host]),
+    ]),
     ...(rng.permille(500)
       ? [
           ...allAt(rng.between(300, 600), [{ op: 'crash', target: host }]),
@@ -76,22 +79,24 @@ function leftBehind(rng: SeededRng, { hostsPerZone }: ClusterConfig): TimedActs 
 /** The hosts of a zone are not heard by the control plane, which asks them again to carry a member. */
 function oneWayPartitionScript(rng: SeededRng, { hostsPerZone }: ClusterConfig): TimedActs {
   const slot = rng.pick(SLOTS) ?? 'a';
-  const zone = zoneOfHost(hostOf(hostsPerZone, 0, slot));
+  const zone = zoneOfHost(initialHostOf(hostsPerZone, 0, slot));
   const hosts = hostIds(hostsPerZone).filter((host) => zoneOfHost(host) === zone);
   const target = segmentId(0, slot);
   return [
     ...allAt(100, [
-      { op: 'partition', from: hosts, to: [CONTROL], on: true },
+      { op: 'partition', from: hosts, to: [CONTROL_PLANE_ID], on: true },
       { op: 'replace', target, reason: 'hot' },
     ]),
-    ...allAt(rng.between(700, 950), [{ op: 'partition', from: hosts, to: [CONTROL], on: false }]),
+    ...allAt(rng.between(700, 950), [
+      { op: 'partition', from: hosts, to: [CONTROL_PLANE_ID], on: false },
+    ]),
   ];
 }
 
 /** A host comes back that no peer can be heard from, and what it has is damaged. */
 function alone(rng: SeededRng, { hostsPerZone, pagesPerGroup }: ClusterConfig): TimedActs {
   const slot = rng.pick(SLOTS) ?? 'a';
-  const target = hostOf(hostsPerZone, 0, slot);
+  const target = initialHostOf(hostsPerZone, 0, slot);
   const damage = Array.from(
     { length: 8 },
     (): Act => ({
@@ -112,7 +117,11 @@ function alone(rng: SeededRng, { hostsPerZone, pagesPerGroup }: ClusterConfig): 
 
 /** A replica that hears nothing reads on, until what it would need has been collected. */
 function outOfReach(rng: SeededRng, cluster: ClusterConfig): TimedActs {
-  const others = [WRITER, CONTROL, ...f.replicasOf(cluster).filter((id) => id !== replicaId(0))];
+  const others = [
+    INITIAL_WRITER_ID,
+    CONTROL_PLANE_ID,
+    ...f.replicasOf(cluster).filter((id) => id !== replicaId(0)),
+  ];
   const reads = Array.from(
     { length: 6 },
     (): TimedActs => allAt(rng.between(700, 1_000), [{ op: 'read', target: replicaId(0) }]),
@@ -164,7 +173,7 @@ const LONG_WRITER_OUTAGE_PROFILE: Profile = {
     endpointUs: millis(1_000),
   }),
   lengthMs: [60_500, 62_000],
-  always: () => allAt(10, [{ op: 'crash', target: WRITER }]),
+  always: () => allAt(10, [{ op: 'crash', target: INITIAL_WRITER_ID }]),
   faults: [f.crashHost, f.restoreHost, f.dropNext],
   count: [0, 3],
 };

@@ -1,6 +1,6 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
-import { CLUSTER } from '../../../sim/aurora/volume/topology.ts';
+import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 import type { SeededRng } from '../dice.ts';
@@ -24,7 +24,7 @@ function onReplica(
 ): Act[] {
   const replicas = f.replicasOf(cluster);
   const index = rng.below(3);
-  const endpoint = replicas[index % replicas.length] ?? CLUSTER;
+  const endpoint = replicas[index % replicas.length] ?? CLUSTER_ENDPOINT;
   return [{ op: 'sql', session: 140 + index, endpoint, statements, text: '' }];
 }
 
@@ -58,7 +58,9 @@ const ddl: f.Fault = (rng) => {
   const statement: Statement = rng.permille(800)
     ? { kind: 'alter-table', name: table, add: [column] }
     : { kind: 'truncate-table', name: table };
-  return [{ op: 'sql', session: 143, endpoint: CLUSTER, statements: [statement], text: '' }];
+  return [
+    { op: 'sql', session: 143, endpoint: CLUSTER_ENDPOINT, statements: [statement], text: '' },
+  ];
 };
 
 export const REPLICA_SESSIONS: Profile = {

@@ -1,5 +1,5 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
-import { WRITER } from '../../../sim/aurora/volume/topology.ts';
+import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import * as f from '../faults.ts';
 import type { Profile } from './profile.ts';
@@ -10,7 +10,7 @@ const crashEngine: f.Fault = (rng, cluster): Act[] => [
   {
     op: 'sql',
     session: rng.between(130, 139),
-    endpoint: rng.pick([WRITER, ...f.instancesOf(cluster)]),
+    endpoint: rng.pick([INITIAL_WRITER_ID, ...f.instancesOf(cluster)]),
     statements: [CRASH_ENGINE],
     text: '',
   },

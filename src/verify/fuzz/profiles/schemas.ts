@@ -1,5 +1,5 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
-import { CLUSTER } from '../../../sim/aurora/volume/topology.ts';
+import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { SeededRng } from '../dice.ts';
@@ -25,7 +25,7 @@ const alter: f.Fault = (rng) => {
     type: { kind: 'int' } as const,
     ...rng.pick([{ notNull: false }, { notNull: true, default: rng.below(9) }]),
   }));
-  return [sql(108, CLUSTER, [{ kind: 'alter-table', name: table, add }])];
+  return [sql(108, CLUSTER_ENDPOINT, [{ kind: 'alter-table', name: table, add }])];
 };
 
 function change(rng: SeededRng): Statement {
@@ -49,7 +49,7 @@ const ALL: Statement = { kind: 'select', table, columns: 'all', where: [], limit
 
 /** A transaction that is under way while the table is altered. */
 const write: f.Fault = (rng, cluster) => [
-  sql(rng.between(109, 110), CLUSTER, [
+  sql(rng.between(109, 110), CLUSTER_ENDPOINT, [
     { kind: 'begin' },
     change(rng),
     ALL,
@@ -62,7 +62,7 @@ const write: f.Fault = (rng, cluster) => [
 
 /** Reads once more at the view that the session has had since its last turn, and takes a new one. */
 const read: f.Fault = (rng, cluster) =>
-  [CLUSTER, ...f.replicasOf(cluster)].map((endpoint, i) =>
+  [CLUSTER_ENDPOINT, ...f.replicasOf(cluster)].map((endpoint, i) =>
     sql(111 + i, endpoint, [ALL, { kind: rng.pick(['begin', 'begin', 'commit']) }, ALL]),
   );
 

@@ -1,4 +1,4 @@
-import { WRITER } from '../../../sim/aurora/volume/topology.ts';
+import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
@@ -40,14 +40,14 @@ function statement(rng: SeededRng): Statement {
 /** Tables come, are filled, emptied and dropped, with readers and writers in between. */
 const tables: f.Fault = (rng, cluster) => {
   const some = Array.from({ length: rng.between(2, 5) }, () => statement(rng));
-  const reader = rng.pick([WRITER, ...f.replicasOf(cluster)]) ?? WRITER;
+  const reader = rng.pick([INITIAL_WRITER_ID, ...f.replicasOf(cluster)]) ?? INITIAL_WRITER_ID;
   const looks = some.filter(({ kind }) => kind === 'select');
   const begin: Statement = { kind: 'begin' };
   return [
     {
       op: 'sql',
       session: rng.between(108, 110),
-      endpoint: WRITER,
+      endpoint: INITIAL_WRITER_ID,
       statements: [...NAMES.map(create), ...some],
       text: '',
     },

@@ -3,7 +3,7 @@ import { button, element, iconSvg } from '../../../graphics/host/dom.ts';
 import { numberOf, type StopName, stopBeside } from '../../../lessons/questions/names.ts';
 import type { QuestionCaption } from '../../../lessons/questions/question.ts';
 import { QUESTIONS, titleOf } from '../../../lessons/questions/words.ts';
-import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import landingStyles from '../simple.module.css';
 import styles from './questions.module.css';
 
@@ -105,7 +105,7 @@ export class QuestionBar {
     this.#shown = key;
     Object.assign(this.#slider, { min: String(from), max: String(from + length) });
     this.#slider.valueAsNumber = count;
-    const time = clockText(player.position().timeUs);
+    const time = formatClockTime(player.position().timeUs);
     this.#slider.ariaValueText = time;
     this.#clock.textContent = time;
     this.#slider.style.setProperty('--done', `${((100 * (count - from)) / length).toFixed(1)}%`);

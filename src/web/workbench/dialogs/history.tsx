@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
 import { capitalize, formatCount } from '../../../text/format.ts';
 import { usePage, useSummary } from '../hooks/page.ts';
@@ -76,7 +76,7 @@ function Branches() {
         <Entry
           key={id}
           what={`Switch to: ${title}`}
-          when={`left at ${clockText(leftAt.timeUs)}`}
+          when={`left at ${formatClockTime(leftAt.timeUs)}`}
           onChoose={() => switchTo(id)}
         />
       ))}
@@ -140,7 +140,7 @@ function Moments() {
           <Entry
             key={key}
             what={capitalize(text)}
-            when={clockText(atUs)}
+            when={formatClockTime(atUs)}
             onChoose={() => player.seek(endOfInstant(atUs))}
           />
         ))}

@@ -1,10 +1,10 @@
 import { Search } from 'lucide-react';
 import type { FilterChip } from '../../../app/store/app-store.ts';
-import type { Level } from '../../../sim/aurora/narration/beats.ts';
+import type { NarrationLevel } from '../../../sim/aurora/narration/beats.ts';
 import { useApp, usePage } from '../hooks/page.ts';
 import styles from './events.module.css';
 
-const LEVELS: readonly (readonly [Level, string])[] = [
+const LEVELS: readonly (readonly [NarrationLevel, string])[] = [
   ['beat', 'Key events'],
   ['event', 'All events'],
   ['trace', 'Trace'],
@@ -58,7 +58,7 @@ export function EventFilterLine() {
 }
 
 /** How much is told: moments worth stopping at, or all of it. */
-function LevelChoice({ level }: { readonly level: Level }) {
+function LevelChoice({ level }: { readonly level: NarrationLevel }) {
   const { store } = usePage();
   return (
     <div role="group" aria-label="Level of detail">

@@ -1,7 +1,7 @@
 import { Copy, Link } from 'lucide-react';
 import { memo, useEffect, useRef } from 'react';
 import type { EventListRow } from '../../../app/store/app-store.ts';
-import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { useCommand, usePage } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import { EventGlyph } from '../kit/glyphs/event-glyph.tsx';
@@ -41,10 +41,10 @@ export const EventItem = memo(function EventItem(props: EventItemProps) {
           className={styles['seek']}
           tabIndex={tabIndex}
           aria-current={current ? 'time' : undefined}
-          title={`Go to ${clockText(position.timeUs)}`}
+          title={`Go to ${formatClockTime(position.timeUs)}`}
           onClick={seekOrToggle}
         >
-          <span className={styles['time']}>{clockText(position.timeUs)}</span>
+          <span className={styles['time']}>{formatClockTime(position.timeUs)}</span>
           <EventGlyph name={glyph} beat={beat} />
           <span className={styles['sentence']}>{sentence}</span>
         </button>
@@ -77,7 +77,7 @@ function Why({ event }: { readonly event: EventListRow }) {
   const copySentence = async (): Promise<void> => {
     const { toast } = store.getState();
     try {
-      await navigator.clipboard.writeText(`${clockText(position.timeUs)}  ${sentence}`);
+      await navigator.clipboard.writeText(`${formatClockTime(position.timeUs)}  ${sentence}`);
       toast('Event text copied');
     } catch {
       toast('The browser blocked access to the clipboard.', { tone: 'problem' });

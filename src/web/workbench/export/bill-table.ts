@@ -1,7 +1,7 @@
 import { billing } from '../../../app/reading/known-bill.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { BILL_LINES, billFinding } from '../../../graphics/scene/metrics/bill-words.ts';
-import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { ExportedTable } from './table-text.ts';
 
 /** Heads say whose prices they are: a CSV file has no other place for it. */
@@ -24,7 +24,7 @@ export function billTable(
   const { usage, bill, origin } = billing()(player, typed);
   const used: Partial<Record<string, number>> = { writes: usage.writeIos, reads: usage.readIos };
   const prices = `prices: ${origin}`;
-  const stretch = `${clockText(usage.fromUs)} to ${clockText(player.shownUs())}`;
+  const stretch = `${formatClockTime(usage.fromUs)} to ${formatClockTime(player.shownUs())}`;
   return {
     name: 'costs',
     columns: columnsWith(prices),

@@ -2,7 +2,7 @@ import type { CommitMetric } from '../../../analysis/history/commits/answered-co
 import { MetricsHistory } from '../../../analysis/history/metrics/metrics-history.ts';
 import { RunReader } from '../../../app/reading/run-reader.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../text/format.ts';
 import type { ExportedTable } from './table-text.ts';
 
@@ -32,8 +32,8 @@ export function commitsTable(player: RunPlayer, link: string): ExportedTable {
   const { scenario, seed } = player.run();
   const reader = new RunReader(() => new MetricsHistory(scenario.config));
   const { commits, fromUs } = reader.upToNow(player);
-  const until = clockText(player.position().timeUs);
-  const since = fromUs > 0 ? `from ${clockText(fromUs)}` : 'from the beginning';
+  const until = formatClockTime(player.position().timeUs);
+  const since = fromUs > 0 ? `from ${formatClockTime(fromUs)}` : 'from the beginning';
   const evictedNote = fromUs > 0 ? ' Earlier commits are no longer in memory.' : '';
   return {
     name: 'commits',

@@ -1,6 +1,6 @@
 import { EventNarrator } from '../../../app/feeds/telling.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import { narrate } from '../../../sim/aurora/narration/narrate.ts';
+import { narrateEvent } from '../../../sim/aurora/narration/narrate.ts';
 import type { LsnRange } from '../../../sim/aurora/volume/record.ts';
 import { formatNumber } from '../../../text/format.ts';
 import type { ExportedTable } from './table-text.ts';
@@ -26,7 +26,7 @@ type EventsTableSource = Pick<RunPlayer, 'run' | 'count' | 'cachedRange' | 'even
 /** Everything told of the run up to the present moment: as far back as accounts of events are kept. */
 export function eventsTable(player: EventsTableSource, link: string): ExportedTable {
   const { scenario, seed } = player.run();
-  const narrator = new EventNarrator(narrate, player);
+  const narrator = new EventNarrator(narrateEvent, player);
   const last = player.count();
   const first = Math.max(1, player.cachedRange().from);
   const rows: ExportedTable['rows'][number][] = [];

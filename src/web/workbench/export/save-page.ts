@@ -1,7 +1,7 @@
 import type { AppParts } from '../../../app/app.ts';
 import { printPage } from '../../../scenario/files/file.ts';
 import { publishedIn } from '../../../scenario/files/run-page.ts';
-import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { err } from '../../../sim/engine/result.ts';
 import { versionOnScreen } from '../offline/keep-offline.ts';
 import { downloadText, fileName } from './download.ts';
@@ -32,7 +32,7 @@ export async function savePage({
     toast(page.problem, { tone: 'problem' });
     return;
   }
-  const name = fileName(run.scenario.id, run.seed, clockText(at.timeUs));
+  const name = fileName(run.scenario.id, run.seed, formatClockTime(at.timeUs));
   downloadText(`${name}.html`, page.value, 'text/html');
   toast('Web page saved. Open the file in a browser to play it.');
 }

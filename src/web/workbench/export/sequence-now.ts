@@ -6,7 +6,7 @@ import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { AppStore } from '../../../app/store/app-store.ts';
 import { type SequenceSubject, sequenceDiagram } from '../../../scenario/sequence/sequence.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
-import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import { eventsBetween } from './happenings-between.ts';
 
@@ -48,7 +48,7 @@ export function sequenceNow({ player, store, link }: SequenceSources): SequenceN
   const ofTxn = txn === null ? NOTHING : aroundTxn(player, txn);
   const txnDiagram = txn === null ? null : draw({ kind: 'transaction', txn }, ofTxn);
   if (txnDiagram?.ok) {
-    const until = ofTxn.cutUs === null ? 'this moment' : clockText(ofTxn.cutUs);
+    const until = ofTxn.cutUs === null ? 'this moment' : formatClockTime(ofTxn.cutUs);
     const description = `It shows transaction ${txn} up to ${until}.`;
     return { description, name: `transaction ${txn}`, text: txnDiagram.value };
   }
@@ -59,7 +59,7 @@ export function sequenceNow({ player, store, link }: SequenceSources): SequenceN
   const read = readFrom(player, firstFrom(player, { timeUs: fromUs, n: 0 }));
   const toUs = Math.min(endUs, read.cutUs ?? endUs);
   const stretch = draw({ kind: 'range', fromUs, toUs }, read);
-  const description = `The diagram shows all messages from ${clockText(fromUs)} to ${clockText(toUs)}.`;
+  const description = `The diagram shows all messages from ${formatClockTime(fromUs)} to ${formatClockTime(toUs)}.`;
   return {
     description:
       txnDiagram === null ? `${description} ${HOW}` : `${txnDiagram.problem} ${description}`,

@@ -3,7 +3,7 @@ import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { toNodeEvents } from '../../../scenario/tools/machine-events.ts';
 import { TOOLS, type ToolId } from '../../../scenario/tools/tools.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
-import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { eventsBetween } from './happenings-between.ts';
 
 type Shown = Pick<
@@ -32,7 +32,7 @@ export function toolFile(player: Shown, link: string, id: ToolId): ToolFile | nu
   const events = [...toNodeEvents(simEvents, run.scenario, 0, writer)].slice(-maxEvents);
   const [from, to] = [events[0], events.at(-1)];
   if (from === undefined || to === undefined) return null;
-  const [begins, ends] = [from, to].map(({ event }) => clockText(event.timeUs));
+  const [begins, ends] = [from, to].map(({ event }) => formatClockTime(event.timeUs));
   const description = `Saved for ${name}: all events from ${begins} to ${ends}.`;
   return { ending, content: write(events, run, link), description };
 }

@@ -1,5 +1,5 @@
 import { VIEWS, type ViewTab } from '../../../app/store/views.ts';
-import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../text/format.ts';
 import type { PageParts } from '../hooks/page.ts';
 
@@ -25,7 +25,7 @@ export function currentExportCaption({
   const tab = state.isLanding ? 'cluster' : state.tab;
   const { title: view = '', description = '' } = VIEWS.find(({ id }) => id === tab) ?? {};
   const { scenario, seed, interventions } = player.run();
-  const moment = clockText(player.position().timeUs);
+  const moment = formatClockTime(player.position().timeUs);
   const verdict = showing.verdict?.();
   const named = `scenario “${scenario.title}”`;
   return {

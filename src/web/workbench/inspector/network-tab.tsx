@@ -1,5 +1,5 @@
 import type { EntityRef } from '../../../app/store/app-store.ts';
-import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView, FlightView } from '../../../sim/aurora/view/view.ts';
 import { formatCount } from '../../../text/format.ts';
 import { EventGlyph } from '../kit/glyphs/event-glyph.tsx';
@@ -106,7 +106,7 @@ export function NetworkTab(props: { readonly view: ClusterView; readonly selecti
               {flight.fromHost} → {flight.toHost}
             </td>
             <td>{contents(flight)}</td>
-            <td>{flight.lost ? `lost: ${flight.lost}` : clockText(flight.dueUs)}</td>
+            <td>{flight.lost ? `lost: ${flight.lost}` : formatClockTime(flight.dueUs)}</td>
           </tr>
         ))}
       </tbody>

@@ -1,7 +1,7 @@
 import { History } from 'lucide-react';
 import { type FormEvent, useId, useState } from 'react';
-import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
-import type { StoreView } from '../../../sim/aurora/volume/view-change.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
+import type { ObjectStoreView } from '../../../sim/aurora/volume/view-change.ts';
 import { useIntervene } from '../hooks/use-perform.ts';
 import { Button } from '../kit/button.tsx';
 import styles from './restore-form.module.css';
@@ -15,7 +15,7 @@ function microsIn(text: string, latestUs: number): number | null {
 const millisIn = (us: number): string => (us / 1_000).toFixed(3);
 
 /** Restores to a moment of one's own choice, up to the latest that the backup covers. */
-export function RestoreForm({ store }: { readonly store: StoreView }) {
+export function RestoreForm({ store }: { readonly store: ObjectStoreView }) {
   const intervene = useIntervene();
   const id = useId();
   // Nothing chosen yet: the latest, which moves on with time.
@@ -33,7 +33,7 @@ export function RestoreForm({ store }: { readonly store: StoreView }) {
       <input
         type="range"
         aria-label="Restore point"
-        aria-valuetext={clockText(toUs ?? latestUs)}
+        aria-valuetext={formatClockTime(toUs ?? latestUs)}
         min={0}
         max={Math.max(1, Math.floor(latestUs / 1_000))}
         value={Math.floor((toUs ?? latestUs) / 1_000)}
@@ -54,7 +54,7 @@ export function RestoreForm({ store }: { readonly store: StoreView }) {
       <p id={`${id}-says`}>
         {toUs === null
           ? `Enter a time from 0 to ${millisIn(latestUs)} ms. Later times are not backed up yet.`
-          : `Creates a new volume with the data as of ${clockText(toUs)}.`}
+          : `Creates a new volume with the data as of ${formatClockTime(toUs)}.`}
       </p>
     </form>
   );

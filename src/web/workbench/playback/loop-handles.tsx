@@ -1,6 +1,6 @@
 import type { KeyboardEvent, PointerEvent, RefObject } from 'react';
 import type { Loop } from '../../../app/run/course.ts';
-import { spokenClock } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatSpokenClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { usePage } from '../hooks/page.ts';
 import styles from './timeline.module.css';
 import type { TimeScale } from './timeline-scale.ts';
@@ -75,7 +75,7 @@ function Handle({ loop, scale, edgeUs, track, end, label }: HandleProps) {
       aria-valuemin={0}
       aria-valuemax={Math.round(Math.max(edgeUs, loop.toUs))}
       aria-valuenow={Math.round(us)}
-      aria-valuetext={spokenClock(us)}
+      aria-valuetext={formatSpokenClockTime(us)}
       className={styles['handle']}
       data-end={end}
       style={{ insetInlineStart: `${100 * share}%` }}

@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronsRight, Pause, Play, RotateCcw } from 'lucide-react';
 import { durationText } from '../../../graphics/scene/drawing/amount-words.ts';
-import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { useApp, useCommand, useSummary } from '../hooks/page.ts';
 import { useArrangement } from '../hooks/use-arrangement.ts';
 import { Button, IconButton } from '../kit/button.tsx';
@@ -95,7 +95,7 @@ function Clock() {
         >
           <span>
             {/* Not a live region: it would never stop talking. */}
-            <span className={styles['digits']}>{clockText(shownUs)}</span>
+            <span className={styles['digits']}>{formatClockTime(shownUs)}</span>
             <Simulated />
           </span>
           <ChevronDown aria-hidden="true" />

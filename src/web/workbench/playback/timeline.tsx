@@ -2,7 +2,10 @@ import { type PointerEvent, useEffect, useMemo, useRef, useState } from 'react';
 import type { Track } from '../../../analysis/history/track/track-history.ts';
 import { forkOf } from '../../../app/reading/track.ts';
 import { palette } from '../../../graphics/scene/theme/palettes.ts';
-import { clockText, spokenClock } from '../../../sim/aurora/narration/clock-text.ts';
+import {
+  formatClockTime,
+  formatSpokenClockTime,
+} from '../../../sim/aurora/narration/clock-text.ts';
 import { endOfInstant, type Micros } from '../../../sim/engine/time.ts';
 import { useApp, usePage, useSummary } from '../hooks/page.ts';
 import { useElementSize } from '../hooks/use-element-size.ts';
@@ -107,7 +110,7 @@ function useValueText(track: Track | null, shownUs: number): string {
   const level = track && availabilityAt(track, shownUs);
   const bands =
     level && (level.writes !== 'yes' || level.reads !== 'yes') ? describeAvailability(level) : '';
-  return [spokenClock(shownUs), sentence, bands].filter((part) => part !== '').join(', ');
+  return [formatSpokenClockTime(shownUs), sentence, bands].filter((part) => part !== '').join(', ');
 }
 
 interface TipProps {
@@ -125,7 +128,7 @@ function Tip({ us, edgeUs, track, ghosts }: TipProps) {
   const level = track && availabilityAt(track, us);
   return (
     <>
-      <span className={styles['when']}>{clockText(us)}</span>
+      <span className={styles['when']}>{formatClockTime(us)}</span>
       {last ? <span className={styles['what']}>{last.sentence}</span> : null}
       {track ? <Line text={level ? describeAvailability(level) || ALL_WELL : UNREAD} /> : null}
       {track ? <Line text={describeIncidentsAt(track, us)} /> : null}
@@ -142,7 +145,7 @@ function GhostTip({ us, ghosts }: Pick<TipProps, 'us' | 'ghosts'>) {
   if (!ghost) return <span className={styles['when']}>Not simulated yet</span>;
   return (
     <>
-      <span className={styles['when']}>{clockText(us)}</span>
+      <span className={styles['when']}>{formatClockTime(us)}</span>
       <Line text={`Other branch: ${ghost.title}`} />
     </>
   );

@@ -4,8 +4,8 @@ import type {
   Stretch,
   Track,
 } from '../../../analysis/history/track/track-history.ts';
-import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
-import { isInstance, zoneOfHost, zoneOfInstance } from '../../../sim/aurora/volume/topology.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
+import { isInstanceId, zoneOfHost, zoneOfInstance } from '../../../sim/aurora/volume/topology.ts';
 
 /** What the bands mean, in as few words as it takes; empty while all is well and all copies are there. */
 export function describeAvailability({ writes, reads, worst, why }: Availability): string {
@@ -42,7 +42,7 @@ const stretchName = ({ kind, id }: Pick<Stretch, 'kind' | 'id'>): string => NAME
 
 /** Whether a machine stands in a zone. */
 const isHostInZone = (host: string, az: string): boolean =>
-  (isInstance(host) ? zoneOfInstance(host) : zoneOfHost(host)) === az;
+  (isInstanceId(host) ? zoneOfInstance(host) : zoneOfHost(host)) === az;
 
 const covers = (us: number, { fromUs, toUs }: Stretch): boolean =>
   fromUs <= us && (toUs === null || us < toUs);
@@ -76,7 +76,7 @@ export interface TrackMoment {
 export function momentsOf(track: Track): readonly TrackMoment[] {
   const stretches = track.stretches.flatMap((stretch) => {
     const { kind, id, fromUs, toUs } = stretch;
-    const lasted = toUs === null ? ', ongoing' : `, until ${clockText(toUs)}`;
+    const lasted = toUs === null ? ', ongoing' : `, until ${formatClockTime(toUs)}`;
     const inZone = kind === 'machine' && isInZone(track, stretch);
     return inZone
       ? []

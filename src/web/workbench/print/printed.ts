@@ -3,7 +3,7 @@ import type { EventListRow } from '../../../app/store/app-store.ts';
 import { paintSvg } from '../../../graphics/render/svg-painter.ts';
 import type { LegendRow } from '../../../graphics/scene/drawing/plate.ts';
 import { themeOf } from '../../../graphics/scene/theme/palettes.ts';
-import { narrate } from '../../../sim/aurora/narration/narrate.ts';
+import { narrateEvent } from '../../../sim/aurora/narration/narrate.ts';
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import { legendOf } from '../export/legend-of.ts';
 import { currentExportCaption } from '../export/words-now.ts';
@@ -60,7 +60,7 @@ export function printedNow(page: PageParts): PrintContent {
 
 /** The last beats up to the present moment. */
 function beatsBefore({ player }: PageParts): readonly EventListRow[] {
-  const narrator = new EventNarrator(narrate, player);
+  const narrator = new EventNarrator(narrateEvent, player);
   const found: EventListRow[] = [];
   const last = player.count();
   const oldest = Math.max(1, player.cachedRange().from, last - SEARCHED_EVENTS);

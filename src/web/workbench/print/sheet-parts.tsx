@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef } from 'react';
 import { paintSvg } from '../../../graphics/render/svg-painter.ts';
 import { legendPicture } from '../../../graphics/scene/drawing/legend.ts';
 import type { LegendRow } from '../../../graphics/scene/drawing/plate.ts';
-import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import { SLOTS } from '../../../sim/aurora/volume/topology.ts';
 import { groupStatus } from '../../../status/components/groups.ts';
@@ -27,7 +27,7 @@ export function PrintSections(printed: PrintContent) {
         <ol className={styles['beats']}>
           {beats.map(({ key, position, sentence }) => (
             <li key={key}>
-              <time>{clockText(position.timeUs)}</time> {sentence}
+              <time>{formatClockTime(position.timeUs)}</time> {sentence}
             </li>
           ))}
         </ol>

@@ -1,4 +1,7 @@
-import { MUTATIONS, type Mutation } from '../../../sim/aurora/settings/mutation-list.ts';
+import {
+  PROTOCOL_MUTATIONS,
+  type ProtocolMutation,
+} from '../../../sim/aurora/settings/mutation-list.ts';
 import { formatList } from '../../../text/format.ts';
 import styles from './fields.module.css';
 import type { SettingsDraft } from './fields.tsx';
@@ -9,12 +12,12 @@ interface BrokenRuleSwitchesProps {
   onWrite(config: SettingsDraft['config']): void;
 }
 
-const ALL: readonly Mutation[] = MUTATIONS;
+const ALL: readonly ProtocolMutation[] = PROTOCOL_MUTATIONS;
 
 /** Rules that can be broken on purpose: the checker has to notice. */
 export function BrokenRuleSwitches({ draft, onWrite }: BrokenRuleSwitchesProps) {
   const { config } = draft;
-  const set = (id: Mutation['id'], on: boolean): void => {
+  const set = (id: ProtocolMutation['id'], on: boolean): void => {
     const others = config.mutations.filter((each) => each !== id);
     onWrite({ ...config, mutations: on ? [...others, id] : others });
   };

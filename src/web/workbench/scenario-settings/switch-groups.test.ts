@@ -6,7 +6,7 @@ import { reconfigured } from '../../../scenario/reconfigured.ts';
 import {
   type ClusterConfig,
   type ClusterSettings,
-  settingsOf,
+  clusterSettingsOf,
 } from '../../../sim/aurora/settings/config.ts';
 import { SWITCH_GROUPS } from './switch-groups.ts';
 import { readNumber } from './switches.ts';
@@ -24,14 +24,16 @@ const namesOf = ({ volume: _, mutations: __, ...rest }: ClusterSettings): readon
 
 /** Sentences about what was brought into range. */
 function adjusted(changed: ClusterConfig): readonly string[] {
-  const result = checked(configSchema, settingsOf(changed), 'It');
+  const result = checked(configSchema, clusterSettingsOf(changed), 'It');
   if (!result.ok) throw new Error(result.problem);
   return result.value.adjusted;
 }
 
 describe('the switches of a scenario', () => {
   it('cover every setting but tables and broken rules', () => {
-    expect(all.map(({ id }) => id).toSorted()).toEqual(namesOf(settingsOf(config)).toSorted());
+    expect(all.map(({ id }) => id).toSorted()).toEqual(
+      namesOf(clusterSettingsOf(config)).toSorted(),
+    );
   });
 
   it.each(numbers.map((one) => [one.label, one] as const))(

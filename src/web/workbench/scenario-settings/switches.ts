@@ -1,4 +1,4 @@
-import type { ClusterConfig, DetectionConfig } from '../../../sim/aurora/settings/config.ts';
+import type { ClusterConfig, FailureDetectionConfig } from '../../../sim/aurora/settings/config.ts';
 import type { WorkloadConfig } from '../../../sim/database/workload.ts';
 import { formatNumber } from '../../../text/format.ts';
 
@@ -59,7 +59,7 @@ export const configField = (key: KeyOf<ClusterConfig, number>): Place<number> =>
   write: (config, value) => ({ ...config, [key]: value }),
 });
 
-export const ofDetection = (key: KeyOf<DetectionConfig, number>): Place<number> => ({
+export const ofDetection = (key: KeyOf<FailureDetectionConfig, number>): Place<number> => ({
   id: `detection.${key}`,
   read: ({ detection }) => detection[key],
   write: (config, value) => ({ ...config, detection: { ...config.detection, [key]: value } }),

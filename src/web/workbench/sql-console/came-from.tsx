@@ -3,7 +3,7 @@ import type { HistoryEntry, SqlOutcome } from '../../../app/store/app-store.ts';
 import { durationText } from '../../../graphics/scene/drawing/amount-words.ts';
 import { groupOfPage } from '../../../lessons/questions/newest-page.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { CLUSTER, RESTORED } from '../../../sim/aurora/volume/topology.ts';
+import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../../sim/aurora/volume/topology.ts';
 import { formatCount, plural } from '../../../text/format.ts';
 import { useView } from '../hooks/page.ts';
 import { loadedLater } from '../kit/later.tsx';
@@ -75,9 +75,9 @@ function sourceText(
   endpoint: string,
   { response: { from, fetched, waits } }: SqlResultOutcome,
 ): string {
-  if (from === RESTORED) return ', from the restored volume.';
+  if (from === RESTORED_INSTANCE_ID) return ', from the restored volume.';
   if (waits?.at(-1)?.type === 'forward-answered') return `, forwarded through ${from}.`;
-  const who = endpoint === CLUSTER ? 'the writer' : from;
+  const who = endpoint === CLUSTER_ENDPOINT ? 'the writer' : from;
   return fetched ? `: ${who} read the page from storage.` : `, from ${who}’s buffer cache.`;
 }
 

@@ -1,7 +1,7 @@
 import { greatest, sum } from 'd3-array';
 import { dsvFormat } from 'd3-dsv';
 import type { AppParts } from '../../../app/app.ts';
-import { CLUSTER } from '../../../sim/aurora/volume/topology.ts';
+import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import { printIdentifier } from '../../../sim/database/statements/print-words.ts';
 import { isSameName } from '../../../sim/database/statements/table.ts';
 import { importCsvRows } from '../../../sql/import/csv.ts';
@@ -122,7 +122,7 @@ export async function importTables(page: Around, fileName: string, text: string)
   setLanding(false);
   showPanel('sql');
   page.player.pause();
-  const id = openSession(CLUSTER);
+  const id = openSession(CLUSTER_ENDPOINT);
   const requestedName = database ?? nameOf(fileName);
   const { database: used, refused } = await usedDatabase(page, id, requestedName, taken);
   const { whole: imported, problems } =

@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react';
 import { seeksWriter } from '../../../app/answers/hindrance.ts';
 import type { HistoryEntry, ResultTable, SqlSession } from '../../../app/store/app-store.ts';
-import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
-import { CLUSTER, RESTORED } from '../../../sim/aurora/volume/topology.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
+import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../../sim/aurora/volume/topology.ts';
 import { useApp, useCommand, usePage, useSummary } from '../hooks/page.ts';
 import { useElementSize } from '../hooks/use-element-size.ts';
 import { loadedLater } from '../kit/later.tsx';
@@ -89,8 +89,8 @@ function Examples({ session }: { readonly session: SqlSession }) {
 }
 
 const ENDPOINT_NAMES: Readonly<Record<string, string>> = {
-  [CLUSTER]: 'the writer',
-  [RESTORED]: 'the restored volume',
+  [CLUSTER_ENDPOINT]: 'the writer',
+  [RESTORED_INSTANCE_ID]: 'the restored volume',
 };
 
 interface EntryProps {
@@ -107,7 +107,7 @@ function Entry({ entry, waits, offersSkip }: EntryProps) {
     <article className={styles['entry']} aria-label={text}>
       <code
         className={styles['asked']}
-        title={`Sent to ${endpointName} at ${clockText(at.timeUs)}`}
+        title={`Sent to ${endpointName} at ${formatClockTime(at.timeUs)}`}
       >
         {text}
       </code>
@@ -149,7 +149,8 @@ interface QueryResponseProps {
 function QueryResponse({ endpoint, result }: QueryResponseProps) {
   const { tables } = result;
   // What stores the restored volume is not on the stage.
-  const showsPagePath = ({ explains }: ResultTable): boolean => explains && endpoint !== RESTORED;
+  const showsPagePath = ({ explains }: ResultTable): boolean =>
+    explains && endpoint !== RESTORED_INSTANCE_ID;
   return (
     <>
       {tables.map((table, index) =>

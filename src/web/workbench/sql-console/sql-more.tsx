@@ -2,7 +2,7 @@ import { Check } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import type { ReactElement } from 'react';
 import { workloadOf } from '../../../app/run/workload.ts';
-import { CLUSTER } from '../../../sim/aurora/volume/topology.ts';
+import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import { formatNumber } from '../../../text/format.ts';
 import { useApp, useCommand, usePage, useSummary } from '../hooks/page.ts';
 import { useIntervene } from '../hooks/use-perform.ts';
@@ -30,7 +30,7 @@ export function SqlMore({ trigger }: { readonly trigger: ReactElement }) {
           <DropdownMenu.Separator className={styles['line']} />
           <DropdownMenu.Item
             className={styles['item']}
-            onSelect={() => store.getState().openSession(CLUSTER)}
+            onSelect={() => store.getState().openSession(CLUSTER_ENDPOINT)}
           >
             Open another session
           </DropdownMenu.Item>

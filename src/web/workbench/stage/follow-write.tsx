@@ -1,7 +1,7 @@
 import { Check, X } from 'lucide-react';
 import { type FollowStage, type StageKind, TITLES } from '../../../app/accounts/following.ts';
 import { durationText } from '../../../graphics/scene/drawing/amount-words.ts';
-import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { TxnId } from '../../../sim/database/ids.ts';
 import { usePage } from '../hooks/page.ts';
 import { useTransaction } from '../hooks/use-transaction.ts';
@@ -79,7 +79,7 @@ function Stage({ stage: { kind, title, done, doneAt, points }, present, startUs 
     >
       <button
         type="button"
-        title={doneAt ? `${detail}. Go to ${clockText(doneAt.timeUs)}` : detail}
+        title={doneAt ? `${detail}. Go to ${formatClockTime(doneAt.timeUs)}` : detail}
         aria-disabled={doneAt === null}
         onClick={() => doneAt && player.seek(doneAt)}
       >
@@ -96,4 +96,6 @@ function Stage({ stage: { kind, title, done, doneAt, points }, present, startUs 
 
 /** The first stage shows the clock; the others what has passed since. */
 const sinceText = (timeUs: number, startUs: number | null): string =>
-  startUs === null || timeUs === startUs ? clockText(timeUs) : `+${durationText(timeUs - startUs)}`;
+  startUs === null || timeUs === startUs
+    ? formatClockTime(timeUs)
+    : `+${durationText(timeUs - startUs)}`;

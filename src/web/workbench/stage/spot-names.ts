@@ -6,7 +6,7 @@ import type {
   InstanceView,
   SegmentView,
 } from '../../../sim/aurora/view/view.ts';
-import { WRITER } from '../../../sim/aurora/volume/topology.ts';
+import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import { nodeStatusWithSegments, segmentStatus } from '../../../status/components/copies.ts';
 import { groupStatus } from '../../../status/components/groups.ts';
 import { hostIn, instanceIn, nodeStatus } from '../../../status/components/machines.ts';
@@ -66,7 +66,7 @@ const PARTS: Readonly<Record<InstanceView['role'], string>> = {
 function instanceName(instance: InstanceView | undefined): string {
   if (!instance) return '';
   const { id, role, readPoint } = instance;
-  const idSuffix = role === 'writer' && id === WRITER ? '' : ` ${id}`;
+  const idSuffix = role === 'writer' && id === INITIAL_WRITER_ID ? '' : ` ${id}`;
   const point = role === 'replica' ? 'read point' : 'VDL';
   return `${PARTS[role]}${idSuffix}, ${nodeStatus(instance).label}, ${point} ${readPoint}`;
 }

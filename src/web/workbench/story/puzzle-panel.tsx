@@ -2,7 +2,7 @@ import { Check, Lightbulb, Link, List, RotateCcw, Target, X } from 'lucide-react
 import { beginPuzzle } from '../../../app/story/puzzling.ts';
 import type { Judgement } from '../../../lessons/puzzles/judge.ts';
 import type { Puzzle } from '../../../lessons/puzzles/puzzle.ts';
-import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { useCommand, usePage, useSummary } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import styles from './pages.module.css';
@@ -77,13 +77,13 @@ function Outcome({ judgement }: { readonly judgement: Judgement | null }) {
 }
 
 function sentenceOf({ solved, broken }: Judgement, plays: boolean): string {
-  if (solved) return `Solved at ${clockText(solved.timeUs)}, with no rules broken.`;
+  if (solved) return `Solved at ${formatClockTime(solved.timeUs)}, with no rules broken.`;
   if (!broken && plays)
     return 'The simulation is running. Pause it or click Check to see the result.';
   if (!broken)
     return 'Not solved yet, and no rules broken. You may need to let the simulation run longer.';
   if (broken.rule === null) return `${broken.message} Start over to try the puzzle.`;
-  return `Rule broken at ${clockText(broken.at.timeUs)}: ${broken.message} Undo your action, or start over.`;
+  return `Rule broken at ${formatClockTime(broken.at.timeUs)}: ${broken.message} Undo your action, or start over.`;
 }
 
 function Hints({ puzzle, hints }: PuzzlePanelProps) {

@@ -1,8 +1,8 @@
 import { Link, X } from 'lucide-react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
-import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { ENGINE_VERSION } from '../../../sim/aurora/settings/engine-version.ts';
-import { MUTATIONS } from '../../../sim/aurora/settings/mutation-list.ts';
+import { PROTOCOL_MUTATIONS } from '../../../sim/aurora/settings/mutation-list.ts';
 import { formatList } from '../../../text/format.ts';
 import type { Evidence, Violation } from '../../../verify/invariants/invariant.ts';
 import { useCommand, usePage } from '../hooks/page.ts';
@@ -46,7 +46,7 @@ function Broken({ violation, first }: BrokenProps) {
       <Shown evidence={evidence} />
       <div className={styles['moment']}>
         <Button kind="primary" onClick={() => player.seek(at)}>
-          Go to {clockText(at.timeUs)}
+          Go to {formatClockTime(at.timeUs)}
         </Button>
         <Button
           icon={Link}
@@ -92,7 +92,7 @@ const MAX_EVIDENCE_ITEMS = 12;
 function Whose({ all }: { readonly all: readonly Violation[] }) {
   const { player } = usePage();
   const { mutations, engine } = player.run().scenario.config;
-  const activeMutations = MUTATIONS.filter(({ id }) => mutations.includes(id));
+  const activeMutations = PROTOCOL_MUTATIONS.filter(({ id }) => mutations.includes(id));
   const found = new Set(all.map(({ invariant }) => invariant));
   if (activeMutations.length === 0)
     return (

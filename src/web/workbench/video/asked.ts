@@ -1,6 +1,6 @@
 import { typedMomentUs } from '../../../app/clock/destination.ts';
 import type { Loop } from '../../../app/run/course.ts';
-import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { formatCount } from '../../../text/format.ts';
@@ -31,7 +31,7 @@ export interface WrittenStretch {
 
 /** A moment to the microsecond, as it can be written there. */
 export const writtenMoment = (timeUs: Micros): string =>
-  timeUs < 1_000_000 ? clockText(timeUs) : `${timeUs / 1_000_000} s`;
+  timeUs < 1_000_000 ? formatClockTime(timeUs) : `${timeUs / 1_000_000} s`;
 
 /** The stretch that is meant, or what is wrong with it. */
 export function stretchIn({ from, to, rateUs }: WrittenStretch): Result<Loop> {
@@ -41,7 +41,7 @@ export function stretchIn({ from, to, rateUs }: WrittenStretch): Result<Loop> {
       `“${fromUs === null ? from : to}” is not a valid time. Enter a time such as 12.85 ms or 1.2 s.`,
     );
   if (toUs <= fromUs)
-    return err(`The end time must be later than the start time, ${clockText(fromUs)}.`);
+    return err(`The end time must be later than the start time, ${formatClockTime(fromUs)}.`);
   const seconds = lengthS({ fromUs, toUs, rateUs });
   if (seconds <= LONGEST_S) return ok({ fromUs, toUs });
   const length = formatCount(Math.ceil(seconds), 'second');

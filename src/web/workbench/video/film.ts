@@ -7,7 +7,7 @@ import { wrapped } from '../../../graphics/scene/drawing/plate.ts';
 import { faces } from '../../../graphics/scene/theme/fonts.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { shades } from '../../../graphics/scene/theme/shades.ts';
-import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { endOfInstant, type Micros } from '../../../sim/engine/time.ts';
 import type { Size } from '../hooks/use-element-size.ts';
 import { Captions, type Cue } from './captions.ts';
@@ -114,7 +114,7 @@ export class Film {
       const how = { face, fill: text, align: 'center' } as const;
       pen.text(`line ${i}`, line, middle, top + (i + 0.8) * size * LINE, how);
     }
-    const clock = `${clockText(shownUs)}, simulated`;
+    const clock = `${formatClockTime(shownUs)}, simulated`;
     pen.text('clock', clock, middle, clockY, { face: 'reading', fill: muted, align: 'center' });
     return pen.items;
   }

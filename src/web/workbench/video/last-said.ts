@@ -1,10 +1,10 @@
 import { EventNarrator } from '../../../app/feeds/telling.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import type { BeatKind } from '../../../sim/aurora/narration/beats.ts';
-import { narrate } from '../../../sim/aurora/narration/narrate.ts';
+import type { KeyEventKind } from '../../../sim/aurora/narration/beats.ts';
+import { narrateEvent } from '../../../sim/aurora/narration/narrate.ts';
 
 /** Steps that every write takes: the picture shows them, and words for each would hide what comes of them. */
-const ROUTINE: ReadonlySet<BeatKind | null> = new Set<BeatKind | null>([
+const ROUTINE: ReadonlySet<KeyEventKind | null> = new Set<KeyEventKind | null>([
   ...([null, 'txn-begun', 'mtr-closed', 'ack', 'persisted', 'group-durable'] as const),
   ...(['volume-durable', 'stream-received', 'replica-applied', 'replica-skipped'] as const),
   ...(['read-view', 'coalesced', 'collected'] as const),
@@ -15,7 +15,7 @@ const FARTHEST = 900;
 
 /** The last thing that happened and is worth a sentence of its own; the last of all where there is none. */
 export function createLatestCaptionReader(player: RunPlayer): () => string {
-  const narrator = new EventNarrator(narrate, player);
+  const narrator = new EventNarrator(narrateEvent, player);
   let [caption, read] = ['', 0];
   return () => {
     const count = player.count();

@@ -19,7 +19,7 @@ function played(id: string, atMs: number) {
 it('is the write under way, from before its statement to after its commit', async () => {
   const { player, second } = played('first-write', 4.2);
   const { fromUs, toUs } = await worthWatching(player, second);
-  const commit = (await import('../../../sim/aurora/narration/beats.ts')).isCommit;
+  const commit = (await import('../../../sim/aurora/narration/beats.ts')).isCommitEvent;
   second.seek(endOfInstant(toUs));
   const within = second.events({ timeUs: fromUs, n: 0 }, endOfInstant(toUs));
   expect(within.some(({ envelope }) => envelope.type === 'QUERY')).toBe(true);

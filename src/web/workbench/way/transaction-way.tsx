@@ -8,7 +8,7 @@ import {
   type TransactionFailure,
 } from '../../../app/accounts/following.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
-import { partsOf } from '../../../sim/aurora/volume/topology.ts';
+import { parseSegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { TxnId } from '../../../sim/database/ids.ts';
 import { clientOfSession } from '../../../sim/database/statements/connections.ts';
 import { useTransaction } from '../hooks/use-transaction.ts';
@@ -67,7 +67,7 @@ function TimelineStages({ following }: { readonly following: Following }) {
           <GroupAcks
             key={group}
             group={group}
-            acks={acks.filter(({ segment }) => partsOf(segment).group === group)}
+            acks={acks.filter(({ segment }) => parseSegmentId(segment).group === group)}
             startUs={startUs}
           />
         ))}

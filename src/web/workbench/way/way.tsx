@@ -1,7 +1,7 @@
 import type { MouseEvent, ReactNode } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import { durationText } from '../../../graphics/scene/drawing/amount-words.ts';
-import { clockText } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { Position } from '../../../sim/engine/time.ts';
 import { usePage } from '../hooks/page.ts';
 import styles from './way.module.css';
@@ -47,7 +47,7 @@ interface TimeProps {
 /** When something was, which leads there. */
 export function Time({ at, sinceUs }: TimeProps) {
   const { player } = usePage();
-  const clock = clockText(at.timeUs);
+  const clock = formatClockTime(at.timeUs);
   return (
     <button
       type="button"

@@ -1,6 +1,6 @@
 import type { Act } from '../../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../../sim/aurora/settings/config.ts';
-import { WRITER, zoneOfInstance } from '../../../../sim/aurora/volume/topology.ts';
+import { INITIAL_WRITER_ID, zoneOfInstance } from '../../../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../../../sim/engine/effect.ts';
 import type { SeededRng } from '../../dice.ts';
 import * as f from '../../faults.ts';
@@ -15,7 +15,7 @@ export type Disruption = (
 const ADMIN_SESSION = 110;
 
 const anyReplica = (rng: SeededRng, cluster: ClusterConfig): ActorId =>
-  rng.pick(f.replicasOf(cluster)) ?? WRITER;
+  rng.pick(f.replicasOf(cluster)) ?? INITIAL_WRITER_ID;
 
 const crashOf = (target: ActorId): ReturnType<Disruption> => ({
   start: [{ op: 'crash', target }],
@@ -32,24 +32,24 @@ export const promote: Disruption = (rng, cluster) => ({
   end: [],
 });
 
-export const crashWriter: Disruption = () => crashOf(WRITER);
+export const crashWriter: Disruption = () => crashOf(INITIAL_WRITER_ID);
 export const crashReplica: Disruption = (rng, cluster) => crashOf(anyReplica(rng, cluster));
-export const isolateWriter: Disruption = () => isolationOf(WRITER);
+export const isolateWriter: Disruption = () => isolationOf(INITIAL_WRITER_ID);
 export const isolateReplica: Disruption = (rng, cluster) => isolationOf(anyReplica(rng, cluster));
 
 export const restartWriter: Disruption = () => {
-  const { start, end } = crashOf(WRITER);
+  const { start, end } = crashOf(INITIAL_WRITER_ID);
   return { start: [...start, ...end], end: [] };
 };
 
 /** The old writer misses the failover, so it keeps serving the clients that still reach it. */
 export const promoteBehindPartition: Disruption = (rng, cluster) => {
-  const { start, end } = isolationOf(WRITER);
+  const { start, end } = isolationOf(INITIAL_WRITER_ID);
   return { start: [...start, ...f.promote(rng, cluster)], end };
 };
 
 export const loseWriterZone: Disruption = () => {
-  const az = zoneOfInstance(WRITER);
+  const az = zoneOfInstance(INITIAL_WRITER_ID);
   return { start: [{ op: 'crash-zone', az }], end: [{ op: 'restore-zone', az }] };
 };
 
@@ -57,7 +57,9 @@ export const alterSystemCrash: Disruption = (rng) => {
   const what = rng.pick(['instance', 'dispatcher', 'node'] as const);
   const statements = [{ kind: 'system', does: 'crash', what } as const];
   return {
-    start: [{ op: 'sql', session: ADMIN_SESSION, endpoint: WRITER, statements, text: '' }],
+    start: [
+      { op: 'sql', session: ADMIN_SESSION, endpoint: INITIAL_WRITER_ID, statements, text: '' },
+    ],
     end: [],
   };
 };
@@ -70,6 +72,6 @@ export const patchWriter: Disruption = (_, cluster) => ({
 
 /** Forwarded statements reach the writer, but their answers are lost. */
 export const dropForwardedReplies: Disruption = (_, cluster) => {
-  const link = { op: 'partition', from: [WRITER], to: f.replicasOf(cluster) } as const;
+  const link = { op: 'partition', from: [INITIAL_WRITER_ID], to: f.replicasOf(cluster) } as const;
   return { start: [{ ...link, on: true }], end: [{ ...link, on: false }] };
 };

@@ -5,7 +5,7 @@
 
 import type { Act } from '../../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../../sim/aurora/settings/config.ts';
-import { CLUSTER, WRITER } from '../../../../sim/aurora/volume/topology.ts';
+import { CLUSTER_ENDPOINT, INITIAL_WRITER_ID } from '../../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../../../sim/engine/effect.ts';
 import { seconds } from '../../../../sim/engine/time.ts';
@@ -40,14 +40,14 @@ const FIRST_FINAL_SESSION = 111;
 
 type User = (rng: SeededRng, cluster: ClusterConfig) => readonly [ActorId, SessionScript];
 
-const atCluster: User = (rng) => [CLUSTER, writerScript(rng)];
-const atFirstWriter: User = (rng) => [WRITER, writerScript(rng)];
+const atCluster: User = (rng) => [CLUSTER_ENDPOINT, writerScript(rng)];
+const atFirstWriter: User = (rng) => [INITIAL_WRITER_ID, writerScript(rng)];
 const reader: User = (rng, cluster) => [
-  rng.pick([CLUSTER, ...f.instancesOf(cluster)]),
+  rng.pick([CLUSTER_ENDPOINT, ...f.instancesOf(cluster)]),
   readerScript(rng),
 ];
 const forwarder: User = (rng, cluster) => [
-  rng.pick(f.replicasOf(cluster)) ?? WRITER,
+  rng.pick(f.replicasOf(cluster)) ?? INITIAL_WRITER_ID,
   forwardingScript(rng),
 ];
 
@@ -90,7 +90,7 @@ function disrupted(rng: SeededRng, cluster: ClusterConfig, kind: d.Disruption, w
 
 /** New sessions read at the cluster endpoint and at every instance. The last read keeps the run going for the others. */
 function finalReads(cluster: ClusterConfig): TimedActs {
-  const reads = [CLUSTER, ...f.instancesOf(cluster)].map((endpoint, i) =>
+  const reads = [CLUSTER_ENDPOINT, ...f.instancesOf(cluster)].map((endpoint, i) =>
     sql(FIRST_FINAL_SESSION + i, endpoint, READ_ALL),
   );
   return [...atMs(FINAL_READS_MS, reads), ...atMs(LENGTH_MS, reads.slice(0, 1))];

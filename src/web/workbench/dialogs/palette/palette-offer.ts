@@ -2,7 +2,7 @@ import { openScenario } from '../../../../app/browser/open-scenario.ts';
 import { lsnIn, numberedIn, typedMomentUs } from '../../../../app/clock/destination.ts';
 import type { CheckerVerdict } from '../../../../app/reading/verdict.ts';
 import type { EntityRef, EventListRow, Summary } from '../../../../app/store/app-store.ts';
-import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { formatCount } from '../../../../text/format.ts';
 import type { Action } from '../../actions/power-action.ts';
@@ -35,7 +35,7 @@ function useDestinations(text: string): readonly PaletteLine[] {
   if (timeUs !== null) {
     lines.push({
       item: `moment ${timeUs}`,
-      name: `Go to ${clockText(timeUs)}`,
+      name: `Go to ${formatClockTime(timeUs)}`,
       is: 'time',
       choose: () => player.seek({ timeUs, n: Number.MAX_SAFE_INTEGER }),
     });
@@ -123,7 +123,7 @@ export function offerOf(
     // Runs that were left when their past was changed.
     ...branches.map(({ id, title, leftAt }) => ({
       item: `branch ${id}`,
-      name: `${title}, left at ${clockText(leftAt.timeUs)}`,
+      name: `${title}, left at ${formatClockTime(leftAt.timeUs)}`,
       is: 'branch',
       choose: () => player.switchTo(id),
     })),
@@ -226,7 +226,7 @@ function eventLines(
     .map(({ key, sentence, position }) => ({
       item: `event ${key}`,
       name: sentence,
-      is: `${clockText(position.timeUs)} · event`,
+      is: `${formatClockTime(position.timeUs)} · event`,
       weight: HAPPENED,
       choose: () => player.seek(position),
     }));

@@ -2,7 +2,7 @@ import { nextTask } from '../../../../app/clock/next-task.ts';
 import { turnTo } from '../../../../app/experiments/turn-to.ts';
 import { sessionNumber } from '../../../../app/store/sql-sessions.ts';
 import { openingOf } from '../../../../scenario/openings.ts';
-import { CLUSTER } from '../../../../sim/aurora/volume/topology.ts';
+import { CLUSTER_ENDPOINT } from '../../../../sim/aurora/volume/topology.ts';
 import { START_POSITION } from '../../../../sim/engine/time.ts';
 import { isUp } from '../../../../status/components/machines.ts';
 import { openFile, saveFile } from '../../header/scenario-files.ts';
@@ -190,7 +190,7 @@ const lockRow = (id: number): string => `UPDATE orders SET item = 'mine' WHERE i
 /** Two sessions of their own, which take two rows in opposite orders. */
 function offerDeadlock({ store }: Pick<PageParts, 'store'>): void {
   const { openSession, setDraft, activateSession } = store.getState();
-  const [first, second] = [openSession(CLUSTER), openSession(CLUSTER)];
+  const [first, second] = [openSession(CLUSTER_ENDPOINT), openSession(CLUSTER_ENDPOINT)];
   const then = `-- Run this, then run session ${sessionNumber(second)}, then run here: ${lockRow(1020)}`;
   setDraft(second, `BEGIN; ${lockRow(1020)}; ${lockRow(1010)}`);
   activateSession(first);
@@ -202,7 +202,8 @@ function typeSql({ store }: Pick<PageParts, 'store'>, text = ''): void {
   const { openPanel, sessions, activeSession, openSession, setDraft } = store.getState();
   openPanel('sql');
   const draft = sessions.find(({ id }) => id === activeSession)?.draft;
-  if (text !== '' && text !== draft) setDraft(draft ? openSession(CLUSTER) : activeSession, text);
+  if (text !== '' && text !== draft)
+    setDraft(draft ? openSession(CLUSTER_ENDPOINT) : activeSession, text);
   // Each session has a box of its own, which is drawn by then.
   void nextTask().then(() => focusWhenMounted('sql'));
 }

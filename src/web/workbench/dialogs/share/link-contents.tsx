@@ -1,7 +1,7 @@
 import { actDone } from '../../../../scenario/acts/acts.ts';
 import { linkMeter } from '../../../../scenario/links/link.ts';
 import type { Run } from '../../../../scenario/run.ts';
-import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { Position } from '../../../../sim/engine/time.ts';
 import { formatCount, formatList, formatNumber } from '../../../../text/format.ts';
 import { usePage } from '../../hooks/page.ts';
@@ -29,7 +29,7 @@ export function LinkContents({ link, run, title, at, also }: LinkContentsProps) 
     formatCount(interventions.length, 'action'),
     ...also.map((name) => `the ${name}`),
     ...(title ? [`the title “${title}”`] : []),
-    ...(at ? [`the start time ${clockText(at.timeUs)}`] : []),
+    ...(at ? [`the start time ${formatClockTime(at.timeUs)}`] : []),
   ];
   return (
     <details className={styles['contents']}>

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts';
-import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { download, downloadText, fileName } from '../../export/download.ts';
 import type { PageParts } from '../../hooks/page.ts';
 import { Button } from '../../kit/button.tsx';
@@ -78,7 +78,7 @@ export function FirstFrame({ page, studio, plan }: MakeProps) {
         className={styles['film']}
         role="img"
         aria-busy={drawn !== planned}
-        aria-label={`The first frame, at ${clockText(plan.fromUs)}`}
+        aria-label={`The first frame, at ${formatClockTime(plan.fromUs)}`}
       />
       {format ? <p>{sizeText(plan, format)}</p> : null}
     </>
@@ -130,7 +130,7 @@ function CannotEncode() {
 }
 
 const nameOf = ({ player }: PageParts, { fromUs }: FilmPlan, ending: string): string =>
-  `${fileName(player.run().scenario.id, clockText(fromUs))}.${ending}`;
+  `${fileName(player.run().scenario.id, formatClockTime(fromUs))}.${ending}`;
 
 const whyOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
@@ -144,7 +144,7 @@ async function makeVideo(
   const run = player.run();
   const { toast } = store.getState();
   const name = nameOf(page, plan, format.ending);
-  const stretch = `${clockText(plan.fromUs)} to ${clockText(plan.toUs)}, simulated`;
+  const stretch = `${formatClockTime(plan.fromUs)} to ${formatClockTime(plan.toUs)}, simulated`;
   const about = { title: `${run.scenario.title}, ${stretch}`, comment: links.linkHere() };
   try {
     const video = await studio.make(run, plan, format, about);

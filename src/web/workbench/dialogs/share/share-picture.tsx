@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { VIEWS } from '../../../../app/store/views.ts';
 import { isDark, type Theme, themeOf } from '../../../../graphics/scene/theme/palettes.ts';
-import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount, formatList } from '../../../../text/format.ts';
 import { download, downloadText, fileName } from '../../export/download.ts';
 import { type ExportedPicture, pictureNow } from '../../export/picture.ts';
@@ -73,7 +73,7 @@ interface ShareProps {
 
 /** What the files of this moment are called. */
 const nameOf = ({ player }: PageParts, what: string, ending: string): string => {
-  const moment = clockText(player.position().timeUs);
+  const moment = formatClockTime(player.position().timeUs);
   return `${fileName(player.run().scenario.id, what, moment)}.${ending}`;
 };
 

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
-import { type Sender, sendersOf } from '../../../../sim/aurora/view/chart-senders.ts';
+import { type EventSender, sendersOfEvent } from '../../../../sim/aurora/view/chart-senders.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { type ChartView, flattenChartStates } from '../../../../sim/aurora/view/view-chart.ts';
 import { messageName } from '../../../../text/message-names.ts';
@@ -87,10 +87,10 @@ const acceptedIn = ({ chart, active }: ChartView): readonly string[] => [
 function bySender(
   machine: string,
   events: readonly string[],
-): readonly (readonly [Sender, readonly string[]])[] {
-  const groups = new Map<Sender, string[]>();
+): readonly (readonly [EventSender, readonly string[]])[] {
+  const groups = new Map<EventSender, string[]>();
   for (const event of events) {
-    const [sender = 'self'] = sendersOf(machine, event);
+    const [sender = 'self'] = sendersOfEvent(machine, event);
     groups.set(sender, [...(groups.get(sender) ?? []), event]);
   }
   return [...groups].toSorted(([a], [b]) => ORDER.indexOf(a) - ORDER.indexOf(b));

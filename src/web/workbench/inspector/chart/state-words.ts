@@ -1,7 +1,7 @@
 import { stateLabel } from '../../../../graphics/scene/chart/plain-name.ts';
-import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
-import { nameIn } from '../../../../sim/aurora/narration/name-in.ts';
-import type { Sender } from '../../../../sim/aurora/view/chart-senders.ts';
+import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
+import { actorDisplayName } from '../../../../sim/aurora/narration/name-in.ts';
+import type { EventSender } from '../../../../sim/aurora/view/chart-senders.ts';
 import {
   type ChartState,
   type ChartView,
@@ -12,7 +12,7 @@ import { messageName } from '../../../../text/message-names.ts';
 import type { Last } from './happened.ts';
 
 /** Who sends events to an actor, as a heading; told in this order. */
-export const SENDERS: Readonly<Record<Sender, string>> = {
+export const SENDERS: Readonly<Record<EventSender, string>> = {
   person: 'The user',
   clock: 'Its own timers',
   self: 'Itself',
@@ -61,7 +61,7 @@ export function lastSentence({ simEvent, taken }: Last, writer: string): string 
   const by =
     envelope.timer !== null || envelope.from === envelope.to
       ? ''
-      : ` from ${envelope.from === 'outside' ? 'the user' : nameIn(envelope.from, writer)}`;
+      : ` from ${envelope.from === 'outside' ? 'the user' : actorDisplayName(envelope.from, writer)}`;
   const moved = taken ? `${nameOf(taken.from)} → ${nameOf(taken.to)}` : 'no state change';
-  return `${messageName(envelope.type)}${by} at ${clockText(timeUs)}: ${moved}`;
+  return `${messageName(envelope.type)}${by} at ${formatClockTime(timeUs)}: ${moved}`;
 }

@@ -1,6 +1,6 @@
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts';
-import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView, InstanceView, SegmentView } from '../../../../sim/aurora/view/view.ts';
 import { hostIn, instanceIn, isUp } from '../../../../status/components/machines.ts';
 import { hostsOfZone } from '../../../../status/components/zones.ts';
@@ -160,7 +160,7 @@ function ofService({ control, volume, store, restored }: ClusterView, id: string
     ];
   if (!restored) return [];
   return [
-    { label: 'Restore point', term: 'PITR', value: clockText(restored.asOfUs) },
+    { label: 'Restore point', term: 'PITR', value: formatClockTime(restored.asOfUs) },
     { label: 'Progress', value: `${restored.percent}%` },
   ];
 }

@@ -1,6 +1,6 @@
 import type { GroupPages } from '../../../../analysis/history/fleet/page-owners.ts';
 import type { ClusterView, GroupView, SegmentView } from '../../../../sim/aurora/view/view.ts';
-import type { PlaceView } from '../../../../sim/aurora/volume/view-change.ts';
+import type { QuorumSlotView } from '../../../../sim/aurora/volume/view-change.ts';
 import {
   nodeStatusWithSegments,
   type SegmentStatus,
@@ -101,7 +101,7 @@ function stretchesText(pages: readonly number[]): string {
 }
 
 /** Who takes over a place, and how far it has come. */
-const replacementFact = ({ member, replacement }: PlaceView): readonly Fact[] =>
+const replacementFact = ({ member, replacement }: QuorumSlotView): readonly Fact[] =>
   replacement
     ? [
         {

@@ -1,6 +1,6 @@
 import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts';
 import type { ClusterView, InstanceView, SegmentView } from '../../../../sim/aurora/view/view.ts';
-import { WRITER } from '../../../../sim/aurora/volume/topology.ts';
+import { INITIAL_WRITER_ID } from '../../../../sim/aurora/volume/topology.ts';
 import type { RecoveryPhase } from '../../../../sim/aurora/volume/view-change.ts';
 import { nodeStatusWithSegments } from '../../../../status/components/copies.ts';
 import { hostIn, instanceIn, isUp, nodeStatus } from '../../../../status/components/machines.ts';
@@ -64,7 +64,7 @@ export function instanceFacts(view: ClusterView, id: string): Facts | null {
   // While it claims its next epoch nobody has the volume open, but it is no replica.
   const role = instance.patching ? 'writer' : instance.role;
   const writer = role !== 'replica';
-  const isFirstWriter = role === 'writer' && id === WRITER;
+  const isFirstWriter = role === 'writer' && id === INITIAL_WRITER_ID;
   return {
     kind: isFirstWriter ? null : ROLE_LABELS[role],
     name: isFirstWriter ? 'Writer' : id,

@@ -1,4 +1,4 @@
-import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { isControlUp, serviceStatus } from '../../../../status/components/services.ts';
 import { formatNumber } from '../../../../text/format.ts';
@@ -85,7 +85,11 @@ function storeFacts({ store, volume }: ClusterView): Facts | null {
       { label: 'Backed up to LSN', term: 'backup', value: lsnText(store.backedUpTo) },
       { label: 'Volume durable LSN (VDL)', term: 'VDL', value: lsnText(volume.vdl) },
       { label: 'Records not backed up', value: formatNumber(store.behind) },
-      { label: 'Latest restorable time', term: 'PITR', value: clockText(store.restorableToUs) },
+      {
+        label: 'Latest restorable time',
+        term: 'PITR',
+        value: formatClockTime(store.restorableToUs),
+      },
     ],
     tables: [],
   };
@@ -102,7 +106,7 @@ function restoredFacts({ restored }: ClusterView): Facts | null {
       'This is a new volume, restored from the backup. You can query it once the restore finishes. The original volume is unaffected.',
     chart,
     facts: [
-      { label: 'Restore point', term: 'PITR', value: clockText(asOfUs) },
+      { label: 'Restore point', term: 'PITR', value: formatClockTime(asOfUs) },
       {
         label: 'Durable LSN (VDL)',
         term: 'VDL',

@@ -1,4 +1,4 @@
-import type { ClusterView, GroupView, MeterView } from '../../../../sim/aurora/view/view.ts';
+import type { ClusterView, GroupView, QuorumMeterView } from '../../../../sim/aurora/view/view.ts';
 import { groupStatus } from '../../../../status/components/groups.ts';
 import { classes } from '../../kit/classes.ts';
 import { lsnText } from '../../kit/format.ts';
@@ -6,7 +6,7 @@ import { Term } from '../../kit/term.tsx';
 import styles from './quorum-meter.module.css';
 import { ackedOf, describeAckProgress, meterRows, type QuorumRow, sizesOf } from './quorum-rows.ts';
 
-const SLOT_STATE_LABELS: Readonly<Record<MeterView['slots'][number]['state'], string>> = {
+const SLOT_STATE_LABELS: Readonly<Record<QuorumMeterView['slots'][number]['state'], string>> = {
   acked: 'acknowledged',
   stored: 'stored, ack in flight',
   sent: 'sent',
@@ -59,7 +59,7 @@ export function QuorumMeter({
 interface RowProps {
   readonly row: QuorumRow;
   readonly isAlone: boolean;
-  readonly meter: MeterView;
+  readonly meter: QuorumMeterView;
   readonly group: GroupView;
 }
 

@@ -1,4 +1,4 @@
-import type { MeterView } from '../../../../sim/aurora/view/view.ts';
+import type { QuorumMeterView } from '../../../../sim/aurora/view/view.ts';
 import type { Quorum } from '../../../../sim/aurora/volume/quorum.ts';
 import { formatCount } from '../../../../text/format.ts';
 
@@ -18,13 +18,17 @@ export function meterRows(quorum: Quorum, joiner: QuorumRow['joiner'] = null): Q
 }
 
 /** How many members of a row have acknowledged the record at hand, as far as they are needed. */
-export function ackedOf({ k, of }: QuorumRow, { slots }: MeterView): number {
+export function ackedOf({ k, of }: QuorumRow, { slots }: QuorumMeterView): number {
   const acked = slots.filter(({ state, member }) => state === 'acked' && of.includes(member));
   return Math.min(acked.length, k);
 }
 
 /** How far a row has come, and what it waits for. */
-export function describeAckProgress(row: QuorumRow, meter: MeterView, waits: boolean): string {
+export function describeAckProgress(
+  row: QuorumRow,
+  meter: QuorumMeterView,
+  waits: boolean,
+): string {
   if (meter.durable) return 'durable';
   const acked = ackedOf(row, meter);
   const missing = row.k - acked;

@@ -1,6 +1,6 @@
 import { type Pair, pairAt, pairsUpTo } from '../../../../graphics/scene/compare/pairs.ts';
 import { lengthText } from '../../../../graphics/scene/metrics/axis-words.ts';
-import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { useApp, useSummary, useView } from '../../hooks/page.ts';
 import { DataTable } from '../frame/data-table.tsx';
@@ -53,7 +53,7 @@ export function CompareTable() {
             return [
               `Transaction\u00a0${txn}`,
               mysqlTxn ?? '–',
-              clockText(atUs),
+              formatClockTime(atUs),
               lengthText(aurora.waitedUs),
               mysql ? lengthText(mysql.waitedUs) : '–',
               aurora.hops,

@@ -5,7 +5,7 @@ import { power, slowness, zonePower } from '../../../../scenario/acts/power.ts';
 import { withoutCounterpart } from '../../../../scenario/comparison/mirrored.ts';
 import type { Run } from '../../../../scenario/run.ts';
 import type { Intervention } from '../../../../sim/aurora/intervention.ts';
-import { WRITER } from '../../../../sim/aurora/volume/topology.ts';
+import { INITIAL_WRITER_ID } from '../../../../sim/aurora/volume/topology.ts';
 import { instanceIn, isOff, writerOf } from '../../../../status/components/machines.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { usePage, useSummary, useView } from '../../hooks/page.ts';
@@ -21,7 +21,7 @@ export function Faults() {
   const view = useView();
   if (!view) return null;
   // The first writer stays the one that is brought back, whoever has taken over meanwhile.
-  const first = instanceIn(view, WRITER);
+  const first = instanceIn(view, INITIAL_WRITER_ID);
   const database = first && isOff(first) ? first : writerOf(view);
   const press = ({ act, reason }: Deed): void => {
     if (act) perform(player, store, act);

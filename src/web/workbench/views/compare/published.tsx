@@ -6,7 +6,7 @@ import { PUBLISHED } from '../../../../scenario/comparison/compare.ts';
 import { aboutIos, OFFERED_LOAD } from '../../../../scenario/comparison/explained.ts';
 import { PAPER_LOAD } from '../../../../scenario/comparison/paper-load.ts';
 import { openingOf } from '../../../../scenario/openings.ts';
-import { playsBy } from '../../../../sim/aurora/settings/engine-version.ts';
+import { engineHasRule } from '../../../../sim/aurora/settings/engine-version.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { useCommand, usePage, useSummary } from '../../hooks/page.ts';
 import { Button } from '../../kit/button.tsx';
@@ -26,7 +26,7 @@ export function Published({ both }: { both(): Both }) {
   const isLoaded = id === PAPER_LOAD.run.scenario.id;
   const shows = isLoaded ? openingOf('many-pages') : PAPER_LOAD;
   const { putIn, left } = aboutIos(config.engine);
-  const isCalibrated = playsBy(config.engine, 'one sender');
+  const isCalibrated = engineHasRule(config.engine, 'one sender');
   const iosText = (side: Side, ios: number | null): string =>
     some(ios, (value) => `${figure(value)}${side === 'aurora' && isCalibrated ? '*' : ''}`);
   return (

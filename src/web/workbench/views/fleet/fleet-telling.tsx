@@ -4,7 +4,10 @@ import { SCALES } from '../../../../analysis/history/fleet/fleet-scales.ts';
 import type { FleetSketch } from '../../../../graphics/scene/fleet/fleet-sketch.ts';
 import { MATRIX_GROUPS } from '../../../../graphics/scene/fleet/matrix.ts';
 import { zonePower } from '../../../../scenario/acts/power.ts';
-import { VOLUME_LIMITS, volumeLimitsText } from '../../../../sim/aurora/settings/volume-limits.ts';
+import {
+  VOLUME_SIZE_LIMITS,
+  volumeLimitsText,
+} from '../../../../sim/aurora/settings/volume-limits.ts';
 import { AZS } from '../../../../sim/aurora/volume/topology.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
 import { offered } from '../../actions/power-action.ts';
@@ -66,7 +69,7 @@ export function FleetPanel({ sketch: { description, plan }, target, ...fields }:
               : `This run has written to ${formatCount(view.groups.filter(({ meter }) => meter !== null).length, 'protection group')}.`}{' '}
             A single blocked write holds back the VDL of the whole volume.
           </Note>
-          <Note>{`The published size limit is ${VOLUME_LIMITS.at(-1)?.size}. ${volumeLimitsText()}`}</Note>
+          <Note>{`The published size limit is ${VOLUME_SIZE_LIMITS.at(-1)?.size}. ${volumeLimitsText()}`}</Note>
         </Fold>
         <Repairs view={view} />
       </ViewPanel>

@@ -18,7 +18,7 @@ import {
   fleetHexGrid,
   maxFleetZoom,
 } from '../../../../graphics/scene/fleet/plan.ts';
-import { partsOf, type SegmentId } from '../../../../sim/aurora/volume/topology.ts';
+import { parseSegmentId, type SegmentId } from '../../../../sim/aurora/volume/topology.ts';
 import { useApp, usePage, useSummary } from '../../hooks/page.ts';
 import { useZoomable } from '../../hooks/use-zoomable.ts';
 import { ViewPicture } from '../frame/view-picture.tsx';
@@ -146,7 +146,7 @@ function useCloser(
 /** The group that a selection is or belongs to. */
 function groupOf(kind: EntityRef['kind'], id: string): number | null {
   if (kind === 'group') return Number(id);
-  return kind === 'segment' ? partsOf(id as SegmentId).group : null;
+  return kind === 'segment' ? parseSegmentId(id as SegmentId).group : null;
 }
 
 /** The group that is selected, or a copy of which is, if it is among so many. */

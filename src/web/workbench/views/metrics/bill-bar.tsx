@@ -5,7 +5,7 @@ import {
   billFinding,
   centsText,
 } from '../../../../graphics/scene/metrics/bill-words.ts';
-import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { useApp, usePage } from '../../hooks/page.ts';
 import styles from './bill.module.css';
@@ -43,7 +43,7 @@ const amountText = (amount: number): string =>
 function BillTable({ usage, countedUs, bill }: CostEstimate) {
   const { writeIos, readIos, fromUs } = usage;
   const sofar: Partial<Record<string, number>> = { writes: writeIos, reads: readIos };
-  const since = fromUs > 0 ? ` since ${clockText(fromUs)}` : '';
+  const since = fromUs > 0 ? ` since ${formatClockTime(fromUs)}` : '';
   return (
     <table>
       <caption>

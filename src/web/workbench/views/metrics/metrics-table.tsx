@@ -6,7 +6,7 @@ import { plotsOf } from '../../../../graphics/scene/metrics/plots.ts';
 import { commitsIn } from '../../../../graphics/scene/metrics/range.ts';
 import { SEED_HEADS, seedRows } from '../../../../graphics/scene/metrics/seeds.ts';
 import { costsOf, messageCount } from '../../../../graphics/scene/metrics/traffic.ts';
-import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { DataTable } from '../frame/data-table.tsx';
 import { BillBar } from './bill-bar.tsx';
@@ -32,7 +32,7 @@ export function MetricsTable() {
     const frontier = last(metrics.frontier, timeUs);
     return [
       `Transaction\u00a0${txn}`,
-      clockText(timeUs),
+      formatClockTime(timeUs),
       figure(msOf(waitedUs)),
       quorumUs === null ? '–' : figure(msOf(quorumUs - queuedUs)),
       ...ACK_NUMBERS.map((_, i) => ackText(acks[i], queuedUs)),

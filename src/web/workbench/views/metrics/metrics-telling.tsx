@@ -12,7 +12,7 @@ import {
   SPANS,
   type TimeRange,
 } from '../../../../graphics/scene/metrics/range.ts';
-import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { useApp, useSummary } from '../../hooks/page.ts';
 import { useHelp } from '../../hooks/use-help.ts';
@@ -78,7 +78,7 @@ export function MetricsPanel(props: MetricsPanelProps) {
         {found ? <Note>{found}</Note> : null}
         <SeedRunsStatus />
         {retainedFromUs > 0 ? (
-          <Note>Data before {clockText(retainedFromUs)} was discarded.</Note>
+          <Note>Data before {formatClockTime(retainedFromUs)} was discarded.</Note>
         ) : null}
       </ViewPanel>
     </>

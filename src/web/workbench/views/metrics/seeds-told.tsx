@@ -1,5 +1,5 @@
 import { actDone } from '../../../../scenario/acts/acts.ts';
-import { clockText } from '../../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
 import { usePage } from '../../hooks/page.ts';
 import { StudyProgress } from '../../kit/progress.tsx';
@@ -38,7 +38,7 @@ function SeedRunsSummary() {
     <>
       {`Seeds 1 to ${formatNumber(done)} of this scenario`}
       {acts.length > 0 ? ` with its ${formatCount(acts.length, 'action')}` : ''}
-      {`, ${clockText(slices.fromUs)} to ${clockText(slices.toUs)}. The band spans p5 to p95, and its line is the median. `}
+      {`, ${formatClockTime(slices.fromUs)} to ${formatClockTime(slices.toUs)}. The band spans p5 to p95, and its line is the median. `}
       {idle.map(({ act, at }, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the acts of a run keep their places.
         <span key={i}>

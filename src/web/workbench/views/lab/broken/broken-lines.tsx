@@ -2,7 +2,7 @@ import type {
   BrokenStory,
   StoryLine,
 } from '../../../../../analysis/experiments/broken/broken-story.ts';
-import { clockText } from '../../../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../../../sim/aurora/narration/clock-text.ts';
 import styles from './broken.module.css';
 import { useBroken } from './use-broken.ts';
 
@@ -24,7 +24,7 @@ export function BrokenLines({ story }: { readonly story: BrokenStory }) {
             type="button"
             onClick={() => open(line.side === 'whole' ? 'whole' : 'broken', line)}
           >
-            <time>{clockText(line.at.timeUs)}</time>
+            <time>{formatClockTime(line.at.timeUs)}</time>
             {line.side === 'both' ? null : <b>{SIDES[line.side]}: </b>}
             {line.says}
           </button>

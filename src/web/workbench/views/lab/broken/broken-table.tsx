@@ -1,4 +1,4 @@
-import { clockText } from '../../../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../../../sim/aurora/narration/clock-text.ts';
 import { DataTable } from '../../frame/data-table.tsx';
 import { SIDES } from './broken-lines.tsx';
 import { BrokenFrame } from './broken-question.tsx';
@@ -15,7 +15,7 @@ export function BrokenTable() {
           heads={['Step', 'Time', 'Run', 'What happens']}
           rows={story.lines.map(({ at, side, says }, i) => [
             i + 1,
-            clockText(at.timeUs),
+            formatClockTime(at.timeUs),
             SIDES[side],
             says,
           ])}

@@ -14,7 +14,7 @@ import {
 } from '../../../../../analysis/experiments/broken/shorten-broken.ts';
 import type { StudyState } from '../../../../../analysis/experiments/study.ts';
 import { RATES } from '../../../../../app/player/playback.ts';
-import type { Mutation } from '../../../../../sim/aurora/settings/mutation-list.ts';
+import type { ProtocolMutation } from '../../../../../sim/aurora/settings/mutation-list.ts';
 import { type Position, START_POSITION } from '../../../../../sim/engine/time.ts';
 import { usePage } from '../../../hooks/page.ts';
 import { useStudy, whenOver } from '../../../hooks/use-study.ts';
@@ -24,13 +24,13 @@ import { describeCounterexample } from './broken-words.ts';
 
 interface UsedBroken {
   /** The rule that is asked about. */
-  readonly rule: Mutation;
+  readonly rule: ProtocolMutation;
   readonly search: StudyState<BrokenSetup, Search>;
   readonly shortening: StudyState<ShortenSetup, BrokenStory | null>;
   /** What was found for this rule. */
   readonly story: BrokenStory | null;
   /** Breaks a rule, and looks for a run that suffers from it. */
-  begin(rule: Mutation): void;
+  begin(rule: ProtocolMutation): void;
   stop(): void;
   /** Plays the run that went wrong, from its first act to where it shows. */
   play(): void;

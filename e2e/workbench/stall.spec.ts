@@ -1,12 +1,12 @@
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
-import { scheduleFor } from '../../src/verify/fuzz/batch.ts';
+import { scheduleForSeed } from '../../src/verify/fuzz/batch.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { momentOf, openPage } from '../in-page.ts';
 
 test('a stalled run pauses with a message, and the page stays usable', async ({ page }) => {
   const task = { faults: 'reading', mutations: ['2017-eviction-as-printed'], engine: 6 } as const;
-  const { config, seed, interventions } = scheduleFor(task, 207);
+  const { config, seed, interventions } = scheduleForSeed(task, 207);
   const run = { scenario: { ...DEFAULT_RUN.scenario, config }, seed, interventions };
   const at = { timeUs: 50_000, n: 0 };
   await openPage(page, encodeLink({ run, at, play: false, title: '', ui: {} }));

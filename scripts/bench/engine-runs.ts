@@ -130,7 +130,7 @@ function checked(): (events: number) => void {
   return (events) => {
     for (let i = 0; i < events; i++) {
       const event = kernel.step();
-      if (event !== null) checker.see(event, kernel);
+      if (event !== null) checker.observe(event, kernel);
     }
   };
 }

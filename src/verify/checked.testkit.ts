@@ -2,12 +2,12 @@ import type { TestCluster } from '../sim/aurora/integration/trial.testkit.ts';
 import { Checker } from './checker.ts';
 
 /** Holds a trial to every invariant after each event: the first that is broken ends the test. */
-export function checked(cluster: TestCluster): Checker {
+export function attachChecker(cluster: TestCluster): Checker {
   const checker = new Checker(cluster.kernel);
   cluster.watch((event) => {
-    checker.see(event, cluster.kernel);
-    const [broken] = checker.violations;
-    if (broken !== undefined) throw new Error(`${broken.invariant}: ${broken.says}`);
+    checker.observe(event, cluster.kernel);
+    const [violation] = checker.violations;
+    if (violation !== undefined) throw new Error(`${violation.invariant}: ${violation.says}`);
   });
   return checker;
 }

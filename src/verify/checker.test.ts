@@ -60,9 +60,9 @@ describe('whatever fails and comes back', () => {
       fc.property(faultyRun, ({ changes, seed, faults, requests }) => {
         const trial = new TestCluster(testConfig(changes), [...faults, ...requests], { seed });
         const checker = new Checker(trial.kernel);
-        trial.watch((event) => checker.see(event, trial.kernel));
+        trial.watch((event) => checker.observe(event, trial.kernel));
         trial.runTo(lengthMs(changes));
-        checker.finish();
+        checker.runPeriodicChecks();
         expect(checker.violations).toEqual([]);
         events += trial.kernel.count;
       }),

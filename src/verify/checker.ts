@@ -11,114 +11,120 @@ import type { StallError } from '../sim/engine/stall.ts';
 import { ClientHistory } from './client-history/client-history.ts';
 import { HISTORY_RULES } from './client-history/rules.ts';
 import { INVARIANTS } from './invariants/catalogue.ts';
-import type { Breach, Checks, Invariant, Violation } from './invariants/invariant.ts';
-import { AFTER_HEALING, type Liveness } from './invariants/liveness.ts';
+import type { Breach, Invariant, InvariantChecks, Violation } from './invariants/invariant.ts';
+import { LIVENESS_AFTER_HEALING, type LivenessProperty } from './invariants/liveness.ts';
 import { LedgerUpdater } from './ledger/bookkeeper.ts';
 import { Ledger } from './ledger/books.ts';
-import type { SegmentDisk } from './ledger/copies.ts';
-import type { Issue, Truncation } from './ledger/entries.ts';
-import { STALL, stallViolation } from './stall-violation.ts';
+import type { ShadowSegmentDisk } from './ledger/copies.ts';
+import type { IssuedRecord, LogTruncation } from './ledger/entries.ts';
+import { STALL_VIOLATION_ID, stallToViolation } from './stall-violation.ts';
 
-const NONE: readonly Violation[] = [];
+const NO_VIOLATIONS: readonly Violation[] = [];
 
 /** Costly checks are made once in so many events. */
-const SELDOM = 1_024;
+const PERIODIC_CHECK_INTERVAL = 1_024;
 
 type Check<S> = readonly [
   invariant: Invariant,
   check: (subject: S, ledger: Ledger) => Breach | null,
 ];
-type Table<S> = ReadonlyMap<string, readonly Check<S>[]>;
+type ChecksByType<S> = ReadonlyMap<string, readonly Check<S>[]>;
 
 /**
  * Holds a run to every invariant after each event. It looks only at what the event touched, keeps books
- * of its own, and never changes anything. Call `see` after every event of the run, from its first one.
+ * of its own, and never changes anything. Call `observe` after every event of the run, from its first one.
  */
 export class Checker {
   readonly #ledger: Ledger;
-  readonly #keeper: LedgerUpdater;
+  readonly #ledgerUpdater: LedgerUpdater;
   readonly #history: ClientHistory;
-  readonly #found = new Map<string, Violation>();
-  #events = 0;
+  readonly #violationsById = new Map<string, Violation>();
+  #eventCount = 0;
 
   constructor(world: World) {
     this.#ledger = new Ledger(world);
     this.#history = new ClientHistory(world.network.cluster.config.volume, INITIAL_WRITER_ID);
-    this.#keeper = new LedgerUpdater(this.#ledger, {
-      issued: (issue) => this.#each(ISSUED, issue),
-      truncated: (truncation) => this.#each(TRUNCATED, truncation),
-      opened: (writer) => this.#each(OPENED, writer),
+    this.#ledgerUpdater = new LedgerUpdater(this.#ledger, {
+      onIssue: (issue) => this.#runChecks(ISSUE_CHECKS, issue),
+      onTruncation: (truncation) => this.#runChecks(TRUNCATION_CHECKS, truncation),
+      onWriterOpened: (writer) => this.#runChecks(OPEN_CHECKS, writer),
     });
   }
 
   /** The first violation of each invariant, in the order they were found. */
   get violations(): readonly Violation[] {
-    return this.#found.size === 0 ? NONE : [...this.#found.values()];
+    return this.#violationsById.size === 0 ? NO_VIOLATIONS : [...this.#violationsById.values()];
   }
 
   /** How many invariants are watched. */
-  readonly rules: number = INVARIANTS.length;
+  readonly invariantCount: number = INVARIANTS.length;
 
   /** What happened, and the world as it is after it. */
-  see(event: AuroraEvent, world: World): void {
+  observe(event: AuroraEvent, world: World): void {
     const ledger = this.#ledger;
-    ledger.turnTo(event, world);
+    ledger.beginEvent(event, world);
     const { envelope, accepted } = event;
-    this.#keeper.before(event);
+    this.#ledgerUpdater.beforeChecks(event);
     for (const note of event.notes) {
-      this.#all(NOTES.get(note.type), note);
-      this.#keeper.noted(note);
+      this.#runChecksIfAny(NOTE_CHECKS.get(note.type), note);
+      this.#ledgerUpdater.recordNote(note);
     }
-    if (accepted) this.#all(ARRIVED.get(envelope.type), envelope);
-    this.#actor(envelope, accepted);
-    for (const sent of event.sent) this.#all(SENT.get(sent.type), sent);
-    this.#keeper.after(event);
-    this.#clients(event);
-    this.#events++;
-    if (this.#events % SELDOM === 0) this.finish();
+    if (accepted) this.#runChecksIfAny(ARRIVAL_CHECKS.get(envelope.type), envelope);
+    this.#checkActor(envelope, accepted);
+    for (const sent of event.sent) this.#runChecksIfAny(SEND_CHECKS.get(sent.type), sent);
+    this.#ledgerUpdater.afterChecks(event);
+    this.#checkClientHistory(event);
+    this.#eventCount++;
+    if (this.#eventCount % PERIODIC_CHECK_INTERVAL === 0) this.runPeriodicChecks();
   }
 
   /** Makes the costly checks now, as at the end of a run. */
-  finish(): void {
-    this.#memberships();
-    for (const [invariant, check] of SELDOM_CHECKS) this.#report(invariant, check(this.#ledger));
+  runPeriodicChecks(): void {
+    this.#checkNewMemberships();
+    for (const [invariant, check] of PERIODIC_CHECKS) this.#report(invariant, check(this.#ledger));
   }
 
   /** Members of groups that were not seen before. */
-  #memberships(): void {
-    for (const configuration of this.#ledger.newMemberships())
-      this.#each(MEMBERSHIPS, configuration);
+  #checkNewMemberships(): void {
+    for (const configuration of this.#ledger.takeMembershipChanges())
+      this.#runChecks(MEMBERSHIP_CHECKS, configuration);
   }
 
   /** Promises of progress that are not kept yet: for a run that was healed some time ago. */
-  open(promises: readonly Liveness[] = AFTER_HEALING): readonly Violation[] {
-    return promises.flatMap((promise) => {
-      const found = promise.open(this.#ledger);
-      return found === null ? [] : [this.#violation(promise, found)];
+  unmetLiveness(
+    properties: readonly LivenessProperty[] = LIVENESS_AFTER_HEALING,
+  ): readonly Violation[] {
+    return properties.flatMap((property) => {
+      const breach = property.check(this.#ledger);
+      return breach === null ? [] : [this.#toViolation(property, breach)];
     });
   }
 
   /** The engine has found the simulation to contradict itself. */
-  contradicted(says: string): void {
+  reportAssertionFailure(says: string): void {
     const evidence = {};
     const title = 'An internal assertion failed';
-    this.#found.set('engine', this.#violation({ id: 'engine', title }, { says, evidence }));
+    this.#violationsById.set(
+      'engine',
+      this.#toViolation({ id: 'engine', title }, { says, evidence }),
+    );
   }
 
   /** The kernel cannot get past the next event. */
-  stalled(error: StallError): void {
-    this.#found.set(STALL, stallViolation(error, this.#ledger.world.count));
+  reportStall(error: StallError): void {
+    this.#violationsById.set(STALL_VIOLATION_ID, stallToViolation(error, this.#ledger.world.count));
   }
 
   /** Says so of every promise that is not kept. */
-  demand(promises: readonly Liveness[] = AFTER_HEALING): void {
-    for (const violation of this.open(promises)) this.#found.set(violation.invariant, violation);
+  requireLiveness(properties: readonly LivenessProperty[] = LIVENESS_AFTER_HEALING): void {
+    for (const violation of this.unmetLiveness(properties))
+      this.#violationsById.set(violation.invariant, violation);
   }
 
   /** Passes on what clients can observe of an event, and nothing else. A restored volume has a history of its own. */
-  #clients({ envelope, accepted, sent }: AuroraEvent): void {
+  #checkClientHistory({ envelope, accepted, sent }: AuroraEvent): void {
     if (accepted && envelope.type === 'REPLY') {
-      const anomaly = this.#history.reply(envelope.to, envelope.from, envelope.message);
+      const anomaly = this.#history.onReply(envelope.to, envelope.from, envelope.message);
       if (anomaly) {
         const { rule: id, says } = anomaly;
         this.#report({ id, ...HISTORY_RULES[id], checks: {} }, { says, evidence: {} });
@@ -126,84 +132,85 @@ export class Checker {
     }
     for (const each of sent) {
       if (each.type === 'ENDPOINT' && each.to === LOAD_GENERATOR_ID)
-        this.#history.endpointMoved(each.message.writer);
+        this.#history.onEndpointMoved(each.message.writer);
       // An instance sends itself the queries that it held during a patch.
       else if (each.type === 'QUERY' && each.from !== each.to && each.to !== RESTORED_INSTANCE_ID)
-        this.#history.request(each.from, each.to, each.message);
+        this.#history.onRequest(each.from, each.to, each.message);
     }
   }
 
   /** The actor that the event happened to. What its chart did not accept has not changed it. */
-  #actor({ to }: AuroraEnvelope, accepted: boolean): void {
+  #checkActor({ to }: AuroraEnvelope, accepted: boolean): void {
     const disk = this.#ledger.currentDisk;
-    if (disk !== null) this.#segment(disk);
-    else if (accepted) this.#instance(to);
+    if (disk !== null) this.#checkSegment(disk);
+    else if (accepted) this.#checkInstance(to);
   }
 
-  #segment(disk: SegmentDisk): void {
+  #checkSegment(disk: ShadowSegmentDisk): void {
     const ledger = this.#ledger;
-    const segment = ledger.segmentIn(disk.id);
+    const segment = ledger.segmentState(disk.id);
     if (segment === null) return;
-    for (const [invariant, check] of SEGMENTS)
+    for (const [invariant, check] of SEGMENT_CHECKS)
       this.#report(invariant, check(segment, disk, ledger));
   }
 
-  #instance(id: ActorId): void {
+  #checkInstance(id: ActorId): void {
     const ledger = this.#ledger;
-    const writer = ledger.writerIn(id);
-    const incarnation = writer && ledger.isOpen(id) ? ledger.writing(id) : undefined;
+    const writer = ledger.writerState(id);
+    const incarnation = writer && ledger.isOpen(id) ? ledger.activeIncarnation(id) : undefined;
     if (writer && incarnation)
-      for (const [invariant, check] of WRITERS)
+      for (const [invariant, check] of WRITER_CHECKS)
         this.#report(invariant, check(writer, incarnation, ledger));
-    const replica = ledger.replicaIn(id);
+    const replica = ledger.replicaState(id);
     // What one that is not attached remembers is of the time before.
     if (replica !== null && ledger.isFollowing(id))
-      for (const [invariant, check] of FOLLOWERS) this.#report(invariant, check(replica, ledger));
+      for (const [invariant, check] of REPLICA_CHECKS)
+        this.#report(invariant, check(replica, ledger));
   }
 
-  #each<S>(checks: readonly Check<S>[], subject: S): void {
+  #runChecks<S>(checks: readonly Check<S>[], subject: S): void {
     for (const [invariant, check] of checks) this.#report(invariant, check(subject, this.#ledger));
   }
 
-  #all<S>(checks: readonly Check<S>[] | undefined, subject: S): void {
-    if (checks !== undefined) this.#each(checks, subject);
+  #runChecksIfAny<S>(checks: readonly Check<S>[] | undefined, subject: S): void {
+    if (checks !== undefined) this.#runChecks(checks, subject);
   }
 
-  #report(invariant: Invariant, found: Breach | null): void {
-    if (found === null || this.#found.has(invariant.id)) return;
-    this.#found.set(invariant.id, this.#violation(invariant, found));
+  #report(invariant: Invariant, breach: Breach | null): void {
+    if (breach === null || this.#violationsById.has(invariant.id)) return;
+    this.#violationsById.set(invariant.id, this.#toViolation(invariant, breach));
   }
 
-  #violation(
+  #toViolation(
     { id, title }: { readonly id: string; readonly title: string },
-    found: Breach,
+    breach: Breach,
   ): Violation {
     const { timeUs, n } = this.#ledger.world.position;
-    return { ...found, invariant: id, title, at: { timeUs, n }, count: this.#ledger.world.count };
+    return { ...breach, invariant: id, title, at: { timeUs, n }, count: this.#ledger.world.count };
   }
 }
 
 /** The checks of one kind, with the invariants they belong to. */
-function those<K extends keyof Checks>(
+function checksOfKind<K extends keyof InvariantChecks>(
   kind: K,
-): readonly (readonly [Invariant, NonNullable<Checks[K]>])[] {
+): readonly (readonly [Invariant, NonNullable<InvariantChecks[K]>])[] {
   return INVARIANTS.flatMap((invariant) => {
     const check = invariant.checks[kind];
     return check === undefined ? [] : [[invariant, check] as const];
   });
 }
 
-const ISSUED: readonly Check<Issue>[] = those('issued');
-const OPENED = those('opened');
-const TRUNCATED: readonly Check<Truncation>[] = those('truncated');
-const MEMBERSHIPS = those('membership');
-const SEGMENTS = those('segment');
-const WRITERS = those('writer');
-const FOLLOWERS = those('replica');
-const SELDOM_CHECKS = those('seldom');
+const ISSUE_CHECKS: readonly Check<IssuedRecord>[] = checksOfKind('issued');
+const OPEN_CHECKS = checksOfKind('opened');
+const TRUNCATION_CHECKS: readonly Check<LogTruncation>[] = checksOfKind('truncated');
+const MEMBERSHIP_CHECKS = checksOfKind('membership');
+const SEGMENT_CHECKS = checksOfKind('segment');
+const WRITER_CHECKS = checksOfKind('writer');
+const REPLICA_CHECKS = checksOfKind('replica');
+const PERIODIC_CHECKS = checksOfKind('seldom');
 
 /** Checks by the name of what they look at. */
-function byName<S>(kind: 'notes' | 'arrived' | 'sent'): Table<S> {
+function checksByType<S>(kind: 'notes' | 'arrived' | 'sent'): ChecksByType<S> {
   const table = new Map<string, Check<S>[]>();
   for (const invariant of INVARIANTS)
     for (const [name, check] of Object.entries(invariant.checks[kind] ?? {})) {
@@ -214,6 +221,6 @@ function byName<S>(kind: 'notes' | 'arrived' | 'sent'): Table<S> {
   return table;
 }
 
-const NOTES = byName<NoteOf<AuroraNote['type']>>('notes');
-const ARRIVED = byName<AuroraEnvelope>('arrived');
-const SENT = byName<AuroraEnvelope>('sent');
+const NOTE_CHECKS = checksByType<NoteOf<AuroraNote['type']>>('notes');
+const ARRIVAL_CHECKS = checksByType<AuroraEnvelope>('arrived');
+const SEND_CHECKS = checksByType<AuroraEnvelope>('sent');

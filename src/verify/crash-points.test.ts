@@ -5,7 +5,12 @@ import {
   testConfig,
 } from '../sim/aurora/integration/trial.testkit.ts';
 import { millis } from '../sim/engine/time.ts';
-import { type Blow, type Course, interrupted, pointsIn } from './crash-points.testkit.ts';
+import {
+  type CrashTestScenario,
+  type FaultSchedule,
+  findCrashPoints,
+  runWithFaultsAt,
+} from './crash-points.testkit.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -41,7 +46,7 @@ const stopped = actAt(QUIET_MS, {
 });
 
 /** The writer crashes and recovers where it is. */
-const inPlace = (seed: number, replicas = 0): Course => ({
+const inPlace = (seed: number, replicas = 0): CrashTestScenario => ({
   config: small({ replicas, detection: { ...noticing, on: false } }),
   acts: [
     stopped,
@@ -49,36 +54,36 @@ const inPlace = (seed: number, replicas = 0): Course => ({
     actAt(QUIET_MS, { op: 'restore', target: 'W' }),
   ],
   seed,
-  begins: (note) => note.type === 'recovery' && note.phase === 'claiming',
-  ends: (note) => note.type === 'volume-opened',
+  isStart: (note) => note.type === 'recovery' && note.phase === 'claiming',
+  isEnd: (note) => note.type === 'volume-opened',
 });
 
 /** A replica is promoted while the old writer lives on and is written to. */
-const promoted = (seed: number): Course => ({
+const promoted = (seed: number): CrashTestScenario => ({
   config: small({ replicas: 2, detection: noticing }),
   acts: [
     actAt(QUIET_MS, { op: 'promote', target: 'R1' }),
     { ...stopped, at: { timeUs: millis(QUIET_MS + 2), n: 0 } },
   ],
   seed,
-  begins: (note) => note.type === 'recovery' && note.phase === 'claiming',
-  ends: (note) => note.type === 'volume-opened',
+  isStart: (note) => note.type === 'recovery' && note.phase === 'claiming',
+  isEnd: (note) => note.type === 'volume-opened',
 });
 
 /** A member gives its place to another: begun, filled, recorded, and the old one erased. */
-const replaced = (seed: number): Course => ({
+const replaced = (seed: number): CrashTestScenario => ({
   config: small({ replicas: 0, detection: noticing, workload: { perSecond: 200 } }),
   acts: [actAt(5, { op: 'replace', target: '0/f', reason: 'hot' }), stopped],
   seed,
-  begins: (note) => note.type === 'host-chosen',
-  ends: (note) => note.type === 'segment-state' && note.state === 'absent',
+  isStart: (note) => note.type === 'host-chosen',
+  isEnd: (note) => note.type === 'segment-state' && note.state === 'absent',
 });
 
-const down = (target: string, forUs: number): Blow => [
+const down = (target: string, forUs: number): FaultSchedule => [
   [0, { op: 'crash', target }],
   [forUs, { op: 'restore', target }],
 ];
-const controlDown: Blow = [
+const controlDown: FaultSchedule = [
   [0, { op: 'control', on: false }],
   [20_000, { op: 'control', on: true }],
 ];
@@ -86,9 +91,12 @@ const HOSTS = ['A1', 'B2', 'C1', 'A2', 'B1', 'C2'];
 const hostAt = (k: number): string => HOSTS[k % HOSTS.length] ?? 'A1';
 
 /** What is found wrong when a course is interrupted after each of its events in turn. */
-const wrongIn = (course: Course, blowAt: (k: number) => Blow): readonly string[] =>
-  pointsIn(course).flatMap((point, k) =>
-    interrupted(course, point, blowAt(k)).map((what) => `${JSON.stringify(point)} ${what}`),
+const wrongIn = (
+  course: CrashTestScenario,
+  blowAt: (k: number) => FaultSchedule,
+): readonly string[] =>
+  findCrashPoints(course).flatMap((point, k) =>
+    runWithFaultsAt(course, point, blowAt(k)).map((what) => `${JSON.stringify(point)} ${what}`),
   );
 
 describe('after every single event', () => {
@@ -97,12 +105,15 @@ describe('after every single event', () => {
   });
 
   it('of a recovery another may be told to take over', () => {
-    const promoted: Blow = [[0, { op: 'promote', target: 'R1' }]];
+    const promoted: FaultSchedule = [[0, { op: 'promote', target: 'R1' }]];
     expect(wrongIn(inPlace(2, 1), () => promoted)).toEqual([]);
   });
 
   it('of a recovery two storage hosts may crash', () => {
-    const two = (k: number): Blow => [...down(hostAt(k), 20_000), ...down(hostAt(k + 1), 30_000)];
+    const two = (k: number): FaultSchedule => [
+      ...down(hostAt(k), 20_000),
+      ...down(hostAt(k + 1), 30_000),
+    ];
     expect(wrongIn(inPlace(1), two)).toEqual([]);
   });
 
@@ -116,7 +127,7 @@ describe('after every single event', () => {
 
   it('of a change of members the control plane, any host or the writer may go down', () => {
     const targets = [...HOSTS, 'C3', 'W'];
-    const blowAt = (k: number): Blow =>
+    const blowAt = (k: number): FaultSchedule =>
       k % 2 === 0 ? controlDown : down(targets[(k >> 1) % targets.length] ?? 'W', 25_000);
     expect(wrongIn(replaced(1), blowAt)).toEqual([]);
   });

@@ -7,77 +7,84 @@ import { type Micros, millis, type Position } from '../sim/engine/time.ts';
 import { Checker } from './checker.ts';
 
 /** A short run in which something goes on that may be interrupted anywhere. */
-export interface Course {
+export interface CrashTestScenario {
   readonly config: ClusterConfig;
   readonly acts: readonly Intervention[];
   readonly seed: number;
   /** What begins it and what ends it, as told. */
-  readonly begins: (note: AuroraNote) => boolean;
-  readonly ends: (note: AuroraNote) => boolean;
+  readonly isStart: (note: AuroraNote) => boolean;
+  readonly isEnd: (note: AuroraNote) => boolean;
 }
 
 /** After these nothing is different but when somebody was last heard of. */
-const IDLE = ['HEARTBEAT', 'HEARTBEAT_DUE', 'WATCH', 'TICK'];
+const IDLE_MESSAGE_TYPES = ['HEARTBEAT', 'HEARTBEAT_DUE', 'WATCH', 'TICK'];
 /** Everything is well again so long after it was interrupted, and has to come to rest. */
-const HEALED_AFTER = millis(60);
-const LONGEST_SECONDS = 30;
+const HEAL_DELAY_US = millis(60);
+const TIMEOUT_SECONDS = 30;
 /** Written at the end: whoever is the writer then has to answer. */
-const WRITES_AFTER = 4;
+const FINAL_WRITE_COUNT = 4;
 
 /** The moments right after each event, from the one that begins it to the one that ends it. */
-export function pointsIn({ config, acts, seed, begins, ends }: Course): readonly Position[] {
+export function findCrashPoints({
+  config,
+  acts,
+  seed,
+  isStart,
+  isEnd,
+}: CrashTestScenario): readonly Position[] {
   const cluster = new TestCluster(config, acts, { seed });
   const points: Position[] = [];
-  let hasBegun = false;
+  let hasStarted = false;
   let isOver = false;
   cluster.watch(({ notes, envelope }) => {
-    hasBegun ||= notes.some(begins);
-    if (hasBegun && !isOver && !IDLE.includes(envelope.type)) points.push(cluster.kernel.position);
-    isOver ||= hasBegun && notes.some(ends);
+    hasStarted ||= notes.some(isStart);
+    if (hasStarted && !isOver && !IDLE_MESSAGE_TYPES.includes(envelope.type))
+      points.push(cluster.kernel.position);
+    isOver ||= hasStarted && notes.some(isEnd);
   });
-  if (!cluster.runUntil(() => isOver, LONGEST_SECONDS)) throw new Error('It never ends by itself.');
+  if (!cluster.runUntil(() => isOver, TIMEOUT_SECONDS)) throw new Error('It never ends by itself.');
   return points;
 }
 
 /** What is done at the point and how long after it, in microseconds. */
-export type Blow = readonly (readonly [afterUs: Micros, act: Act])[];
+export type FaultSchedule = readonly (readonly [afterUs: Micros, act: Act])[];
 
-function healing(config: ClusterConfig, atUs: Micros): readonly Intervention[] {
+function healingInterventions(config: ClusterConfig, atUs: Micros): readonly Intervention[] {
   const acts: Act[] = [
     { op: 'workload', workload: { ...config.workload, on: false } },
     { op: 'loss', ppm: 0 },
     { op: 'control', on: true },
     ...hostAndInstanceIds(config).map((target): Act => ({ op: 'restore', target })),
-    { op: 'write', count: WRITES_AFTER },
+    { op: 'write', count: FINAL_WRITE_COUNT },
   ];
   return acts.map((act) => ({ at: { timeUs: atUs, n: 0 }, act }));
 }
 
 /** The course, interrupted at a point; what is found wrong then or after everything came back. */
-export function interrupted(
-  { config, acts, seed }: Course,
+export function runWithFaultsAt(
+  { config, acts, seed }: CrashTestScenario,
   at: Position,
-  blow: Blow,
+  faults: FaultSchedule,
 ): readonly string[] {
-  const blows = blow.map(
+  const faultInterventions = faults.map(
     ([afterUs, act], i): Intervention => ({
       at: afterUs === 0 ? { ...at, n: at.n + i } : { timeUs: at.timeUs + afterUs, n: 0 },
       act,
     }),
   );
-  const healed = healing(config, at.timeUs + HEALED_AFTER);
-  const all = [...acts, ...blows, ...healed].toSorted(
+  const healed = healingInterventions(config, at.timeUs + HEAL_DELAY_US);
+  const all = [...acts, ...faultInterventions, ...healed].toSorted(
     (a, b) => a.at.timeUs - b.at.timeUs || a.at.n - b.at.n,
   );
   const cluster = new TestCluster(config, all, { seed });
   const checker = new Checker(cluster.kernel);
-  cluster.watch((event) => checker.see(event, cluster.kernel));
-  cluster.runTo((at.timeUs + HEALED_AFTER) / 1_000);
-  const rests = (): boolean =>
+  cluster.watch((event) => checker.observe(event, cluster.kernel));
+  cluster.runTo((at.timeUs + HEAL_DELAY_US) / 1_000);
+  const isSettled = (): boolean =>
     checker.violations.length > 0 ||
-    (cluster.kernel.count % 64 === 0 && checker.open().length === 0);
-  cluster.runUntil(rests, LONGEST_SECONDS);
-  checker.finish();
-  checker.demand();
+    (cluster.kernel.count % 64 === 0 && checker.unmetLiveness().length === 0);
+  cluster.runUntil(isSettled, TIMEOUT_SECONDS);
+  checker.runPeriodicChecks();
+  checker.requireLiveness();
   return checker.violations.map(({ invariant, says }) => `${invariant}: ${says}`);
 }

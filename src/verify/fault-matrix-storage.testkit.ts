@@ -2,20 +2,20 @@ import { expect } from 'vitest';
 import { actAt } from '../sim/aurora/integration/trial.testkit.ts';
 import type { Slot } from '../sim/aurora/volume/topology.ts';
 import {
-  BROKEN,
-  cut,
-  each,
+  actOnTargetsAt,
   FAULT_END_MS,
-  HOSTS,
-  hostsOf,
-  isolated,
-  type Played,
-  type Row,
-  within,
+  FAULT_START_MS,
+  type FaultCase,
+  type FaultCaseRun,
+  filterByTimeRange,
+  hostsOfSlots,
+  partitionAct,
+  STORAGE_HOSTS,
+  setIsolatedAt,
 } from './fault-matrix.testkit.ts';
 
 /** Members are missed, and hosts that are lost reported, within tens of milliseconds. */
-const missedAfter = (segmentUs: number) => ({
+const detectionWithTimeout = (segmentUs: number) => ({
   on: true,
   heartbeatUs: 10_000,
   instanceUs: 10_000_000,
@@ -25,37 +25,37 @@ const missedAfter = (segmentUs: number) => ({
 
 /** Much is on its way to disks at any time. */
 const slowDisks = { tailPpm: 300_000, tailUs: 3_000 };
-const lying = { lossPpm: 100_000, mutations: ['scl-over-holes'] } as const;
+const falseSclConfig = { lossPpm: 100_000, mutations: ['scl-over-holes'] } as const;
 
 /** Whoever has to recover asks storage first, and shuts out readers of before. */
-const restarted = [
-  actAt(BROKEN + 5, { op: 'crash', target: 'W' }),
-  actAt(BROKEN + 10, { op: 'restore', target: 'W' }),
+const writerRestart = [
+  actAt(FAULT_START_MS + 5, { op: 'crash', target: 'W' }),
+  actAt(FAULT_START_MS + 10, { op: 'restore', target: 'W' }),
 ] as const;
 
 /** The last commit that was answered is on no copy that is left. */
-function expectLost({ cluster, commits }: Played, left: string): void {
-  const scls = [...left].map((slot) => cluster.segment(`0/${slot as Slot}`).scl);
+function expectLastCommitLost({ cluster, commits }: FaultCaseRun, survivingSlots: string): void {
+  const scls = [...survivingSlots].map((slot) => cluster.segment(`0/${slot as Slot}`).scl);
   expect(commits.at(-1)?.lsn).toBeGreaterThan(Math.max(...scls));
 }
 
 /** F1 to F8, F13, F14 and F16: what happens to messages, copies and disks. */
-export const STORAGE_ROWS: readonly Row[] = [
+export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
   {
     id: 'F1',
     fault: 'messages are lost, arrive twice, late and out of order',
-    changes: { tailPpm: 50_000, tailUs: 5_000 },
-    done: () => [
-      actAt(BROKEN, { op: 'loss', ppm: 30_000 }),
-      actAt(BROKEN, { op: 'duplicate', ppm: 100_000 }),
-      actAt(BROKEN, { op: 'slow', target: 'B1', on: true }),
+    overrides: { tailPpm: 50_000, tailUs: 5_000 },
+    interventions: () => [
+      actAt(FAULT_START_MS, { op: 'loss', ppm: 30_000 }),
+      actAt(FAULT_START_MS, { op: 'duplicate', ppm: 100_000 }),
+      actAt(FAULT_START_MS, { op: 'slow', target: 'B1', on: true }),
       actAt(FAULT_END_MS, { op: 'loss', ppm: 0 }),
       actAt(FAULT_END_MS, { op: 'duplicate', ppm: 0 }),
       actAt(FAULT_END_MS, { op: 'slow', target: 'B1', on: false }),
     ],
     writes: 'go on',
     reads: 'go on',
-    claims: {
+    assertions: {
       'gossip fills the holes': ({ cluster }) => {
         expect(cluster.notesOf('gap-found').length).toBeGreaterThan(5);
         expect(cluster.notesOf('gossip-filled').length).toBeGreaterThan(5);
@@ -65,31 +65,37 @@ export const STORAGE_ROWS: readonly Row[] = [
   {
     id: 'F2',
     fault: 'segments crash and restart, a write quorum is left',
-    done: (seed) => {
-      const targets = hostsOf(['ac', 'be', 'df'][seed % 3] ?? 'ac');
-      return [...each(BROKEN, 'crash', targets), ...each(FAULT_END_MS, 'restore', targets)];
+    interventions: (seed) => {
+      const targets = hostsOfSlots(['ac', 'be', 'df'][seed % 3] ?? 'ac');
+      return [
+        ...actOnTargetsAt(FAULT_START_MS, 'crash', targets),
+        ...actOnTargetsAt(FAULT_END_MS, 'restore', targets),
+      ];
     },
     writes: 'go on',
     reads: 'go on',
-    claims: {
+    assertions: {
       'what was acknowledged is on disk when they are back': ({ cluster }, seed) => {
         const [slot = 'a'] = ['a', 'b', 'd'][seed % 3] ?? 'a';
         const acked = cluster.notesOf('acked').filter(({ segment }) => segment === `0/${slot}`);
-        const promised = within(acked, 0, FAULT_END_MS).at(-1)?.scl ?? 0;
+        const ackedScl = filterByTimeRange(acked, 0, FAULT_END_MS).at(-1)?.scl ?? 0;
         const first = cluster
           .notesOf('persisted')
           .find(({ segment, atUs }) => segment === `0/${slot}` && atUs > FAULT_END_MS * 1_000);
-        expect(promised).toBeGreaterThan(1_000);
-        expect(first?.sclFrom).toBeGreaterThanOrEqual(promised);
+        expect(ackedScl).toBeGreaterThan(1_000);
+        expect(first?.sclFrom).toBeGreaterThanOrEqual(ackedScl);
       },
     },
   },
   {
     id: 'F2',
     fault: 'segments crash and restart, and no write quorum is left',
-    done: (seed) => {
-      const targets = hostsOf(['ace', 'bdf', 'abc'][seed % 3] ?? 'ace');
-      return [...each(BROKEN, 'crash', targets), ...each(FAULT_END_MS, 'restore', targets)];
+    interventions: (seed) => {
+      const targets = hostsOfSlots(['ace', 'bdf', 'abc'][seed % 3] ?? 'ace');
+      return [
+        ...actOnTargetsAt(FAULT_START_MS, 'crash', targets),
+        ...actOnTargetsAt(FAULT_END_MS, 'restore', targets),
+      ];
     },
     writes: 'wait',
     reads: 'go on',
@@ -97,15 +103,16 @@ export const STORAGE_ROWS: readonly Row[] = [
   {
     id: 'F3',
     fault: 'one or two copies are lost for good',
-    changes: { detection: missedAfter(40_000) },
-    done: (seed) => each(BROKEN, 'lose', hostsOf(['c', 'cf', 'ab'][seed % 3] ?? 'c')),
+    overrides: { detection: detectionWithTimeout(40_000) },
+    interventions: (seed) =>
+      actOnTargetsAt(FAULT_START_MS, 'lose', hostsOfSlots(['c', 'cf', 'ab'][seed % 3] ?? 'c')),
     writes: 'go on',
     reads: 'go on',
-    claims: {
+    assertions: {
       'each is replaced by a filled one': ({ cluster }, seed) => {
         const lost = [...(['c', 'cf', 'ab'][seed % 3] ?? 'c')].map((slot) => `0/${slot}`);
-        const taken = cluster.notesOf('membership').filter(({ step }) => step === 'forward');
-        expect(taken.map(({ instead }) => instead).toSorted()).toEqual(lost);
+        const replacements = cluster.notesOf('membership').filter(({ step }) => step === 'forward');
+        expect(replacements.map(({ instead }) => instead).toSorted()).toEqual(lost);
         expect(cluster.notesOf('hydrated')).toHaveLength(lost.length);
         const { members = [] } = cluster.writer.groups.at(0) ?? {};
         expect(members).toHaveLength(6);
@@ -116,16 +123,16 @@ export const STORAGE_ROWS: readonly Row[] = [
   {
     id: 'F4',
     fault: 'one zone is out',
-    done: () => [
-      actAt(BROKEN, { op: 'crash-zone', az: 'C' }),
+    interventions: () => [
+      actAt(FAULT_START_MS, { op: 'crash-zone', az: 'C' }),
       actAt(FAULT_END_MS, { op: 'restore-zone', az: 'C' }),
     ],
     writes: 'go on',
     reads: 'go on',
-    claims: {
-      'each commit has the acknowledgement of all four that are left': (played) => {
-        const acked = played.cluster.notesOf('acked');
-        for (const { lsn, atUs } of played.committed()) {
+    assertions: {
+      'each commit has the acknowledgement of all four that are left': (run) => {
+        const acked = run.cluster.notesOf('acked');
+        for (const { lsn, atUs } of run.commitsBetween()) {
           const by = acked.filter((ack) => ack.scl >= lsn && ack.atUs <= atUs);
           expect([...new Set(by.map(({ segment }) => segment))].toSorted()).toEqual(
             [...'abcd'].map((slot) => `0/${slot}`),
@@ -137,42 +144,42 @@ export const STORAGE_ROWS: readonly Row[] = [
   {
     id: 'F5',
     fault: 'a zone and one more',
-    changes: { detection: missedAfter(150_000) },
-    done: () => [
-      actAt(BROKEN, { op: 'crash-zone', az: 'C' }),
-      ...each(BROKEN, 'crash', hostsOf('a')),
+    overrides: { detection: detectionWithTimeout(150_000) },
+    interventions: () => [
+      actAt(FAULT_START_MS, { op: 'crash-zone', az: 'C' }),
+      ...actOnTargetsAt(FAULT_START_MS, 'crash', hostsOfSlots('a')),
       actAt(2_000, { op: 'restore-zone', az: 'C' }),
-      ...each(2_000, 'restore', hostsOf('a')),
+      ...actOnTargetsAt(2_000, 'restore', hostsOfSlots('a')),
     ],
     writes: 'wait',
     reads: 'go on',
-    quietMs: 2_200,
-    claims: {
-      'repair brings writes back before anything else does': (played) => {
-        const [filled] = played.cluster.notesOf('hydrated');
+    loadStopMs: 2_200,
+    assertions: {
+      'repair brings writes back before anything else does': (run) => {
+        const [filled] = run.cluster.notesOf('hydrated');
         expect(filled?.segment).toMatch(/^0\/[g-z]@A/);
         const filledMs = (filled?.atUs ?? 0) / 1_000;
-        expect(played.committed(BROKEN + 20, filledMs)).toEqual([]);
-        expect(played.committed(filledMs, 2_000).length).toBeGreaterThan(100);
+        expect(run.commitsBetween(FAULT_START_MS + 20, filledMs)).toEqual([]);
+        expect(run.commitsBetween(filledMs, 2_000).length).toBeGreaterThan(100);
       },
     },
   },
   {
     id: 'F6',
     fault: 'all three full copies are lost for good, with writes that only they have',
-    changes: { quorumModel: 'full-tail' },
-    done: () => [
-      actAt(BROKEN - 30, cut(['W', ...hostsOf('ace')], hostsOf('bdf'))),
-      ...each(BROKEN, 'lose', hostsOf('ace')),
-      ...restarted,
+    overrides: { quorumModel: 'full-tail' },
+    interventions: () => [
+      actAt(FAULT_START_MS - 30, partitionAct(['W', ...hostsOfSlots('ace')], hostsOfSlots('bdf'))),
+      ...actOnTargetsAt(FAULT_START_MS, 'lose', hostsOfSlots('ace')),
+      ...writerRestart,
     ],
     writes: 'wait',
     reads: 'none',
     fromMs: 230,
-    excused: ['I12', 'I13'],
-    isFinal: true,
-    claims: {
-      'commits that were answered are lost': (played) => expectLost(played, 'bdf'),
+    allowedViolations: ['I12', 'I13'],
+    isPermanent: true,
+    assertions: {
+      'commits that were answered are lost': (run) => expectLastCommitLost(run, 'bdf'),
       'nobody pretends to have them': ({ cluster }) => {
         expect(cluster.stateOf('W')).toBe('recovering › polling');
         expect(cluster.notesOf('volume-opened')).toEqual([]);
@@ -182,20 +189,20 @@ export const STORAGE_ROWS: readonly Row[] = [
   {
     id: 'F7',
     fault: 'four copies of one group are lost for good, with writes that only they have',
-    changes: { backupEveryUs: 20_000 },
-    done: () => [
-      actAt(BROKEN - 30, cut(['W', ...hostsOf('abcd')], hostsOf('ef'))),
-      ...each(BROKEN, 'lose', hostsOf('abcd')),
-      ...restarted,
+    overrides: { backupEveryUs: 20_000 },
+    interventions: () => [
+      actAt(FAULT_START_MS - 30, partitionAct(['W', ...hostsOfSlots('abcd')], hostsOfSlots('ef'))),
+      ...actOnTargetsAt(FAULT_START_MS, 'lose', hostsOfSlots('abcd')),
+      ...writerRestart,
       actAt(300, { op: 'restore-volume', toUs: 300_000 }),
     ],
     writes: 'wait',
     reads: 'none',
     fromMs: 230,
-    excused: ['I12', 'I13', 'I15'],
-    isFinal: true,
-    claims: {
-      'commits that were answered are lost': (played) => expectLost(played, 'ef'),
+    allowedViolations: ['I12', 'I13', 'I15'],
+    isPermanent: true,
+    assertions: {
+      'commits that were answered are lost': (run) => expectLastCommitLost(run, 'ef'),
       'nobody pretends to have them': ({ cluster }) => {
         expect(cluster.stateOf('W')).toBe('recovering › polling');
         expect(cluster.notesOf('volume-opened')).toEqual([]);
@@ -212,18 +219,18 @@ export const STORAGE_ROWS: readonly Row[] = [
   {
     id: 'F8',
     fault: 'four copies or five are out of reach for a while, and the writer crashes',
-    done: (seed) => {
-      const away = hostsOf(['abcd', 'bcdef', 'acef'][seed % 3] ?? 'abcd');
+    interventions: (seed) => {
+      const unreachable = hostsOfSlots(['abcd', 'bcdef', 'acef'][seed % 3] ?? 'abcd');
       return [
-        ...isolated(BROKEN, away, true),
-        ...restarted,
-        ...isolated(FAULT_END_MS, away, false),
+        ...setIsolatedAt(FAULT_START_MS, unreachable, true),
+        ...writerRestart,
+        ...setIsolatedAt(FAULT_END_MS, unreachable, false),
       ];
     },
     writes: 'wait',
     reads: 'none',
     fromMs: 230,
-    claims: {
+    assertions: {
       'nobody can recover until they are back': ({ cluster }) => {
         const [opened] = cluster.notesOf('volume-opened');
         expect(opened?.atUs).toBeGreaterThan(FAULT_END_MS * 1_000);
@@ -233,17 +240,20 @@ export const STORAGE_ROWS: readonly Row[] = [
   {
     id: 'F8',
     fault: 'all copies are out of reach for a while',
-    done: () => [...isolated(BROKEN, HOSTS, true), ...isolated(FAULT_END_MS, HOSTS, false)],
+    interventions: () => [
+      ...setIsolatedAt(FAULT_START_MS, STORAGE_HOSTS, true),
+      ...setIsolatedAt(FAULT_END_MS, STORAGE_HOSTS, false),
+    ],
     writes: 'wait',
     reads: 'from caches',
   },
   {
     id: 'F13',
     fault: 'stored pages are damaged',
-    changes: { scrubEveryUs: 100_000 },
-    done: (seed) =>
+    overrides: { scrubEveryUs: 100_000 },
+    interventions: (seed) =>
       Array.from({ length: 31 }, (_, page) =>
-        actAt(BROKEN + page, {
+        actAt(FAULT_START_MS + page, {
           op: 'corrupt',
           target: `0/${'abcdef'[(page + seed) % 6]}`,
           page,
@@ -251,7 +261,7 @@ export const STORAGE_ROWS: readonly Row[] = [
       ),
     writes: 'go on',
     reads: 'go on',
-    claims: {
+    assertions: {
       'each is found by its sum and made good from a peer': ({ cluster }) => {
         const name = ({ segment, page }: { segment: string; page: number }) => `${segment} ${page}`;
         const damaged = cluster.notesOf('block-damaged').map(name);
@@ -266,42 +276,41 @@ export const STORAGE_ROWS: readonly Row[] = [
   {
     id: 'F14',
     fault: 'segments lie about what they have: not claimed',
-    changes: lying,
-    done: () => [],
-    excused: 'all',
-    isFinal: true,
-    claims: {
-      'they are believed: the checker sees it, the protocol does not': (played) => {
-        expect(played.broken).toContain('I5');
-        expect(played.committed().length).toBeGreaterThan(30);
+    overrides: falseSclConfig,
+    interventions: () => [],
+    allowedViolations: 'all',
+    isPermanent: true,
+    assertions: {
+      'they are believed: the checker sees it, the protocol does not': (run) => {
+        expect(run.violatedInvariants).toContain('I5');
+        expect(run.commitsBetween().length).toBeGreaterThan(30);
       },
     },
   },
   {
     id: 'F16',
     fault: 'a disk forgets what it acknowledged',
-    changes: { ...slowDisks, mutations: ['ack-before-persist'] },
-    done: () => [
-      ...each(BROKEN, 'crash', hostsOf('abcd')),
-      ...each(BROKEN + 50, 'restore', hostsOf('abcd')),
+    overrides: { ...slowDisks, mutations: ['ack-before-persist'] },
+    interventions: () => [
+      ...actOnTargetsAt(FAULT_START_MS, 'crash', hostsOfSlots('abcd')),
+      ...actOnTargetsAt(FAULT_START_MS + 50, 'restore', hostsOfSlots('abcd')),
     ],
-    excused: ['I6', 'I7', 'I12', 'I13', 'I15'],
-    isFinal: true,
-    claims: {
-      'what counted as durable is gone: an acknowledgement has to mean that it is on disk': (
-        played,
-      ) => expect(played.broken).toContain('I12'),
+    allowedViolations: ['I6', 'I7', 'I12', 'I13', 'I15'],
+    isPermanent: true,
+    assertions: {
+      'what counted as durable is gone: an acknowledgement has to mean that it is on disk': (run) =>
+        expect(run.violatedInvariants).toContain('I12'),
     },
   },
   {
     id: 'F16',
     fault: 'power fails in the same way, and disks keep what they acknowledged',
-    changes: slowDisks,
-    done: () => [
-      ...each(BROKEN, 'crash', hostsOf('abcd')),
-      ...each(BROKEN + 50, 'restore', hostsOf('abcd')),
+    overrides: slowDisks,
+    interventions: () => [
+      ...actOnTargetsAt(FAULT_START_MS, 'crash', hostsOfSlots('abcd')),
+      ...actOnTargetsAt(FAULT_START_MS + 50, 'restore', hostsOfSlots('abcd')),
     ],
     writes: 'wait',
-    untilMs: BROKEN + 50,
+    untilMs: FAULT_START_MS + 50,
   },
 ];

@@ -11,7 +11,7 @@ import type { QueryReply } from '../sim/aurora/messages/messages.ts';
 import { waitsForUndoSpace } from '../sim/aurora/view/undo-wait.ts';
 import { begin, commit, select } from '../sim/database/world.testkit.ts';
 import { millis } from '../sim/engine/time.ts';
-import { checked } from './checked.testkit.ts';
+import { attachChecker } from './checked.testkit.ts';
 
 const SESSION = 101;
 const ONE_GROUP = { groups: 1, pagesPerGroup: 31, hostsPerZone: 3, replicas: 1 } as const;
@@ -20,7 +20,7 @@ const ONE_GROUP = { groups: 1, pagesPerGroup: 31, hostsPerZone: 3, replicas: 1 }
 function longRead(endpoint: string, more: readonly Intervention[], changes: ConfigOverrides = {}) {
   const opening = actAt(10, sqlAct(SESSION, [begin, select()], endpoint));
   const trial = new TestCluster(testConfig({ ...ONE_GROUP, ...changes }), [opening, ...more]);
-  checked(trial);
+  attachChecker(trial);
   const results: QueryReply['result'][] = [];
   const undoWaitsUs: number[] = [];
   trial.watch((event) => {

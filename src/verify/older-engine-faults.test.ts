@@ -10,7 +10,7 @@ import {
 import type { Intervention } from '../sim/aurora/intervention.ts';
 import { DEFAULT_CLUSTER_TUNING } from '../sim/aurora/settings/config.ts';
 import type { EngineVersion } from '../sim/aurora/settings/engine-version.ts';
-import { OlderEngineFaults } from './older-engine-faults.ts';
+import { OlderEngineFaultDetector } from './older-engine-faults.ts';
 
 function faultIn(
   engine: EngineVersion,
@@ -22,9 +22,9 @@ function faultIn(
     idleConfig({ engine, detection: DEFAULT_CLUSTER_TUNING.detection, ...changes }),
     acts,
   );
-  const faults = new OlderEngineFaults();
-  trial.watch((event) => faults.see(event, trial.kernel)).runTo(untilMs);
-  return faults.found;
+  const faults = new OlderEngineFaultDetector();
+  trial.watch((event) => faults.observe(event, trial.kernel)).runTo(untilMs);
+  return faults.fault;
 }
 
 const zoneA = actAt(1, { op: 'crash-zone', az: 'A' });

@@ -13,10 +13,10 @@ import { recoveryView } from '../sim/aurora/view/view-recovery.ts';
 import { type Az, azOfSlot, zoneOfHost, zoneOfInstance } from '../sim/aurora/volume/topology.ts';
 import type { SessionId } from '../sim/database/ids.ts';
 import type { ActorId } from '../sim/engine/effect.ts';
-import { canHeal, isInService, isSegmentAlive } from './invariants/availability.ts';
+import { canRegainWriteQuorum, isInService, isSegmentAlive } from './invariants/availability.ts';
 
 /** Each completes the sentence "This run was made with an older engine, in which …". */
-const FAULTS = {
+const FAULT_DESCRIPTIONS = {
   'lost-commit': 'a demoted writer acknowledges the COMMIT of a transaction that it lost',
   'recovery-hangs': 'recovery hangs after a membership change',
   'no-repair': 'no repair starts while the cluster has no writer',
@@ -24,31 +24,31 @@ const FAULTS = {
   'undo-full': 'commits stall when the undo space is full',
 } as const;
 
-export type OlderEngineFault = keyof typeof FAULTS;
+export type OlderEngineFault = keyof typeof FAULT_DESCRIPTIONS;
 
 export const olderEngineNotice = (fault: OlderEngineFault): string =>
-  `This run was made with an older version of the simulator, in which ${FAULTS[fault]}.`;
+  `This run was made with an older version of the simulator, in which ${FAULT_DESCRIPTIONS[fault]}.`;
 
 /** True for an engine that has these faults. Its runs keep them, so that their links never change. */
 const hasKnownFaults = (engine: EngineVersion): boolean => !engineHasRule(engine, 'undo grows');
 
-/** Finds the first point at which a run of engines 2 to 6 contradicts Aurora. Call `see` after every event. */
-export class OlderEngineFaults {
-  #found: OlderEngineFault | null = null;
+/** Finds the first point at which a run of engines 2 to 6 contradicts Aurora. Call `observe` after every event. */
+export class OlderEngineFaultDetector {
+  #fault: OlderEngineFault | null = null;
   /** Sessions whose last BEGIN went to a writer. */
   readonly #begunAtWriter = new Set<SessionId>();
 
-  get found(): OlderEngineFault | null {
-    return this.#found;
+  get fault(): OlderEngineFault | null {
+    return this.#fault;
   }
 
-  see(event: AuroraEvent, world: World): void {
-    if (this.#found !== null || !hasKnownFaults(world.network.cluster.config.engine)) return;
-    if (this.#acknowledgesLostCommit(event, world)) this.#found = 'lost-commit';
-    else if (launchesInFailedZone(event, world)) this.#found = 'instance-in-failed-zone';
-    else if (waitsForUndoSpace(event, world)) this.#found = 'undo-full';
+  observe(event: AuroraEvent, world: World): void {
+    if (this.#fault !== null || !hasKnownFaults(world.network.cluster.config.engine)) return;
+    if (this.#acknowledgesLostCommit(event, world)) this.#fault = 'lost-commit';
+    else if (launchesInFailedZone(event, world)) this.#fault = 'instance-in-failed-zone';
+    else if (waitsForUndoSpace(event, world)) this.#fault = 'undo-full';
     else if (event.envelope.type === 'RECOVERY_AGAIN')
-      this.#found = stuckRecovery(event.envelope.to, world);
+      this.#fault = diagnoseStuckRecovery(event.envelope.to, world);
   }
 
   #acknowledgesLostCommit({ envelope, sent }: AuroraEvent, world: World): boolean {
@@ -78,7 +78,7 @@ function launchesInFailedZone({ notes }: AuroraEvent, world: World): boolean {
   });
 }
 
-function stuckRecovery(instance: ActorId, world: World): OlderEngineFault | null {
+function diagnoseStuckRecovery(instance: ActorId, world: World): OlderEngineFault | null {
   const { context, chart } = getInstance(world, instance);
   const recovery = context.role === 'writer' ? recoveryView(world, context, chart) : null;
   if (recovery === null) return null;
@@ -106,5 +106,5 @@ function needsRepair(world: World, group: number): boolean {
       !isSegmentAlive(world, member) &&
       hasLiveNode(azOfSlot(slot)),
   );
-  return isIgnored && canHeal(world, membership);
+  return isIgnored && canRegainWriteQuorum(world, membership);
 }

@@ -9,7 +9,7 @@ import {
 } from '../sim/aurora/integration/trial.testkit.ts';
 import { millis } from '../sim/engine/time.ts';
 import { Checker } from './checker.ts';
-import { waitsForReplicas } from './invariants/twin.ts';
+import { checkCommitsIndependentOfReplicas } from './invariants/twin.ts';
 
 describe('what replicas may do to the writer (I24)', () => {
   it.each([1, 2, 3])(
@@ -17,7 +17,7 @@ describe('what replicas may do to the writer (I24)', () => {
     (seed) => {
       const load = { readPermille: 0, skewPermille: 0, perSecond: 500 };
       const cluster = testConfig({ replicas: 3, workload: load });
-      expect(waitsForReplicas(cluster, seed, millis(60))).toBeNull();
+      expect(checkCommitsIndependentOfReplicas(cluster, seed, millis(60))).toBeNull();
     },
   );
 });
@@ -34,7 +34,7 @@ describe('what a replica may fail to show (I25)', () => {
     const checker = new Checker(trial.kernel);
     const answers: (readonly [from: string, rows: number])[] = [];
     trial.watch((event) => {
-      checker.see(event, trial.kernel);
+      checker.observe(event, trial.kernel);
       for (const { type, from, message } of event.sent) {
         const result = type === 'REPLY' ? message.result : null;
         if (result?.kind === 'rows') answers.push([from, result.rows.length]);
@@ -46,7 +46,7 @@ describe('what a replica may fail to show (I25)', () => {
       ['R1', 0],
       ['W', 1],
     ]);
-    checker.finish();
+    checker.runPeriodicChecks();
     expect(checker.violations).toEqual([]);
   });
 });

@@ -20,7 +20,7 @@ function played(mutations: readonly MutationName[], acts: ReturnType<typeof actA
   });
   const trial = new TestCluster(cluster, acts);
   const checker = new Checker(trial.kernel);
-  trial.watch((event) => checker.see(event, trial.kernel));
+  trial.watch((event) => checker.observe(event, trial.kernel));
   return { trial, checker };
 }
 

@@ -15,7 +15,7 @@ import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
 import { buildClusterView } from '../sim/aurora/view/cluster-view.ts';
 import { get } from '../sim/database/sorted-map.ts';
 import { describeClusterStatus } from '../status/cluster/situation.ts';
-import { checked } from './checked.testkit.ts';
+import { attachChecker } from './checked.testkit.ts';
 
 const PATCH: Act = { op: 'patch', target: 'W' };
 const CALM = idleConfig({ detection: FAST_DETECTION });
@@ -23,7 +23,7 @@ const CALM = idleConfig({ detection: FAST_DETECTION });
 function played(cluster: ClusterConfig, ...acts: readonly Intervention[]) {
   const trial = new TestCluster(cluster, acts);
   const replies: QueryReply[] = [];
-  checked(trial);
+  attachChecker(trial);
   trial.watch(({ envelope }) => envelope.type === 'REPLY' && replies.push(envelope.message));
   const view = () => buildClusterView(trial.kernel);
   return {

@@ -57,7 +57,7 @@ export interface ApiHandle {
 function stateOf({ player, verdict }: ApiParts): object {
   const state: PlayerState = player.state();
   const fault = player.fault()?.message ?? null;
-  const { rules, upTo, violations } = verdict();
+  const { invariantCount, upTo, violations } = verdict();
   return jsonClone({
     state,
     position: player.position(),
@@ -67,7 +67,7 @@ function stateOf({ player, verdict }: ApiParts): object {
     slowBy: player.slowBy(),
     fault,
     ...player.view(),
-    checker: { rules, upTo, broken: violations.length },
+    checker: { rules: invariantCount, upTo, broken: violations.length },
   });
 }
 

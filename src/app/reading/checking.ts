@@ -77,9 +77,9 @@ export class Checking {
     if (!isCaughtUp && !playing) this.#schedule();
     const before = this.#verdict;
     this.#verdict = this.#checker.verdict;
-    const { rules, violations, olderEngineNotice } = this.#verdict;
+    const { invariantCount, violations, olderEngineNotice } = this.#verdict;
     if (
-      rules !== before.rules ||
+      invariantCount !== before.invariantCount ||
       violations.length !== before.violations.length ||
       olderEngineNotice !== before.olderEngineNotice
     )

@@ -3,13 +3,13 @@ import type { Run } from '../../scenario/run.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { comparePositions, type Position, START_POSITION } from '../../sim/engine/time.ts';
 import type { Checker } from '../../verify/checker.ts';
-import { OlderEngineFaults, olderEngineNotice } from '../../verify/older-engine-faults.ts';
+import { OlderEngineFaultDetector, olderEngineNotice } from '../../verify/older-engine-faults.ts';
 import { type CheckerVerdict, NOTHING_CHECKED } from './verdict.ts';
 
 /** Events between two looks at the wall clock. */
 const CHUNK = 64;
 
-type InvariantChecker = Pick<Checker, 'see' | 'rules' | 'violations'>;
+type InvariantChecker = Pick<Checker, 'observe' | 'invariantCount' | 'violations'>;
 
 /**
  * Replays the run behind the playhead and looks for the known faults of older engines. It starts over if the past
@@ -20,7 +20,7 @@ export class FaultChecker {
   #run: Run;
   #world: World;
   #checker: InvariantChecker | undefined;
-  #faults = new OlderEngineFaults();
+  #faults = new OlderEngineFaultDetector();
   #upTo: Position = START_POSITION;
 
   constructor(run: Run, createChecker?: (world: World) => InvariantChecker) {
@@ -31,12 +31,12 @@ export class FaultChecker {
   }
 
   get verdict(): CheckerVerdict {
-    const { rules, violations } = this.#checker ?? NOTHING_CHECKED;
-    const { found } = this.#faults;
+    const { invariantCount, violations } = this.#checker ?? NOTHING_CHECKED;
+    const { fault } = this.#faults;
     return {
-      rules,
+      invariantCount,
       violations,
-      olderEngineNotice: found && olderEngineNotice(found),
+      olderEngineNotice: fault && olderEngineNotice(fault),
       upTo: this.#upTo,
     };
   }
@@ -54,8 +54,8 @@ export class FaultChecker {
     for (let done = 1; this.#world.hasEventBy(upTo); done++) {
       const event = this.#world.step();
       if (event === null) break;
-      this.#checker?.see(event, this.#world);
-      this.#faults.see(event, this.#world);
+      this.#checker?.observe(event, this.#world);
+      this.#faults.observe(event, this.#world);
       if (done % CHUNK === 0 && late()) return false;
     }
     return true;
@@ -66,7 +66,7 @@ export class FaultChecker {
     if (!goesOn) {
       this.#world = openWorld(run);
       this.#checker = this.#createChecker?.(this.#world);
-      this.#faults = new OlderEngineFaults();
+      this.#faults = new OlderEngineFaultDetector();
     } else if (run.interventions !== this.#run.interventions)
       this.#world.reschedule(run.interventions);
     this.#run = run;

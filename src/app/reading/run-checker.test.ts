@@ -17,8 +17,8 @@ describe('the checker of the page', () => {
   it('follows a run to where it is shown and finds all rules holding', () => {
     const checker = new RunChecker(DEFAULT_RUN);
     expect(checker.follow(DEFAULT_RUN, at(20), never)).toBe(true);
-    const { rules, violations, upTo } = checker.verdict;
-    expect([rules, violations]).toEqual([INVARIANTS.length, []]);
+    const { invariantCount, violations, upTo } = checker.verdict;
+    expect([invariantCount, violations]).toEqual([INVARIANTS.length, []]);
     expect(upTo.timeUs).toBeGreaterThan(millis(18));
     expect(upTo.timeUs).toBeLessThanOrEqual(millis(20));
   });

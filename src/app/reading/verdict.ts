@@ -4,7 +4,7 @@ import type { Violation } from '../../verify/invariants/invariant.ts';
 /** What the checker has to say of the run so far. */
 export interface CheckerVerdict {
   /** Invariants that are watched; 0 while the checker has not come yet. */
-  readonly rules: number;
+  readonly invariantCount: number;
   /** The first violation of each invariant, in the order they were found. */
   readonly violations: readonly Violation[];
   /** Set once the run has shown a known fault of the older engine that made it. */
@@ -14,7 +14,7 @@ export interface CheckerVerdict {
 }
 
 export const NOTHING_CHECKED: CheckerVerdict = {
-  rules: 0,
+  invariantCount: 0,
   violations: [],
   olderEngineNotice: null,
   upTo: START_POSITION,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { decodeLink } from '../../scenario/links/link.ts';
-import { carryOutSchedule } from '../../verify/fuzz/carry-out.ts';
+import { runSchedule } from '../../verify/fuzz/carry-out.ts';
 import FOUND from './found.json' with { type: 'json' };
 
 /** Runs that broke a rule once, each as its link, so that they stay the same however schedules are drawn. */
@@ -11,6 +11,6 @@ it.each(FOUND)('$profile stays mended: $says', ({ link, profile, healedUs }) => 
   const { config } = run.scenario;
   const { seed, interventions } = run;
   const endUs = at?.timeUs ?? 0;
-  const schedule = { profile, config, seed, interventions, healedUs, endUs, excused: [] };
-  expect(carryOutSchedule(schedule).violations).toEqual([]);
+  const schedule = { profile, config, seed, interventions, healedUs, endUs, ignoredInvariants: [] };
+  expect(runSchedule(schedule).violations).toEqual([]);
 });

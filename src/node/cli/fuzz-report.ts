@@ -1,5 +1,10 @@
 import type { Experiment } from '../../analysis/experiments/experiment.ts';
-import { type Batch, type Failed, fuzzed, type Task } from '../../verify/fuzz/batch.ts';
+import {
+  type FailedSeed,
+  type FuzzBatchResult,
+  type FuzzTask,
+  runFuzzBatch,
+} from '../../verify/fuzz/batch.ts';
 
 /** What many batches came to, added up. */
 export interface Totals {
@@ -11,7 +16,7 @@ export interface Totals {
   readonly thousands: readonly number[];
   readonly violations: number;
   /** The lowest seed that failed. */
-  readonly first: Failed | null;
+  readonly first: FailedSeed | null;
   /** How often each transition of each chart was taken and each reason to refuse given. */
   readonly counts: Readonly<Record<string, number>>;
 }
@@ -32,7 +37,7 @@ export const NO_RUNS: Totals = {
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 /** The totals with one batch more. */
-export function withBatch(totals: Totals, batch: Batch): Totals {
+export function withBatch(totals: Totals, batch: FuzzBatchResult): Totals {
   const thousands = [...totals.thousands];
   for (const events of batch.events) {
     const at = Math.min(Math.floor(events / 1_000), HISTOGRAM_BUCKETS - 1);
@@ -53,17 +58,17 @@ export function withBatch(totals: Totals, batch: Batch): Totals {
   };
 }
 
-function lower(a: Failed | null, b: Failed | null): Failed | null {
+function lower(a: FailedSeed | null, b: FailedSeed | null): FailedSeed | null {
   if (a === null || b === null) return a ?? b;
   return a.seed <= b.seed ? a : b;
 }
 
 /** Fuzzing as an experiment: each part is a seed. */
-export const FUZZ: Experiment<Task, Batch, Totals> = {
+export const FUZZ: Experiment<FuzzTask, FuzzBatchResult, Totals> = {
   id: 'fuzz',
   size: ({ from, to }) => to - from + 1,
   carryOut: (task, from, to) =>
-    fuzzed({ ...task, from: task.from + from - 1, to: task.from + to - 1 }),
+    runFuzzBatch({ ...task, from: task.from + from - 1, to: task.from + to - 1 }),
   begin: () => NO_RUNS,
   add: withBatch,
 };

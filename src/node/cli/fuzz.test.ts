@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { linkOf } from '../../analysis/experiments/broken/broken-run.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
-import { fuzzed, minimal, type Task } from '../../verify/fuzz/batch.ts';
+import { type FuzzTask, runFuzzBatch, shrinkFailedSeed } from '../../verify/fuzz/batch.ts';
 import { commandFrom } from './arguments.ts';
 import { fuzzQuestion } from './fuzz.ts';
 import { FuzzLog } from './fuzz-log.ts';
@@ -15,9 +15,9 @@ import { runCommand } from './run.ts';
 const broken = { faults: 'network', mutations: ['three-writes'] } as const;
 
 it('a failing run comes with a link that shows it, at the moment it fails', () => {
-  const [failed] = fuzzed({ ...broken, from: 1, to: 1 }).failed;
+  const [failed] = runFuzzBatch({ ...broken, from: 1, to: 1 }).failed;
   if (failed === undefined) throw new Error('nobody noticed');
-  const failure = minimal(broken, failed);
+  const failure = shrinkFailedSeed(broken, failed);
   const url = linkOf(failure);
   const opened = decodeLink(url);
   expect(opened).toMatchObject({ ok: true, value: { adjusted: [] } });
@@ -57,8 +57,8 @@ it('a log goes on with the same command, and with no other', () => {
 });
 
 it('totals add up batch by batch', () => {
-  const batch = fuzzed({ faults: 'network', mutations: [], from: 1, to: 4 });
-  const totals = withBatch(withBatch(NO_RUNS, batch), fuzzed({ ...broken, from: 5, to: 6 }));
+  const batch = runFuzzBatch({ faults: 'network', mutations: [], from: 1, to: 4 });
+  const totals = withBatch(withBatch(NO_RUNS, batch), runFuzzBatch({ ...broken, from: 5, to: 6 }));
   expect(totals).toMatchObject({ runs: 6, violations: 2, first: { seed: 5 } });
   expect(medianThousands(totals)).toBeGreaterThan(0);
   expect(neverTaken(totals)).toContain('instance: open CRASH→down');
@@ -86,9 +86,9 @@ describe('--engine', () => {
     if (!command.ok || command.value.name !== 'fuzz') throw new Error('not understood');
     const question = fuzzQuestion(command.value);
     expect(question.argv.slice(-2)).toEqual(['--engine', '6']);
-    const task = question.order({ from: 1, to: 1 }).setup as Task;
+    const task = question.order({ from: 1, to: 1 }).setup as FuzzTask;
     expect(task.engine).toBe(6);
-    const { first } = question.buildReport([fuzzed(task)]) as { first: { url: string } };
+    const { first } = question.buildReport([runFuzzBatch(task)]) as { first: { url: string } };
     expect(decodeLink(first.url)).toMatchObject({
       value: { link: { run: { scenario: { config: { engine: 6 } } } } },
     });

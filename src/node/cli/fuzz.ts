@@ -4,13 +4,13 @@ import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { formatCount, formatNumber } from '../../text/format.ts';
 import {
-  type Batch,
-  type Failed,
-  minimal,
-  scheduleFor,
-  type Task,
+  type FailedSeed,
+  type FuzzBatchResult,
+  type FuzzTask,
+  scheduleForSeed,
+  shrinkFailedSeed,
 } from '../../verify/fuzz/batch.ts';
-import { STALL } from '../../verify/stall-violation.ts';
+import { STALL_VIOLATION_ID } from '../../verify/stall-violation.ts';
 import { FuzzLog, type FuzzProgress } from './fuzz-log.ts';
 import {
   FUZZ,
@@ -76,7 +76,7 @@ export async function fuzzCommand(command: FuzzCommand): Promise<Result<FuzzRepo
     stretchesOf(task, new Set(done)),
     nodeThreads(command.workers),
     ({ data }, { from }) => {
-      const batch = data as Batch;
+      const batch = data as FuzzBatchResult;
       totals = withBatch(totals, batch);
       done.add(task.from + from - 1);
       for (const remark of failedIn(task, batch)) console.error(remark);
@@ -100,7 +100,7 @@ export async function fuzzCommand(command: FuzzCommand): Promise<Result<FuzzRepo
 
 /** The same as something that many machines can share. */
 export function fuzzQuestion(command: FuzzCommand, engine = ENGINE_VERSION): ShardedQuestion {
-  const setup: Task = { engine, ...taskOf(command) };
+  const setup: FuzzTask = { engine, ...taskOf(command) };
   const { from, to, faults, mutations, shows } = setup;
   const words = [
     'fuzz',
@@ -111,32 +111,32 @@ export function fuzzQuestion(command: FuzzCommand, engine = ENGINE_VERSION): Sha
     ...(command.engine === undefined ? [] : ['--engine', String(command.engine)]),
   ];
   const report = (totals: Totals): Found => reportOf(setup, totals);
-  const remarks = (batch: Batch): readonly string[] => failedIn(setup, batch);
+  const remarks = (batch: FuzzBatchResult): readonly string[] => failedIn(setup, batch);
   return shardedQuestion(words, { experiment: FUZZ, setup, report, remarks });
 }
 
-const taskOf = ({ from, to, faults, mutations, shows, engine }: FuzzCommand): Task => ({
+const taskOf = ({ from, to, faults, mutations, shows, engine }: FuzzCommand): FuzzTask => ({
   ...{ from, to, faults, mutations },
   ...(shows && { shows }),
   ...(engine && { engine }),
 });
 
 /** Whoever asks next is given the next stretch. */
-function* stretchesOf(task: Task, before: ReadonlySet<number>): Generator<PartsOrder> {
+function* stretchesOf(task: FuzzTask, before: ReadonlySet<number>): Generator<PartsOrder> {
   const size = FUZZ.size(task);
   for (let from = 1; from <= size; from += STRETCH)
     if (!before.has(task.from + from - 1))
       yield { experiment: FUZZ.id, setup: task, from, to: Math.min(size, from + STRETCH - 1) };
 }
 
-const failedIn = (task: Task, { failed }: Batch): readonly string[] =>
+const failedIn = (task: FuzzTask, { failed }: FuzzBatchResult): readonly string[] =>
   failed.map(({ profile, seed, violation }) => {
     const line = `${profile} ${seed}: ${violation.invariant}, ${violation.says}`;
-    if (violation.invariant !== STALL) return line;
-    return `${line}\n${linkOf({ schedule: scheduleFor(task, seed), violation })}`;
+    if (violation.invariant !== STALL_VIOLATION_ID) return line;
+    return `${line}\n${linkOf({ schedule: scheduleForSeed(task, seed), violation })}`;
   });
 
-const reportOf = (task: Task, totals: Totals): Found => ({
+const reportOf = (task: FuzzTask, totals: Totals): Found => ({
   runs: totals.runs,
   events: totals.events,
   violations: totals.violations,
@@ -156,8 +156,8 @@ function lineOf({ runs, events, violations, first }: Totals, wallMs: number): st
   return `${formatCount(runs, 'run')}, ${formatCount(events, 'event')}, ${formatNumber(pace)} events/s, ${formatCount(violations, 'violation')}${found}`;
 }
 
-function shown(task: Task, failed: Failed): First {
-  const failure = minimal(task, failed);
+function shown(task: FuzzTask, failed: FailedSeed): First {
+  const failure = shrinkFailedSeed(task, failed);
   const { invariant, at, says } = failure.violation;
   return {
     seed: failed.seed,

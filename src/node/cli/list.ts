@@ -1,8 +1,8 @@
 import { PRESETS } from '../../scenario/presets.ts';
 import { PROTOCOL_MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
-import { PROFILES } from '../../verify/fuzz/profiles/profiles.ts';
+import { FAULT_PROFILES } from '../../verify/fuzz/profiles/profiles.ts';
 import { INVARIANTS } from '../../verify/invariants/catalogue.ts';
-import { LIVENESS } from '../../verify/invariants/liveness.ts';
+import { LIVENESS_PROPERTIES } from '../../verify/invariants/liveness.ts';
 
 /** Something that can be named on the command line. */
 interface Listed {
@@ -15,8 +15,8 @@ interface Listed {
 export function list(): Readonly<Record<string, readonly Listed[]>> {
   const presets = PRESETS.map(({ id, title, says }) => ({ id, title, says }));
   const mutations = PROTOCOL_MUTATIONS.map(({ id, title, says }) => ({ id, title, says }));
-  const faults = PROFILES.map(({ id, title, says }) => ({ id, title, says }));
-  const invariants = [...INVARIANTS, ...LIVENESS].map(({ id, title, says }) => ({
+  const faults = FAULT_PROFILES.map(({ id, title, says }) => ({ id, title, says }));
+  const invariants = [...INVARIANTS, ...LIVENESS_PROPERTIES].map(({ id, title, says }) => ({
     id,
     title,
     says,

@@ -4,8 +4,8 @@ import {
   PROTOCOL_MUTATIONS,
   type ProtocolMutation,
 } from '../../sim/aurora/settings/mutation-list.ts';
-import { carryOutSchedule } from '../../verify/fuzz/carry-out.ts';
-import type { Schedule } from '../../verify/fuzz/schedule.ts';
+import { runSchedule } from '../../verify/fuzz/carry-out.ts';
+import type { FuzzSchedule } from '../../verify/fuzz/schedule.ts';
 import { commandFrom } from './arguments.ts';
 import CAUGHT from './mutations.json' with { type: 'json' };
 import { runCommand } from './run.ts';
@@ -14,7 +14,7 @@ const named = (id: string): ProtocolMutation | undefined =>
   PROTOCOL_MUTATIONS.find((each) => each.id === id);
 
 /** The schedule that a link holds, as far as the moment at which it opens. */
-function scheduleIn(link: string, healedUs: number | null): Schedule {
+function scheduleIn(link: string, healedUs: number | null): FuzzSchedule {
   const opened = decodeLink(link);
   if (!opened.ok) throw new Error(opened.problem);
   expect(opened.value.adjusted).toEqual([]);
@@ -22,7 +22,7 @@ function scheduleIn(link: string, healedUs: number | null): Schedule {
   const { config } = run.scenario;
   const { seed, interventions } = run;
   const endUs = at?.timeUs ?? 0;
-  return { profile: 'linked', config, seed, interventions, healedUs, endUs, excused: [] };
+  return { profile: 'linked', config, seed, interventions, healedUs, endUs, ignoredInvariants: [] };
 }
 
 /** The invariants that a link's run breaks when it is opened. */
@@ -35,9 +35,9 @@ function brokenBy(url: string): readonly string[] {
 }
 
 /** The same run with every rule whole: whatever was broken was the fault of the rule. */
-function expectWhole(schedule: Schedule): void {
+function expectWhole(schedule: FuzzSchedule): void {
   const whole = { ...schedule, config: { ...schedule.config, mutations: [] } };
-  expect(carryOutSchedule(whole).violations).toEqual([]);
+  expect(runSchedule(whole).violations).toEqual([]);
 }
 
 describe('a rule broken on purpose', () => {
@@ -49,7 +49,7 @@ describe('a rule broken on purpose', () => {
       expect(schedule.config.mutations).toEqual([mutation]);
       // A promise of progress is broken by what does not happen: no single moment shows that.
       const broken = invariant.startsWith('L')
-        ? carryOutSchedule(schedule).violations.map((each) => each.invariant)
+        ? runSchedule(schedule).violations.map((each) => each.invariant)
         : brokenBy(link);
       expect(broken).toContain(invariant);
       expectWhole(schedule);

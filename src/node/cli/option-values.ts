@@ -10,9 +10,9 @@ import {
 import { type MutationName, PROTOCOL_MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
 import type { Result } from '../../sim/engine/result.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
-import { aimAt } from '../../verify/fuzz/aims.ts';
-import type { Task } from '../../verify/fuzz/batch.ts';
-import { PROFILES, profileOf } from '../../verify/fuzz/profiles/profiles.ts';
+import { fuzzTargetForMutation } from '../../verify/fuzz/aims.ts';
+import type { FuzzTask } from '../../verify/fuzz/batch.ts';
+import { FAULT_PROFILES, findFaultProfile } from '../../verify/fuzz/profiles/profiles.ts';
 
 export const MAX_SEED = 0xffff_ffff;
 
@@ -69,18 +69,24 @@ export function seeds(text: string): { readonly from: number; readonly to: numbe
 const ids = (items: readonly { id: string }[]): string => items.map(({ id }) => id).join(', ');
 
 export const faults = (text: string): string =>
-  text === 'all' || profileOf(text)
+  text === 'all' || findFaultProfile(text)
     ? text
-    : fail(`Unknown fault profile "${text}". Use "all" or one of: ${ids(PROFILES)}.`);
+    : fail(`Unknown fault profile "${text}". Use "all" or one of: ${ids(FAULT_PROFILES)}.`);
 
 export const mutation = (text: string): MutationName =>
   PROTOCOL_MUTATIONS.find(({ id }) => id === text)?.id ??
   fail(`Unknown mutation "${text}". Use one of: ${ids(PROTOCOL_MUTATIONS)}.`);
 
 /** Without --faults, a mutation is fuzzed under the profile that exposes it soonest. */
-export function fuzzTarget(faults?: string, mutation?: MutationName): Omit<Task, 'from' | 'to'> {
+export function fuzzTarget(
+  faults?: string,
+  mutation?: MutationName,
+): Omit<FuzzTask, 'from' | 'to'> {
   if (mutation === undefined) return { faults: faults ?? 'all', mutations: [] };
-  return { ...(faults === undefined ? aimAt(mutation) : { faults }), mutations: [mutation] };
+  return {
+    ...(faults === undefined ? fuzzTargetForMutation(mutation) : { faults }),
+    mutations: [mutation],
+  };
 }
 
 export const tool = (text: string | undefined): Tool =>

@@ -13,10 +13,10 @@ import { Checker } from '../../verify/checker.ts';
 import type { Violation } from '../../verify/invariants/invariant.ts';
 import {
   type OlderEngineFault,
-  OlderEngineFaults,
+  OlderEngineFaultDetector,
   olderEngineNotice,
 } from '../../verify/older-engine-faults.ts';
-import { stallViolation } from '../../verify/stall-violation.ts';
+import { stallToViolation } from '../../verify/stall-violation.ts';
 import { inputFrom } from './input.ts';
 import { progressTo } from './long/progress.ts';
 import type { CliCommand } from './program.ts';
@@ -89,7 +89,7 @@ function carriedOut(
   const begun = performance.now();
   const timeline = openTimeline(run);
   const checker = engineOnly ? null : new Checker(timeline.kernel);
-  const faults = new OlderEngineFaults();
+  const faults = new OlderEngineFaultDetector();
   const usage = new Usage();
   const passed = progressTo(() => untilUs);
   let messages = 0;
@@ -109,17 +109,17 @@ function carriedOut(
     commits += commitsIn(event.notes);
     usage.read(event);
     trace?.add(event);
-    checker?.see(event, timeline.kernel);
-    faults.see(event, timeline.kernel);
+    checker?.observe(event, timeline.kernel);
+    faults.observe(event, timeline.kernel);
     passed(event);
   }
-  checker?.finish();
+  checker?.runPeriodicChecks();
   const wallMs = performance.now() - begun;
   const { volume, groups, instances } = buildClusterView(timeline.kernel);
   const volumeBytes = volumeBytesOf(usage, groups.length, run.scenario.config);
   const cluster = { usage, untilUs, volumeBytes, instances: instances.length };
   const { standard, optimized } = billOf(cluster, pricesWith({})).total;
-  const stalls = stall === null ? [] : [stallViolation(stall, timeline.count)];
+  const stalls = stall === null ? [] : [stallToViolation(stall, timeline.count)];
   const report = {
     scenario: run.scenario.id,
     seed: run.seed,
@@ -140,7 +140,7 @@ function carriedOut(
     wallMs: Math.round(wallMs * 10) / 10,
     eventsPerSecond: Math.round((timeline.count * 1_000) / Math.max(wallMs, 1)),
   };
-  return { report, stall, fault: faults.found };
+  return { report, stall, fault: faults.fault };
 }
 
 function stepOrStall(timeline: ReturnType<typeof openTimeline>) {

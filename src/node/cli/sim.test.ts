@@ -9,9 +9,9 @@ import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
 import type { SequenceSubject } from '../../scenario/sequence/sequence.ts';
 import { PROTOCOL_MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
 import { millis, seconds } from '../../sim/engine/time.ts';
-import { PROFILES } from '../../verify/fuzz/profiles/profiles.ts';
+import { FAULT_PROFILES } from '../../verify/fuzz/profiles/profiles.ts';
 import { INVARIANTS } from '../../verify/invariants/catalogue.ts';
-import { LIVENESS } from '../../verify/invariants/liveness.ts';
+import { LIVENESS_PROPERTIES } from '../../verify/invariants/liveness.ts';
 import { commandFrom } from './arguments.ts';
 import { compareCommand } from './compare.ts';
 import { exportCommand } from './export.ts';
@@ -186,9 +186,9 @@ describe('the command line', () => {
   it('lists what can be named', () => {
     const { presets, faults, mutations, invariants } = list();
     expect(presets).toHaveLength(PRESETS.length);
-    expect(faults).toHaveLength(PROFILES.length);
+    expect(faults).toHaveLength(FAULT_PROFILES.length);
     expect(mutations).toHaveLength(PROTOCOL_MUTATIONS.length);
-    expect(invariants).toHaveLength(INVARIANTS.length + LIVENESS.length);
+    expect(invariants).toHaveLength(INVARIANTS.length + LIVENESS_PROPERTIES.length);
   });
 });
 

@@ -9,21 +9,21 @@ import { runExperiment } from '../../analysis/experiments/study.ts';
 import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import type { Run } from '../../scenario/run.ts';
-import { aimAt } from '../../verify/fuzz/aims.ts';
-import { fuzzed, scheduleFor } from '../../verify/fuzz/batch.ts';
+import { fuzzTargetForMutation } from '../../verify/fuzz/aims.ts';
+import { runFuzzBatch, scheduleForSeed } from '../../verify/fuzz/batch.ts';
 import { bundledProgram } from './long/program.testkit.ts';
 
 const RULE = '2017-eviction-as-printed';
-const TASK = { ...aimAt(RULE), mutations: [RULE] } as const;
+const TASK = { ...fuzzTargetForMutation(RULE), mutations: [RULE] } as const;
 const MESSAGE =
   'The run with seed 207 stopped making progress at 45.052 ms: a statement is in an endless loop on W.';
 const AT = { timeUs: 45_052, n: 1 };
 
 const failuresOf = (seed: number, engine: 6 | 7) =>
-  fuzzed({ ...TASK, engine, from: seed, to: seed }).failed.map(({ violation }) => violation);
+  runFuzzBatch({ ...TASK, engine, from: seed, to: seed }).failed.map(({ violation }) => violation);
 
 function stallingRun(): Run {
-  const { config, seed, interventions, endUs } = scheduleFor({ ...TASK, engine: 6 }, 207);
+  const { config, seed, interventions, endUs } = scheduleForSeed({ ...TASK, engine: 6 }, 207);
   return { scenario: { ...DEFAULT_RUN.scenario, config, lengthUs: endUs }, seed, interventions };
 }
 

@@ -11,8 +11,8 @@ export function checkedUpTo(run: Run, to: Position): readonly Violation[] {
   while (world.hasEventBy(to)) {
     const event = world.step();
     if (event === null) break;
-    checker.see(event, world);
+    checker.observe(event, world);
   }
-  checker.finish();
+  checker.runPeriodicChecks();
   return checker.violations;
 }

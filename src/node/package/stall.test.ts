@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
-import { scheduleFor } from '../../verify/fuzz/batch.ts';
+import { scheduleForSeed } from '../../verify/fuzz/batch.ts';
 import { open } from './redoscope.ts';
 
 it('throws with the seed and link of a stalled run, which stays usable', () => {
   const task = { faults: 'reading', mutations: ['2017-eviction-as-printed'], engine: 6 } as const;
-  const { config, seed, interventions } = scheduleFor(task, 207);
+  const { config, seed, interventions } = scheduleForSeed(task, 207);
   const run = open({ scenario: { ...DEFAULT_RUN.scenario, config }, seed, interventions });
   expect(() => run.seek(50_000)).toThrow(
     expect.objectContaining({

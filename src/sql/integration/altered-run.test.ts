@@ -10,8 +10,8 @@ import type { Statement } from '../../sim/database/statements/statement.ts';
 import { select } from '../../sim/database/world.testkit.ts';
 import { endOfInstant, millis, START_POSITION } from '../../sim/engine/time.ts';
 import { createBaselineTimeline } from '../../sim/mysql/baseline.testkit.ts';
-import { checked } from '../../verify/checked.testkit.ts';
-import { fuzzed } from '../../verify/fuzz/batch.ts';
+import { attachChecker } from '../../verify/checked.testkit.ts';
+import { runFuzzBatch } from '../../verify/fuzz/batch.ts';
 
 const ALTER: Statement = {
   kind: 'alter-table',
@@ -46,7 +46,7 @@ it.each([
         actAt(300, sqlAct(104, [FIRST], 'cluster')),
       ],
     );
-    checked(trial);
+    attachChecker(trial);
     const answers: unknown[] = [];
     trial.watch(({ envelope: { message, to } }) => {
       if (message.type === 'REPLY' && to.startsWith('you') && message.result?.kind === 'rows')
@@ -93,5 +93,5 @@ it('mirrored MySQL adds it too, and writes the table’s metadata', () => {
 });
 
 it('every rule holds while columns are added at random', () => {
-  expect(fuzzed({ faults: 'schemas', mutations: [], from: 1, to: 5 }).failed).toEqual([]);
+  expect(runFuzzBatch({ faults: 'schemas', mutations: [], from: 1, to: 5 }).failed).toEqual([]);
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type TestCluster, testConfig } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { cachedPages } from '../../sim/database/pages/page-cache.ts';
-import { fuzzed } from '../../verify/fuzz/batch.ts';
+import { runFuzzBatch } from '../../verify/fuzz/batch.ts';
 import { type Step, typedInto } from './cluster.testkit.ts';
 
 const ADD = "INSERT INTO orders VALUES (7, 'tea')";
@@ -140,5 +140,7 @@ it.each<[string, Step[]]>([
 
 it('every invariant holds while engines restart under load', () => {
   // In seed 32, a replica attaches and applies more redo in the same event.
-  expect(fuzzed({ faults: 'engine-restarts', mutations: [], from: 31, to: 33 }).failed).toEqual([]);
+  expect(
+    runFuzzBatch({ faults: 'engine-restarts', mutations: [], from: 31, to: 33 }).failed,
+  ).toEqual([]);
 });

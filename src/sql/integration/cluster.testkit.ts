@@ -6,7 +6,7 @@ import {
   TestCluster,
 } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { checked } from '../../verify/checked.testkit.ts';
+import { attachChecker } from '../../verify/checked.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
 
 export type Step = readonly [ms: number, what: string | Act, session?: number, endpoint?: string];
@@ -20,7 +20,7 @@ export async function typedInto(steps: readonly Step[], changes: ConfigOverrides
     return actAt(ms, sqlAct(session, parsed.value, endpoint));
   });
   const cluster = new TestCluster(idleConfig(changes), await Promise.all(acts));
-  checked(cluster);
+  attachChecker(cluster);
   const replies: unknown[] = [];
   const replyTimesMs: number[] = [];
   cluster.watch(({ envelope: { type, message, to }, timeUs }) => {

@@ -11,7 +11,7 @@ import {
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { lazyReplicaForwarding } from '../../sim/aurora/replica/replica-forwarding.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
-import { checked } from '../../verify/checked.testkit.ts';
+import { attachChecker } from '../../verify/checked.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
 
 type Step = readonly [ms: number, what: string | Act, endpoint?: string, session?: number];
@@ -43,7 +43,7 @@ async function played(
     return actAt(ms, sqlAct(session, parsed.value, endpoint));
   });
   const trial = new TestCluster(idleConfig(changes), await Promise.all(acts));
-  const checker = checked(trial);
+  const checker = attachChecker(trial);
   const said: unknown[] = [];
   trial.watch(({ envelope: { type, message } }) => {
     if (type !== 'REPLY') return;
@@ -297,6 +297,6 @@ describe('a session that forwards', () => {
       ms + 2_000,
     );
     expect(said.slice(-2)).toEqual([ADDED, expect.stringContaining('Start it again')]);
-    expect(checker.open()).toEqual([]);
+    expect(checker.unmetLiveness()).toEqual([]);
   });
 });

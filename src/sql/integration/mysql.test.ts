@@ -11,7 +11,7 @@ import {
 import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
 import type { Value } from '../../sim/database/ids.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
-import { checked } from '../../verify/checked.testkit.ts';
+import { attachChecker } from '../../verify/checked.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
 import { changedText, runOnRealMysql } from './mysql.testkit.ts';
 
@@ -49,7 +49,7 @@ async function answersHere(): Promise<readonly string[]> {
     parsed.ok ? [actAt(50 * i, sqlAct(101, parsed.value))] : [],
   );
   const trial = new TestCluster(idleConfig({ groups: 8 }), acts);
-  checked(trial);
+  attachChecker(trial);
   const replies: QueryReply[] = [];
   trial.watch(({ envelope: { message } }) => message.type === 'REPLY' && replies.push(message));
   trial.runTo(50 * read.length);

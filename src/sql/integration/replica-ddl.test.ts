@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { minReadPoint } from '../../sim/aurora/writer/read-floor.ts';
-import { fuzzed } from '../../verify/fuzz/batch.ts';
+import { runFuzzBatch } from '../../verify/fuzz/batch.ts';
 import { type Step, typedInto } from './cluster.testkit.ts';
 
 const ADD = "INSERT INTO orders VALUES (7, 'tea')";
@@ -105,5 +105,7 @@ describe('DDL on the writer', () => {
 });
 
 it('every invariant holds while DDL meets transactions on replicas', () => {
-  expect(fuzzed({ faults: 'replica-sessions', mutations: [], from: 1, to: 3 }).failed).toEqual([]);
+  expect(
+    runFuzzBatch({ faults: 'replica-sessions', mutations: [], from: 1, to: 3 }).failed,
+  ).toEqual([]);
 });

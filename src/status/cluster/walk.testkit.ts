@@ -6,7 +6,7 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { createCompiledDriver } from '../../sim/engine/charts/driver.ts';
 import { Kernel } from '../../sim/engine/kernel/kernel.ts';
 import { type Micros, millis } from '../../sim/engine/time.ts';
-import { smallCluster } from '../../verify/fuzz/cluster.ts';
+import { randomSmallCluster } from '../../verify/fuzz/cluster.ts';
 import { SeededRng } from '../../verify/fuzz/dice.ts';
 import * as f from '../../verify/fuzz/faults.ts';
 import type { ClusterStatus } from './contract.ts';
@@ -14,13 +14,38 @@ import { describeClusterStatus } from './situation.ts';
 
 const driver = createCompiledDriver();
 
-const TROUBLE: readonly f.Fault[] = [
-  ...[f.crashHost, f.crashHost, f.crashHost, f.restoreHost, f.loseHost, f.loseRestarting],
+const TROUBLE: readonly f.FaultGenerator[] = [
+  ...[f.crashHost, f.crashHost, f.crashHost, f.restoreHost, f.destroyHost, f.destroyRestartingHost],
   ...[f.crashWriter, f.crashWriter, f.crashInstance, f.restoreInstance, f.crashReplica],
-  ...[f.crashZone, f.crashZone, f.restoreZone, f.isolate(f.hostsOf), f.isolate(f.instancesOf)],
-  ...[f.control, f.control, f.promote, f.replace, f.patch, f.extendedLoss, f.grow, f.corrupt],
-  ...[f.slow, f.dropNext, f.loss, f.duplicates, f.partitionWriter, f.partition, f.healPartitions],
-  (rng) => [{ op: 'isolate-zone', az: rng.pick(['A', 'B', 'C'] as const), on: rng.permille(700) }],
+  ...[
+    f.crashZone,
+    f.crashZone,
+    f.restoreZone,
+    f.toggleIsolation(f.storageHostIds),
+    f.toggleIsolation(f.allInstanceIds),
+  ],
+  ...[
+    f.toggleControlPlane,
+    f.toggleControlPlane,
+    f.promoteReplica,
+    f.replaceSegment,
+    f.patchHostOrZone,
+    f.toggleExtendedZoneLoss,
+    f.growVolume,
+    f.corruptPage,
+  ],
+  ...[
+    f.toggleSlowNode,
+    f.dropNextMessage,
+    f.setMessageLoss,
+    f.setMessageDuplication,
+    f.partitionWriter,
+    f.partitionNetwork,
+    f.healPartitions,
+  ],
+  (rng) => [
+    { op: 'isolate-zone', az: rng.pick(['A', 'B', 'C'] as const), on: rng.chancePermille(700) },
+  ],
 ];
 
 /** How long anything may take in so small a cluster: a new instance, a new copy. */
@@ -117,7 +142,11 @@ export class Walk {
 export function troubled(seed: number): Walk {
   const rng = new SeededRng(seed);
   const quorumModel = rng.pick(['4/6', '4/6', '4/6', '3/4', '2/3', 'full-tail', '6/6'] as const);
-  const drawn = smallCluster(rng, { detects: rng.permille(850), steady: true, perSecond: 40 });
+  const drawn = randomSmallCluster(rng, {
+    detectsFailures: rng.chancePermille(850),
+    steadyLoad: true,
+    perSecond: 40,
+  });
   const config: ClusterConfig = { ...drawn, quorumModel, tailPpm: 0 };
   const walk = new Walk(config, seed);
   walk.pass(millis(10));

@@ -30,14 +30,14 @@ async function brokenBy(...steps: readonly Step[]): Promise<readonly string[]> {
   const broken: string[] = [];
   for (const step of steps) {
     if ('endpoint' in step) {
-      history.endpointMoved(step.endpoint);
+      history.onEndpointMoved(step.endpoint);
       continue;
     }
     const [who, text, answer] = step;
     const [client = '', instance = 'W'] = who.split('@');
-    if (text !== null) history.request(client, instance, await queryOf(text));
+    if (text !== null) history.onRequest(client, instance, await queryOf(text));
     if (answer === 'pending') continue;
-    const anomaly = history.reply(client, instance, { ...EMPTY_REPLY, session: 101, ...answer });
+    const anomaly = history.onReply(client, instance, { ...EMPTY_REPLY, session: 101, ...answer });
     if (anomaly) broken.push(anomaly.rule);
   }
   return broken;

@@ -11,128 +11,145 @@ import type { QueryMessage, QueryReply } from '../../sim/aurora/messages/message
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { VolumeSpec } from '../../sim/database/volume.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import { Commits, confirm, type InDoubt } from './commits.ts';
+import { CommitTracker, confirmCommitted, type InDoubtTransaction } from './commits.ts';
 import { ConnectionState } from './connection-state.ts';
-import type { Snapshot } from './judge-read.ts';
-import type { Tick } from './rows.ts';
-import type { Anomaly } from './rules.ts';
-import { judgeSelect, snapshotFor, takeAtBegin } from './session-reads.ts';
-import { Tables } from './tables.ts';
-import { type Dml, isDml, type Write, writesOf } from './writes.ts';
+import type { ClientSnapshot } from './judge-read.ts';
+import type { LogicalTime } from './rows.ts';
+import type { HistoryAnomaly } from './rules.ts';
+import { checkSelect, snapshotForStatement, takeSnapshotAtBegin } from './session-reads.ts';
+import { TableRegistry } from './tables.ts';
+import { type DmlStatement, isDml, type ModeledWrite, modelWrites } from './writes.ts';
 
 /** A statement that waits for its reply. */
-interface Request {
+interface PendingRequest {
   readonly connection: ConnectionState;
   readonly query: QueryMessage;
-  readonly sentAt: Tick;
+  readonly sentAt: LogicalTime;
   /** What it may commit. */
-  readonly doubt: InDoubt | null;
+  readonly inDoubt: InDoubtTransaction | null;
   /** The snapshot that it may read or take. */
-  readonly snapshot: Snapshot | null;
+  readonly snapshot: ClientSnapshot | null;
 }
 
 /** BEGIN and DDL commit an open transaction implicitly. */
-const COMMITTING: ReadonlySet<Statement['kind']> = new Set([
+const COMMITTING_STATEMENTS: ReadonlySet<Statement['kind']> = new Set([
   ...(['commit', 'begin', 'create-database', 'create-table', 'alter-table'] as const),
   ...(['drop-database', 'drop-table', 'truncate-table'] as const),
 ]);
 
 export class ClientHistory {
-  readonly #tables: Tables;
-  readonly #commits: Commits;
+  readonly #tables: TableRegistry;
+  readonly #commits: CommitTracker;
   readonly #connections = new Map<ActorId, Map<ActorId, ConnectionState>>();
-  readonly #requests = new Map<ActorId, Request>();
-  #now: Tick = 0;
+  readonly #requests = new Map<ActorId, PendingRequest>();
+  #now: LogicalTime = 0;
 
   constructor(volume: VolumeSpec, firstWriter: ActorId) {
-    this.#tables = new Tables(volume);
-    this.#commits = new Commits(firstWriter);
+    this.#tables = new TableRegistry(volume);
+    this.#commits = new CommitTracker(firstWriter);
   }
 
-  endpointMoved(writer: ActorId): void {
+  onEndpointMoved(writer: ActorId): void {
     this.#commits.moveEndpoint(writer, ++this.#now);
   }
 
-  request(client: ActorId, instance: ActorId, query: QueryMessage): void {
+  onRequest(client: ActorId, instance: ActorId, query: QueryMessage): void {
     const sentAt = ++this.#now;
     const { statement } = query;
-    const connection = this.#connection(client, instance);
+    const connection = this.#connectionFor(client, instance);
     if (query.begins) connection.reconnect();
-    connection.sent(statement);
-    if (statement.kind === 'create-table') this.#tables.creating(statement);
-    if (statement.kind === 'truncate-table') this.#tables.giveUp(statement.name);
-    const writes = this.#mayCommit(connection, statement);
-    const doubt = writes && this.#commits.propose(writes, sentAt);
-    const snapshot = snapshotFor(this.#commits, connection, statement, sentAt);
-    this.#requests.set(client, { connection, query, sentAt, doubt, snapshot });
+    connection.onSent(statement);
+    if (statement.kind === 'create-table') this.#tables.onCreateSent(statement);
+    if (statement.kind === 'truncate-table') this.#tables.stopTracking(statement.name);
+    const writes = this.#committableWrites(connection, statement);
+    const inDoubt = writes && this.#commits.addInDoubt(writes, sentAt);
+    const snapshot = snapshotForStatement(this.#commits, connection, statement, sentAt);
+    this.#requests.set(client, { connection, query, sentAt, inDoubt, snapshot });
   }
 
   /** A client that gives up on a statement sends the reply to itself. Late replies of other instances are ignored. */
-  reply(client: ActorId, from: ActorId, reply: QueryReply): Anomaly | null {
+  onReply(client: ActorId, from: ActorId, reply: QueryReply): HistoryAnomaly | null {
     const request = this.#requests.get(client);
     if (!request || (from !== client && from !== request.connection.instance)) return null;
     this.#requests.delete(client);
     this.#now++;
-    const found = reply.result ? this.#succeeded(request, reply) : this.#failed(request, reply);
-    if (found === null) return null;
-    const who = `Session ${request.query.session} on ${request.connection.instance}`;
-    return { rule: found.rule, says: `${who} ${found.says}` };
+    const anomaly = reply.result
+      ? this.#onSuccess(request, reply)
+      : this.#onFailure(request, reply);
+    if (anomaly === null) return null;
+    const sessionLabel = `Session ${request.query.session} on ${request.connection.instance}`;
+    return { rule: anomaly.rule, says: `${sessionLabel} ${anomaly.says}` };
   }
 
-  #connection(client: ActorId, instance: ActorId): ConnectionState {
-    const all = this.#connections.get(client) ?? new Map<ActorId, ConnectionState>();
-    const connection = all.get(instance) ?? new ConnectionState(instance);
-    this.#connections.set(client, all.set(instance, connection));
+  #connectionFor(client: ActorId, instance: ActorId): ConnectionState {
+    const byInstance = this.#connections.get(client) ?? new Map<ActorId, ConnectionState>();
+    const connection = byInstance.get(instance) ?? new ConnectionState(instance);
+    this.#connections.set(client, byInstance.set(instance, connection));
     return connection;
   }
 
-  #mayCommit({ transaction }: ConnectionState, statement: Statement): readonly Write[] | null {
+  #committableWrites(
+    { transaction }: ConnectionState,
+    statement: Statement,
+  ): readonly ModeledWrite[] | null {
     if (!isDml(statement))
-      return transaction && COMMITTING.has(statement.kind) ? transaction.statements.flat() : null;
+      return transaction && COMMITTING_STATEMENTS.has(statement.kind)
+        ? transaction.statements.flat()
+        : null;
     const mayAutocommit = transaction === null || transaction.mayHaveEnded;
-    return mayAutocommit ? writesOf(this.#tables, statement, null) : null;
+    return mayAutocommit ? modelWrites(this.#tables, statement, null) : null;
   }
 
-  #failed({ connection, query: { statement }, doubt }: Request, reply: QueryReply): Anomaly | null {
+  #onFailure(
+    { connection, query: { statement }, inDoubt }: PendingRequest,
+    reply: QueryReply,
+  ): HistoryAnomaly | null {
     const wasRun = reply.refused === null;
     if (reply.lost) {
       connection.transaction = null;
       connection.reconnect();
     } else if (wasRun && connection.transaction) connection.transaction.mayHaveEnded = true;
     if (wasRun && reply.lost) return null;
-    if (statement.kind === 'create-table') this.#tables.notCreated(statement);
+    if (statement.kind === 'create-table') this.#tables.onCreateFailed(statement);
     // DDL commits the open transaction before it fails.
-    return wasRun && !isDml(statement) ? null : this.#notCommitted(doubt);
+    return wasRun && !isDml(statement) ? null : this.#recordNotCommitted(inDoubt);
   }
 
-  #succeeded(request: Request, { result, commit }: QueryReply): Anomaly | null {
+  #onSuccess(request: PendingRequest, { result, commit }: QueryReply): HistoryAnomaly | null {
     const { connection, query, snapshot } = request;
     const { statement } = query;
     const lsn = commit?.lsn ?? null;
     if (lsn !== null) {
       this.#commits.acknowledge(connection.instance, lsn, connection.mayForward);
-      connection.lastCommit = lsn;
+      connection.lastCommitLsn = lsn;
     }
     if (isDml(statement) && result?.kind === 'done')
-      return this.#wrote(request, statement, result.changed, lsn);
+      return this.#onDmlSuccess(request, statement, result.changed, lsn);
     if (snapshot && statement.kind === 'select' && result?.kind === 'rows') {
       snapshot.takenAt = Math.min(snapshot.takenAt, this.#now);
       const read = { select: statement, rows: result.rows, snapshot, now: this.#now };
-      return judgeSelect(this.#tables, this.#commits, connection, read);
+      return checkSelect(this.#tables, this.#commits, connection, read);
     }
-    const found = COMMITTING.has(statement.kind) ? this.#ended(request, lsn) : null;
-    connection.succeeded(statement, result);
-    if (snapshot) takeAtBegin(connection, snapshot, this.#now);
-    return found;
+    const anomaly = COMMITTING_STATEMENTS.has(statement.kind)
+      ? this.#onTransactionEnd(request, lsn)
+      : null;
+    connection.onSuccess(statement, result);
+    if (snapshot) takeSnapshotAtBegin(connection, snapshot, this.#now);
+    return anomaly;
   }
 
-  #wrote(request: Request, statement: Dml, changed: number, lsn: number | null): Anomaly | null {
-    const { connection, doubt } = request;
+  #onDmlSuccess(
+    request: PendingRequest,
+    statement: DmlStatement,
+    affectedRows: number,
+    lsn: number | null,
+  ): HistoryAnomaly | null {
+    const { connection, inDoubt } = request;
     const { transaction } = connection;
-    if (changed === 0) return this.#notCommitted(doubt);
-    const writes = writesOf(this.#tables, statement, changed);
+    if (affectedRows === 0) return this.#recordNotCommitted(inDoubt);
+    const writes = modelWrites(this.#tables, statement, affectedRows);
     if (lsn !== null) {
-      this.#committed(request, writes, lsn);
+      this.#recordCommit(request, writes, lsn);
       connection.transaction = null;
       if (transaction === null || transaction.mayHaveEnded) return null;
       return {
@@ -141,47 +158,52 @@ export class ClientHistory {
       };
     }
     if (transaction === null) {
-      this.#committedWithoutLsn(request);
+      this.#recordCommitWithoutLsn(request);
       return { rule: 'H1', says: 'changed rows in autocommit mode, but nothing was committed.' };
     }
     transaction.statements.push(writes);
     transaction.mayHaveEnded = false;
-    return this.#notCommitted(doubt);
+    return this.#recordNotCommitted(inDoubt);
   }
 
   /** COMMIT, BEGIN or DDL has succeeded. */
-  #ended(request: Request, lsn: number | null): Anomaly | null {
-    const { connection, query, doubt } = request;
+  #onTransactionEnd(request: PendingRequest, lsn: number | null): HistoryAnomaly | null {
+    const { connection, query, inDoubt } = request;
     const { transaction } = connection;
     const { kind } = query.statement;
     connection.transaction = null;
-    if (!transaction || !doubt || transaction.statements.length === 0) return null;
+    if (!transaction || !inDoubt || transaction.statements.length === 0) return null;
     // DDL names its own LSN, and a replica answers a forwarded BEGIN itself.
-    const namesLsn = kind === 'commit' || (kind === 'begin' && !connection.mayForward);
-    if (namesLsn && lsn !== null) {
-      this.#committed(request, doubt.writes, lsn);
+    const expectsLsn = kind === 'commit' || (kind === 'begin' && !connection.mayForward);
+    if (expectsLsn && lsn !== null) {
+      this.#recordCommit(request, inDoubt.writes, lsn);
       return null;
     }
-    if (transaction.mayHaveEnded) return namesLsn ? this.#notCommitted(doubt) : null;
-    this.#committedWithoutLsn(request);
-    if (!namesLsn) return null;
+    if (transaction.mayHaveEnded) return expectsLsn ? this.#recordNotCommitted(inDoubt) : null;
+    this.#recordCommitWithoutLsn(request);
+    if (!expectsLsn) return null;
     const says = `got a success reply to ${kind.toUpperCase()}, but its changes were not committed.`;
     return { rule: 'H1', says };
   }
 
-  #committed({ doubt, sentAt }: Request, writes: readonly Write[], lsn: number): void {
-    if (doubt) this.#commits.inDoubt.delete(doubt);
+  #recordCommit(
+    { inDoubt, sentAt }: PendingRequest,
+    writes: readonly ModeledWrite[],
+    lsn: number,
+  ): void {
+    if (inDoubt) this.#commits.inDoubt.delete(inDoubt);
     for (const { table, keys, change } of writes) table.commit(keys, { lsn, sentAt, change });
   }
 
-  #committedWithoutLsn({ connection, doubt }: Request): void {
-    if (!doubt) return;
-    doubt.isAcknowledged = true;
-    confirm(doubt, connection.mayForward ? null : connection.instance, this.#now);
+  #recordCommitWithoutLsn({ connection, inDoubt }: PendingRequest): void {
+    if (!inDoubt) return;
+    inDoubt.isAcknowledged = true;
+    confirmCommitted(inDoubt, connection.mayForward ? null : connection.instance, this.#now);
   }
 
-  #notCommitted(doubt: InDoubt | null): Anomaly | null {
-    if (!doubt || !this.#commits.inDoubt.delete(doubt) || doubt.visibleAt.size === 0) return null;
+  #recordNotCommitted(inDoubt: InDoubtTransaction | null): HistoryAnomaly | null {
+    if (!inDoubt || !this.#commits.inDoubt.delete(inDoubt) || inDoubt.visibleSince.size === 0)
+      return null;
     return {
       rule: 'H3',
       says: 'made changes that another session read, but they were never committed.',

@@ -1,38 +1,38 @@
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import type { Tick } from './rows.ts';
-import type { Write } from './writes.ts';
+import type { LogicalTime } from './rows.ts';
+import type { ModeledWrite } from './writes.ts';
 
 /** A transaction that may have committed, at an unknown LSN: its reply is on its way, was lost, or named no LSN. */
-export interface InDoubt {
-  readonly writes: readonly Write[];
-  readonly sentAt: Tick;
+export interface InDoubtTransaction {
+  readonly writes: readonly ModeledWrite[];
+  readonly sentAt: LogicalTime;
   /** If it committed, then above this LSN. */
-  readonly after: Lsn;
+  readonly afterLsn: Lsn;
   /** When it first turned out to be committed. */
-  committedAt: Tick;
+  committedAt: LogicalTime;
   /** Whether its client received a success reply. */
   isAcknowledged: boolean;
   /** Instances that must show it, and since when. */
-  readonly visibleAt: Map<ActorId, Tick>;
+  readonly visibleSince: Map<ActorId, LogicalTime>;
 }
 
 /** Consecutive commits that one writer acknowledged to its own clients. */
-interface Term {
-  readonly first: Lsn;
-  last: Lsn;
+interface WriterTerm {
+  readonly firstLsn: Lsn;
+  lastLsn: Lsn;
 }
 
 /**
  * What clients know about commits, and so how fresh each instance has to be. A writer that was replaced without
  * noticing still serves reads, so an instance owes only the commits that it must know about.
  */
-export class Commits {
-  readonly inDoubt = new Set<InDoubt>();
-  #latest: Lsn = 0;
-  readonly #asWriter = new Map<ActorId, Lsn>();
-  readonly #forwarded = new Map<ActorId, Lsn>();
-  readonly #terms: Term[] = [{ first: 0, last: 0 }];
+export class CommitTracker {
+  readonly inDoubt = new Set<InDoubtTransaction>();
+  #latestLsn: Lsn = 0;
+  readonly #writerFloors = new Map<ActorId, Lsn>();
+  readonly #forwardedFloors = new Map<ActorId, Lsn>();
+  readonly #terms: WriterTerm[] = [{ firstLsn: 0, lastLsn: 0 }];
   /** The writer of the last term; null once the endpoint has moved away from it. */
   #termWriter: ActorId | null;
 
@@ -41,55 +41,61 @@ export class Commits {
   }
 
   /** A client has sent a statement that may commit these writes. */
-  propose(writes: readonly Write[], sentAt: Tick): InDoubt {
-    const doubt: InDoubt = {
+  addInDoubt(writes: readonly ModeledWrite[], sentAt: LogicalTime): InDoubtTransaction {
+    const transaction: InDoubtTransaction = {
       writes,
       sentAt,
-      after: this.#latest,
+      afterLsn: this.#latestLsn,
       committedAt: Infinity,
       isAcknowledged: false,
-      visibleAt: new Map(),
+      visibleSince: new Map(),
     };
-    if (writes.length > 0) this.inDoubt.add(doubt);
-    return doubt;
+    if (writes.length > 0) this.inDoubt.add(transaction);
+    return transaction;
   }
 
   /** A reply from this instance named a commit LSN. */
   acknowledge(instance: ActorId, lsn: Lsn, mayBeForwarded: boolean): void {
-    this.#latest = Math.max(this.#latest, lsn);
-    raise(mayBeForwarded ? this.#forwarded : this.#asWriter, instance, lsn);
-    const term = this.#terms.at(-1) as Term;
-    if (mayBeForwarded || lsn < term.last) return;
-    if (instance === this.#termWriter) term.last = lsn;
-    else this.#terms.push({ first: lsn, last: lsn });
+    this.#latestLsn = Math.max(this.#latestLsn, lsn);
+    raiseFloor(mayBeForwarded ? this.#forwardedFloors : this.#writerFloors, instance, lsn);
+    const term = this.#terms.at(-1) as WriterTerm;
+    if (mayBeForwarded || lsn < term.lastLsn) return;
+    if (instance === this.#termWriter) term.lastLsn = lsn;
+    else this.#terms.push({ firstLsn: lsn, lastLsn: lsn });
     this.#termWriter = instance;
   }
 
   /** The cluster endpoint now leads to this writer, which has recovered everything committed so far. */
-  moveEndpoint(writer: ActorId, now: Tick): void {
-    raise(this.#asWriter, writer, this.#latest);
+  moveEndpoint(writer: ActorId, now: LogicalTime): void {
+    raiseFloor(this.#writerFloors, writer, this.#latestLsn);
     if (writer !== this.#termWriter) this.#termWriter = null;
-    for (const doubt of this.inDoubt) if (doubt.committedAt < now) confirm(doubt, writer, now);
+    for (const transaction of this.inDoubt)
+      if (transaction.committedAt < now) confirmCommitted(transaction, writer, now);
   }
 
   /** The lowest snapshot that any read at an instance may use. */
-  floorAt(instance: ActorId): Lsn {
-    return this.#asWriter.get(instance) ?? 0;
+  minSnapshotLsn(instance: ActorId): Lsn {
+    return this.#writerFloors.get(instance) ?? 0;
   }
 
   /** The same at global consistency: all commits of the newest writer that the instance is known to follow. */
-  globalFloorAt(instance: ActorId): Lsn {
-    const floor = Math.max(this.floorAt(instance), this.#forwarded.get(instance) ?? 0);
-    return Math.max(floor, this.#terms.findLast(({ first }) => first <= floor)?.last ?? 0);
+  minGlobalSnapshotLsn(instance: ActorId): Lsn {
+    const floor = Math.max(this.minSnapshotLsn(instance), this.#forwardedFloors.get(instance) ?? 0);
+    return Math.max(floor, this.#terms.findLast(({ firstLsn }) => firstLsn <= floor)?.lastLsn ?? 0);
   }
 }
 
 /** The transaction has committed. From now on `instance`, if there is one, must show it. */
-export function confirm(doubt: InDoubt, instance: ActorId | null, now: Tick): void {
-  doubt.committedAt = Math.min(doubt.committedAt, now);
-  if (instance !== null && !doubt.visibleAt.has(instance)) doubt.visibleAt.set(instance, now);
+export function confirmCommitted(
+  transaction: InDoubtTransaction,
+  instance: ActorId | null,
+  now: LogicalTime,
+): void {
+  transaction.committedAt = Math.min(transaction.committedAt, now);
+  if (instance !== null && !transaction.visibleSince.has(instance))
+    transaction.visibleSince.set(instance, now);
 }
 
-function raise(floors: Map<ActorId, Lsn>, instance: ActorId, lsn: Lsn): void {
+function raiseFloor(floors: Map<ActorId, Lsn>, instance: ActorId, lsn: Lsn): void {
   if (lsn > (floors.get(instance) ?? 0)) floors.set(instance, lsn);
 }

@@ -6,17 +6,17 @@ import type {
   Statement,
 } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import type { Snapshot } from './judge-read.ts';
-import type { Write } from './writes.ts';
+import type { ClientSnapshot } from './judge-read.ts';
+import type { ModeledWrite } from './writes.ts';
 
 /** A transaction that a client has begun. */
 export interface OpenTransaction {
   readonly isolation: IsolationLevel | 'unknown';
   /** The writes of each statement that changed rows. */
-  readonly statements: (readonly Write[])[];
+  readonly statements: (readonly ModeledWrite[])[];
   /** How many of those statements came before each savepoint. */
   readonly savepoints: Map<string, number>;
-  snapshot: Snapshot | null;
+  snapshot: ClientSnapshot | null;
   /** Some errors end the transaction (a deadlock) and some do not. Only a later reply settles which it was. */
   mayHaveEnded: boolean;
 }
@@ -27,11 +27,11 @@ export class ConnectionState {
   transaction: OpenTransaction | null = null;
   isolation: OpenTransaction['isolation'] = 'repeatable-read';
   /** The consistency level that is certainly in force. */
-  level: ReadConsistency | '' = '';
+  consistency: ReadConsistency | '' = '';
   /** Whether the instance could be a replica that forwards this session's writes. */
   mayForward = false;
   /** The session's last commit at its present consistency level. */
-  lastCommit: Lsn = 0;
+  lastCommitLsn: Lsn = 0;
 
   constructor(instance: ActorId) {
     this.instance = instance;
@@ -40,26 +40,26 @@ export class ConnectionState {
   /** After a reconnect, the session's settings and transaction may or may not still be there. */
   reconnect(): void {
     if (this.transaction) this.transaction.mayHaveEnded = true;
-    this.#mayBeRepeatable();
-    this.level = '';
-    this.lastCommit = 0;
+    this.#allowIsolationReset();
+    this.consistency = '';
+    this.lastCommitLsn = 0;
   }
 
   /** A setting can take effect even if its reply is lost. */
-  sent(statement: Statement): void {
+  onSent(statement: Statement): void {
     if (statement.kind === 'set-consistency' && statement.level !== '') this.mayForward = true;
     if (statement.kind === 'set-isolation' && statement.level !== this.isolation)
       this.isolation = 'unknown';
     // This resets the level on a replica, but not on the writer.
-    if (statement.kind === 'set-read-committed' && !statement.on) this.#mayBeRepeatable();
+    if (statement.kind === 'set-read-committed' && !statement.on) this.#allowIsolationReset();
   }
 
-  #mayBeRepeatable(): void {
+  #allowIsolationReset(): void {
     if (this.isolation !== 'repeatable-read') this.isolation = 'unknown';
   }
 
   /** Applies a successful statement that neither reads nor writes. */
-  succeeded(statement: Statement, result: QueryResult | null): void {
+  onSuccess(statement: Statement, result: QueryResult | null): void {
     const { transaction, isolation } = this;
     switch (statement.kind) {
       case 'begin':
@@ -88,9 +88,9 @@ export class ConnectionState {
           result?.kind === 'done' && result.ignored ? 'repeatable-read' : statement.level;
         break;
       case 'set-consistency':
-        this.level = statement.level;
+        this.consistency = statement.level;
         this.mayForward = statement.level !== '';
-        if (statement.level === '') this.lastCommit = 0;
+        if (statement.level === '') this.lastCommitLsn = 0;
     }
   }
 }

@@ -1,39 +1,39 @@
 import type { Key, Value } from '../../sim/database/ids.ts';
 import type { Select } from '../../sim/database/statements/select.ts';
-import type { Cell, RowHistory } from './rows.ts';
+import type { ModelCell, RowHistory } from './rows.ts';
 import type { TableModel } from './tables.ts';
-import { keyFilter } from './where.ts';
+import { keyFilterForWhere } from './where.ts';
 
 /** What a read says about one row: its cells, or null for a row that is absent. */
-export interface Observation {
+export interface RowObservation {
   readonly history: RowHistory;
-  readonly row: readonly Cell[] | null;
+  readonly row: readonly ModelCell[] | null;
 }
 
 /** The rows that a SELECT returned, and those that it would have returned if they existed. */
-export function observationsOf(
+export function observeRows(
   table: TableModel,
   select: Select,
   rows: readonly (readonly Value[])[],
-): readonly Observation[] {
-  const places = placesOf(table, select);
-  if (places === null) return [];
-  const { keys, isExact } = keyFilter(table, select.where);
+): readonly RowObservation[] {
+  const columnIndexes = resultColumnIndexes(table, select);
+  if (columnIndexes === null) return [];
+  const { keys, isExact } = keyFilterForWhere(table, select.where);
   const onlyKey = typeof keys !== 'function' && keys.length === 1 ? keys[0] : undefined;
-  const found = new Map<Key, Observation>();
+  const observed = new Map<Key, RowObservation>();
   for (const values of rows) {
-    const row = places.map((at) => values[at]);
+    const row = columnIndexes.map((index) => values[index]);
     const key = table.keyOf(row[table.keyColumn] ?? onlyKey ?? null);
     if (key === undefined) return [];
-    found.set(key, { history: table.row(key), row });
+    observed.set(key, { history: table.row(key), row });
   }
   const isComplete = isExact && !select.offset && rows.length < (select.limit ?? Infinity);
-  const absent = isComplete ? table.rows(keys).filter(({ key }) => !found.has(key)) : [];
-  return [...found.values(), ...absent.map((history) => ({ history, row: null }))];
+  const absent = isComplete ? table.rows(keys).filter(({ key }) => !observed.has(key)) : [];
+  return [...observed.values(), ...absent.map((history) => ({ history, row: null }))];
 }
 
 /** Where each column of the table is in the result, or -1; null for aggregates and other computed results. */
-function placesOf(table: TableModel, { columns }: Select): readonly number[] | null {
+function resultColumnIndexes(table: TableModel, { columns }: Select): readonly number[] | null {
   if (columns === 'all') return table.columns.map((_, i) => i);
   if (columns === 'count') return null;
   const selected: number[] = [];
@@ -46,7 +46,7 @@ function placesOf(table: TableModel, { columns }: Select): readonly number[] | n
 }
 
 /** For example `row 7 of orders as (7, "tea")`. */
-export function rowText({ history: { table, key }, row }: Observation): string {
+export function formatObservation({ history: { table, key }, row }: RowObservation): string {
   if (row === null) return `no row ${key} in ${table}`;
   const cells = row.filter((cell) => cell !== undefined).map((cell) => JSON.stringify(cell));
   return `row ${key} of ${table} as (${cells.join(', ')})`;

@@ -1,31 +1,31 @@
 import type { Key, Lsn, Value } from '../../sim/database/ids.ts';
 
 /** A column's value; undefined where it is unknown. */
-export type Cell = Value | undefined;
+export type ModelCell = Value | undefined;
 
 /** A row's cells; null if the row does not exist; undefined if even that is unknown. */
-export type RowState = readonly Cell[] | null | undefined;
+export type RowState = readonly ModelCell[] | null | undefined;
 
 /** What a statement does to one row. Given an unknown row, it returns what holds whatever the row was. */
-export type Change = (before: RowState) => RowState;
+export type RowChange = (before: RowState) => RowState;
 
 /** The order in which clients sent requests and received replies. */
-export type Tick = number;
+export type LogicalTime = number;
 
 /** A change by an acknowledged transaction. */
-export interface Commit {
+export interface CommittedChange {
   readonly lsn: Lsn;
   /** When the client asked to commit. No earlier snapshot can contain the change. */
-  readonly sentAt: Tick;
-  readonly change: Change;
+  readonly sentAt: LogicalTime;
+  readonly change: RowChange;
 }
 
-export interface Version extends Commit {
+export interface CommittedVersion extends CommittedChange {
   row: RowState;
 }
 
 /** True unless the two states contradict each other. */
-export function isCompatible(a: RowState, b: RowState): boolean {
+export function areRowStatesCompatible(a: RowState, b: RowState): boolean {
   if (a === undefined || b === undefined) return true;
   if (a === null || b === null) return a === b;
   return a.every((cell, i) => cell === undefined || b[i] === undefined || cell === b[i]);
@@ -35,7 +35,7 @@ export function isCompatible(a: RowState, b: RowState): boolean {
 export class RowHistory {
   readonly table: string;
   readonly key: Key;
-  readonly #versions: Version[];
+  readonly #versions: CommittedVersion[];
 
   constructor(table: string, key: Key, initial: RowState) {
     this.table = table;
@@ -44,26 +44,26 @@ export class RowHistory {
   }
 
   /** Replies can overtake each other, so a commit may belong before others. */
-  add({ lsn, sentAt, change }: Commit): void {
+  add({ lsn, sentAt, change }: CommittedChange): void {
     const versions = this.#versions;
-    const at = this.#indexAt(lsn) + 1;
-    versions.splice(at, 0, { lsn, sentAt, change, row: undefined });
-    for (let i = at; i < versions.length; i++) {
-      const version = versions[i] as Version;
+    const index = this.#indexAt(lsn) + 1;
+    versions.splice(index, 0, { lsn, sentAt, change, row: undefined });
+    for (let i = index; i < versions.length; i++) {
+      const version = versions[i] as CommittedVersion;
       version.row = version.change(versions[i - 1]?.row);
     }
   }
 
   /** The newest version at or below an LSN. */
-  at(lsn: Lsn): Version {
-    return this.#versions[this.#indexAt(lsn)] as Version;
+  versionAt(lsn: Lsn): CommittedVersion {
+    return this.#versions[this.#indexAt(lsn)] as CommittedVersion;
   }
 
   #indexAt(lsn: Lsn): number {
     let [low, high] = [0, this.#versions.length - 1];
     while (low < high) {
       const middle = (low + high + 1) >> 1;
-      if ((this.#versions[middle] as Version).lsn <= lsn) low = middle;
+      if ((this.#versions[middle] as CommittedVersion).lsn <= lsn) low = middle;
       else high = middle - 1;
     }
     return low;

@@ -37,10 +37,17 @@ export const HISTORY_RULES = {
 export type HistoryRuleId = keyof typeof HISTORY_RULES;
 
 /** The rules that cannot hold once storage has lost acknowledged commits. */
-export const RULES_OF_DURABLE_DATA: readonly HistoryRuleId[] = ['H2', 'H3', 'H4', 'H5', 'H6', 'H8'];
+export const RULES_REQUIRING_DURABILITY: readonly HistoryRuleId[] = [
+  'H2',
+  'H3',
+  'H4',
+  'H5',
+  'H6',
+  'H8',
+];
 
 /** A broken rule, and a sentence that says how. */
-export interface Anomaly {
+export interface HistoryAnomaly {
   readonly rule: HistoryRuleId;
   readonly says: string;
 }

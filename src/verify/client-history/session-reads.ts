@@ -1,79 +1,96 @@
 import type { Value } from '../../sim/database/ids.ts';
 import type { Select } from '../../sim/database/statements/select.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
-import type { Commits } from './commits.ts';
+import type { CommitTracker } from './commits.ts';
 import type { ConnectionState } from './connection-state.ts';
-import { judgeRead, type Snapshot } from './judge-read.ts';
-import { type Observation, observationsOf, rowText } from './observations.ts';
-import { isCompatible, type Tick } from './rows.ts';
-import type { Anomaly } from './rules.ts';
-import type { Tables } from './tables.ts';
-import { resultOf } from './writes.ts';
+import { type ClientSnapshot, checkSnapshotRead } from './judge-read.ts';
+import { formatObservation, observeRows, type RowObservation } from './observations.ts';
+import { areRowStatesCompatible, type LogicalTime } from './rows.ts';
+import type { HistoryAnomaly } from './rules.ts';
+import type { TableRegistry } from './tables.ts';
+import { rowAfterWrites } from './writes.ts';
 
 /** The snapshot that a statement sent now will read or take; null if it has none. */
-export function snapshotFor(
-  commits: Commits,
+export function snapshotForStatement(
+  commits: CommitTracker,
   connection: ConnectionState,
   statement: Statement,
-  now: Tick,
-): Snapshot | null {
+  now: LogicalTime,
+): ClientSnapshot | null {
   const { instance, transaction } = connection;
   if (statement.kind === 'begin' && statement.snapshot)
-    return newSnapshot(commits, connection, connection.isolation === 'repeatable-read', now);
+    return createSnapshot(commits, connection, connection.isolation === 'repeatable-read', now);
   // A locking read sees the newest versions, even those that are not durable yet. It is not judged.
   if (statement.kind !== 'select' || statement.lock) return null;
-  if (transaction === null) return newSnapshot(commits, connection, false, now);
+  if (transaction === null) return createSnapshot(commits, connection, false, now);
   const { isolation, mayHaveEnded } = transaction;
-  transaction.snapshot ??= newSnapshot(commits, connection, isolation === 'repeatable-read', now);
+  transaction.snapshot ??= createSnapshot(
+    commits,
+    connection,
+    isolation === 'repeatable-read',
+    now,
+  );
   const first = transaction.snapshot;
-  if (isolation === 'read-committed') return { ...first, floor: commits.floorAt(instance) };
-  return mayHaveEnded ? { ...first, earlier: null } : first;
+  if (isolation === 'read-committed') return { ...first, minLsn: commits.minSnapshotLsn(instance) };
+  return mayHaveEnded ? { ...first, earlierReads: null } : first;
 }
 
-function newSnapshot(
-  commits: Commits,
-  { instance, level, lastCommit }: ConnectionState,
+function createSnapshot(
+  commits: CommitTracker,
+  { instance, consistency, lastCommitLsn }: ConnectionState,
   isRepeatable: boolean,
-  requestedAt: Tick,
-): Snapshot {
-  const floor = commits.floorAt(instance);
-  const levelFloor =
-    level === 'global' ? commits.globalFloorAt(instance) : level === 'session' ? lastCommit : 0;
-  const earlier = isRepeatable ? new Map() : null;
-  return { instance, requestedAt, floor, levelFloor, takenAt: Infinity, earlier };
+  requestedAt: LogicalTime,
+): ClientSnapshot {
+  const minLsn = commits.minSnapshotLsn(instance);
+  const consistencyMinLsn =
+    consistency === 'global'
+      ? commits.minGlobalSnapshotLsn(instance)
+      : consistency === 'session'
+        ? lastCommitLsn
+        : 0;
+  const earlierReads = isRepeatable ? new Map() : null;
+  return { instance, requestedAt, minLsn, consistencyMinLsn, takenAt: Infinity, earlierReads };
 }
 
 /** START TRANSACTION WITH CONSISTENT SNAPSHOT has succeeded. */
-export function takeAtBegin({ transaction }: ConnectionState, snapshot: Snapshot, now: Tick): void {
+export function takeSnapshotAtBegin(
+  { transaction }: ConnectionState,
+  snapshot: ClientSnapshot,
+  now: LogicalTime,
+): void {
   if (transaction) transaction.snapshot = { ...snapshot, takenAt: now };
 }
 
 /** A SELECT that has returned its rows. */
-interface Read {
+interface CompletedSelect {
   readonly select: Select;
   readonly rows: readonly (readonly Value[])[];
-  readonly snapshot: Snapshot;
-  readonly now: Tick;
+  readonly snapshot: ClientSnapshot;
+  readonly now: LogicalTime;
 }
 
 /** Rows that the transaction has changed must show those changes. All others must come from the snapshot. */
-export function judgeSelect(
-  tables: Tables,
-  commits: Commits,
-  { transaction, mayForward, level }: ConnectionState,
-  { select, rows, snapshot, now }: Read,
-): Anomaly | null {
+export function checkSelect(
+  tables: TableRegistry,
+  commits: CommitTracker,
+  { transaction, mayForward, consistency }: ConnectionState,
+  { select, rows, snapshot, now }: CompletedSelect,
+): HistoryAnomaly | null {
   const table = tables.find(select.table);
   if (table === null) return null;
   const writes = transaction?.statements.flat() ?? [];
-  const seesOwn =
-    !transaction?.mayHaveEnded && (!mayForward || level === 'session' || level === 'global');
-  const others: Observation[] = [];
-  for (const observation of observationsOf(table, select, rows)) {
-    const own = resultOf(writes, observation.history);
-    if (own === null) others.push(observation);
-    else if (seesOwn && !isCompatible(own.row, observation.row))
-      return { rule: 'H7', says: `read ${rowText(observation)}, without its own change.` };
+  const seesOwnWrites =
+    !transaction?.mayHaveEnded &&
+    (!mayForward || consistency === 'session' || consistency === 'global');
+  const others: RowObservation[] = [];
+  for (const observation of observeRows(table, select, rows)) {
+    const ownWrite = rowAfterWrites(writes, observation.history);
+    if (ownWrite === null) others.push(observation);
+    else if (seesOwnWrites && !areRowStatesCompatible(ownWrite.row, observation.row))
+      return {
+        rule: 'H7',
+        says: `read ${formatObservation(observation)}, without its own change.`,
+      };
   }
-  return judgeRead(commits, snapshot, others, now);
+  return checkSnapshotRead(commits, snapshot, others, now);
 }

@@ -4,72 +4,94 @@
  * possible one.
  */
 import type { Lsn } from '../../sim/database/ids.ts';
-import type { InDoubt } from './commits.ts';
-import type { Observation } from './observations.ts';
-import { isCompatible, type RowState, type Tick, type Version } from './rows.ts';
-import { resultOf } from './writes.ts';
+import type { InDoubtTransaction } from './commits.ts';
+import type { RowObservation } from './observations.ts';
+import {
+  areRowStatesCompatible,
+  type CommittedVersion,
+  type LogicalTime,
+  type RowState,
+} from './rows.ts';
+import { rowAfterWrites } from './writes.ts';
 
 /** An observed row, with what each transaction in doubt would have made of it. */
-export interface Clue extends Observation {
-  readonly rivals: readonly { readonly doubt: InDoubt; readonly row: RowState }[];
+export interface RowConstraint extends RowObservation {
+  readonly candidates: readonly {
+    readonly transaction: InDoubtTransaction;
+    readonly row: RowState;
+  }[];
 }
 
-export interface Bounds {
+export interface SnapshotBounds {
   /** The snapshot contains every commit up to this LSN. */
-  readonly floor: Lsn;
+  readonly minLsn: Lsn;
   /** It contains no commit that was requested after this. */
-  readonly takenAt: Tick;
+  readonly takenAt: LogicalTime;
   /** Transactions in doubt that it contains. */
-  readonly included: readonly InDoubt[];
+  readonly included: readonly InDoubtTransaction[];
   /** One that it does not contain. */
-  readonly excluded?: InDoubt;
+  readonly excluded?: InDoubtTransaction;
 }
 
-export function clueOf({ history, row }: Observation, doubts: Iterable<InDoubt>): Clue {
-  const rivals: Clue['rivals'][number][] = [];
-  for (const doubt of doubts) {
-    const result = resultOf(doubt.writes, history);
-    if (result) rivals.push({ doubt, row: result.row });
+export function toRowConstraint(
+  { history, row }: RowObservation,
+  inDoubt: Iterable<InDoubtTransaction>,
+): RowConstraint {
+  const candidates: RowConstraint['candidates'][number][] = [];
+  for (const transaction of inDoubt) {
+    const result = rowAfterWrites(transaction.writes, history);
+    if (result) candidates.push({ transaction, row: result.row });
   }
-  return { history, row, rivals };
+  return { history, row, candidates };
 }
 
 /** Null if some snapshot within the bounds explains all clues; otherwise the first that the newest one contradicts. */
-export function unexplained(clues: readonly Clue[], bounds: Bounds): Clue | null {
-  const floor = bounds.included.reduce((lsn, { after }) => Math.max(lsn, after), bounds.floor);
-  let first: Clue | null = null;
+export function findUnsatisfiedConstraint(
+  constraints: readonly RowConstraint[],
+  bounds: SnapshotBounds,
+): RowConstraint | null {
+  const minLsn = bounds.included.reduce(
+    (lsn, { afterLsn }) => Math.max(lsn, afterLsn),
+    bounds.minLsn,
+  );
+  let first: RowConstraint | null = null;
   let snapshot = Infinity;
   // Steps back past each version that contradicts its clue, until a whole round passes without a step.
-  for (let i = 0, agreeing = 0; agreeing < clues.length; ) {
-    const clue = clues[i] as Clue;
-    const version = clue.history.at(snapshot);
-    if (explains(clue, version, snapshot, bounds)) {
+  for (let i = 0, agreeing = 0; agreeing < constraints.length; ) {
+    const constraint = constraints[i] as RowConstraint;
+    const version = constraint.history.versionAt(snapshot);
+    if (satisfiesConstraint(constraint, version, snapshot, bounds)) {
       agreeing++;
-      i = (i + 1) % clues.length;
+      i = (i + 1) % constraints.length;
       continue;
     }
-    first ??= clue;
+    first ??= constraint;
     snapshot = version.lsn - 1;
-    if (snapshot < floor) return first;
+    if (snapshot < minLsn) return first;
     agreeing = 0;
   }
   return null;
 }
 
-function explains({ row, rivals }: Clue, version: Version, snapshot: Lsn, bounds: Bounds): boolean {
+function satisfiesConstraint(
+  { row, candidates }: RowConstraint,
+  version: CommittedVersion,
+  snapshot: Lsn,
+  bounds: SnapshotBounds,
+): boolean {
   if (version.sentAt > bounds.takenAt) return false;
   let committed = version.row;
   let isOverwritten = false;
-  for (const { doubt, row: written } of rivals) {
+  for (const { transaction, row: written } of candidates) {
     const mayBeNewest =
-      doubt !== bounds.excluded &&
-      doubt.after <= snapshot &&
-      doubt.sentAt < bounds.takenAt &&
-      doubt.committedAt > version.sentAt;
-    if (mayBeNewest && isCompatible(written, row)) return true;
+      transaction !== bounds.excluded &&
+      transaction.afterLsn <= snapshot &&
+      transaction.sentAt < bounds.takenAt &&
+      transaction.committedAt > version.sentAt;
+    if (mayBeNewest && areRowStatesCompatible(written, row)) return true;
     // If it came first, the version was derived from a row that the history does not have.
-    if (doubt.after < version.lsn) committed = version.change(undefined);
-    else isOverwritten ||= bounds.included.includes(doubt);
+    if (transaction.afterLsn < version.lsn) committed = version.change(undefined);
+    else isOverwritten ||= bounds.included.includes(transaction);
   }
-  return !isOverwritten && isCompatible(committed, row);
+  return !isOverwritten && areRowStatesCompatible(committed, row);
 }

@@ -3,23 +3,27 @@ import type { ColumnDefinition, CreateTable } from '../../sim/database/statement
 import type { ValueExpr } from '../../sim/database/statements/statement.ts';
 import type { TableName } from '../../sim/database/statements/table.ts';
 import type { VolumeSpec } from '../../sim/database/volume.ts';
-import { type Cell, type Commit, RowHistory } from './rows.ts';
+import { type CommittedChange, type ModelCell, RowHistory } from './rows.ts';
 
-const INTEGERS = ['tinyint', 'smallint', 'mediumint', 'int', 'bigint'];
+const INTEGER_TYPES = ['tinyint', 'smallint', 'mediumint', 'int', 'bigint'];
 
 /** The value that a column stores for a literal; unknown wherever the database would convert or generate it. */
-export function storedCell(column: ColumnDefinition, literal: ValueExpr | undefined): Cell {
+export function toStoredCell(column: ColumnDefinition, literal: ValueExpr | undefined): ModelCell {
   const value = literal === undefined ? (column.default ?? null) : literal;
   const { type } = column;
   if (column.counts && !value) return undefined;
-  if (INTEGERS.includes(type.kind)) return asIs(column, value, Number.isSafeInteger(value));
+  if (INTEGER_TYPES.includes(type.kind))
+    return cellIfExact(column, value, Number.isSafeInteger(value));
   if (type.kind !== 'varchar' && type.kind !== 'text') return undefined;
   const fits = typeof value === 'string' && (type.kind === 'text' || value.length <= type.length);
-  return asIs(column, value, fits);
+  return cellIfExact(column, value, fits);
 }
 
-const asIs = ({ notNull }: ColumnDefinition, value: ValueExpr, isExact: boolean): Cell =>
-  isExact || (value === null && !notNull) ? (value as Value) : undefined;
+const cellIfExact = (
+  { notNull }: ColumnDefinition,
+  value: ValueExpr,
+  isExact: boolean,
+): ModelCell => (isExact || (value === null && !notNull) ? (value as Value) : undefined);
 
 /** The rows that a statement may have touched, or did return: a list of keys, or a test. */
 export type KeySet = readonly Key[] | ((key: Key) => boolean);
@@ -34,7 +38,7 @@ export class TableModel {
   readonly keyColumn: number;
   readonly #rows = new Map<Key, RowHistory>();
   /** Commits without a list of keys. They also apply to rows that are first mentioned later. */
-  readonly #rangeCommits: { readonly keys: KeySet; readonly commit: Commit }[] = [];
+  readonly #rangeCommits: { readonly keys: KeySet; readonly commit: CommittedChange }[] = [];
 
   constructor({ name, columns, primaryKey }: CreateTable) {
     this.name = name.table;
@@ -51,7 +55,7 @@ export class TableModel {
   /** The key that a literal stands for, unless it would be converted or generated. */
   keyOf(literal: ValueExpr | undefined): Key | undefined {
     const column = this.columns[this.keyColumn];
-    return (column && storedCell(column, literal)) ?? undefined;
+    return (column && toStoredCell(column, literal)) ?? undefined;
   }
 
   /** Adds the rows that the scenario starts with; false if a key cannot be modeled. */
@@ -59,7 +63,7 @@ export class TableModel {
     for (const values of rows) {
       const key = this.keyOf(values[this.keyColumn]);
       if (key === undefined) return false;
-      const cells = this.columns.map((column, i) => storedCell(column, values[i]));
+      const cells = this.columns.map((column, i) => toStoredCell(column, values[i]));
       this.#rows.set(key, new RowHistory(this.name, key, cells));
     }
     return true;
@@ -82,7 +86,7 @@ export class TableModel {
     return rows;
   }
 
-  commit(keys: KeySet, commit: Commit): void {
+  commit(keys: KeySet, commit: CommittedChange): void {
     for (const row of this.rows(keys)) row.add(commit);
     if (typeof keys === 'function') this.#rangeCommits.push({ keys, commit });
   }
@@ -92,34 +96,34 @@ export class TableModel {
  * The tables that can be judged, by name alone: a client cannot be sure of its current database after a reconnect.
  * A name that could mean two tables, in two databases or one after the other, is given up for the rest of the run.
  */
-export class Tables {
+export class TableRegistry {
   readonly #byName = new Map<string, TableModel | null>();
 
   constructor({ databases }: VolumeSpec) {
     for (const { create, rows } of databases.flatMap(({ tables }) => tables)) {
-      this.creating(create);
-      if (!this.find(create.name)?.load(rows)) this.giveUp(create.name);
+      this.onCreateSent(create);
+      if (!this.find(create.name)?.load(rows)) this.stopTracking(create.name);
     }
   }
 
   find(name: TableName): TableModel | null {
-    return this.#byName.get(idOf(name)) ?? null;
+    return this.#byName.get(tableKey(name)) ?? null;
   }
 
   /** Called when the statement is sent, because other sessions can use the table before the reply arrives. */
-  creating(create: CreateTable): void {
-    const id = idOf(create.name);
+  onCreateSent(create: CreateTable): void {
+    const id = tableKey(create.name);
     this.#byName.set(id, this.#byName.has(id) ? null : new TableModel(create));
   }
 
   /** The statement has failed, so the name is free again, unless it was given up. */
-  notCreated({ name }: CreateTable): void {
-    if (this.find(name)) this.#byName.delete(idOf(name));
+  onCreateFailed({ name }: CreateTable): void {
+    if (this.find(name)) this.#byName.delete(tableKey(name));
   }
 
-  giveUp(name: TableName): void {
-    this.#byName.set(idOf(name), null);
+  stopTracking(name: TableName): void {
+    this.#byName.set(tableKey(name), null);
   }
 }
 
-const idOf = ({ table }: TableName): string => table.toLowerCase();
+const tableKey = ({ table }: TableName): string => table.toLowerCase();

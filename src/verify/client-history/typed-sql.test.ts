@@ -11,9 +11,9 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import { type Step, typedInto } from '../../sql/integration/cluster.testkit.ts';
 import { parseSql } from '../../sql/parse-sql.ts';
 import { Checker } from '../checker.ts';
-import { fuzzed } from '../fuzz/batch.ts';
+import { runFuzzBatch } from '../fuzz/batch.ts';
 import { SeededRng } from '../fuzz/dice.ts';
-import { USER_PROFILES } from '../fuzz/profiles/users/user-profiles.ts';
+import { USER_SESSION_PROFILES } from '../fuzz/profiles/users/user-profiles.ts';
 
 async function violationsOf(
   steps: readonly Step[],
@@ -28,7 +28,7 @@ async function violationsOf(
   });
   const trial = new TestCluster(idleConfig(changes), await Promise.all(acts));
   const checker = new Checker(trial.kernel);
-  trial.watch((event) => checker.see(event, trial.kernel)).runTo(untilMs);
+  trial.watch((event) => checker.observe(event, trial.kernel)).runTo(untilMs);
   return checker.violations;
 }
 
@@ -53,7 +53,7 @@ describe('a COMMIT after a failover', () => {
 
   it('is found by fuzzing engine 6', () => {
     const task = { faults: 'user-failover', mutations: [], shows: ['H1'], from: 1, to: 100 };
-    expect(fuzzed({ ...task, engine: 6 }, true).failed).toHaveLength(1);
+    expect(runFuzzBatch({ ...task, engine: 6 }, true).failed).toHaveLength(1);
   });
 });
 
@@ -85,8 +85,8 @@ describe('the late reply to a statement that the client gave up', () => {
   });
 });
 
-it.each(USER_PROFILES)('$id breaks no rule', ({ id }) => {
-  expect(fuzzed({ faults: id, mutations: [], from: 1, to: 15 }).failed).toEqual([]);
+it.each(USER_SESSION_PROFILES)('$id breaks no rule', ({ id }) => {
+  expect(runFuzzBatch({ faults: id, mutations: [], from: 1, to: 15 }).failed).toEqual([]);
 });
 
 const TABLES = [

@@ -8,20 +8,21 @@ export interface KeyFilter {
   readonly isExact: boolean;
 }
 
-export const EVERY_KEY: KeySet = () => true;
-const UNMODELED: KeyFilter = { keys: EVERY_KEY, isExact: false };
+export const ALL_KEYS: KeySet = () => true;
+const UNMODELED_FILTER: KeyFilter = { keys: ALL_KEYS, isExact: false };
 
-const COMPARE: Readonly<Record<Exclude<ComparisonOperator, '='>, (a: Key, b: Key) => boolean>> = {
-  '!=': (a, b) => a !== b,
-  '<': (a, b) => a < b,
-  '<=': (a, b) => a <= b,
-  '>': (a, b) => a > b,
-  '>=': (a, b) => a >= b,
-};
+const COMPARATORS: Readonly<Record<Exclude<ComparisonOperator, '='>, (a: Key, b: Key) => boolean>> =
+  {
+    '!=': (a, b) => a !== b,
+    '<': (a, b) => a < b,
+    '<=': (a, b) => a <= b,
+    '>': (a, b) => a > b,
+    '>=': (a, b) => a >= b,
+  };
 
 /** Only comparisons of the primary key are evaluated. Any other condition may hold for any row. */
-export function keyFilter(table: TableModel, where: readonly WhereCondition[]): KeyFilter {
-  const filters = where.map((condition) => filterOf(table, condition));
+export function keyFilterForWhere(table: TableModel, where: readonly WhereCondition[]): KeyFilter {
+  const filters = where.map((condition) => keyFilterForCondition(table, condition));
   const passes = (key: Key): boolean => filters.every(({ keys }) => hasKey(keys, key));
   const listed = filters.map(({ keys }) => keys).find((keys) => typeof keys !== 'function');
   return { keys: listed?.filter(passes) ?? passes, isExact: filters.every(isExact) };
@@ -29,19 +30,21 @@ export function keyFilter(table: TableModel, where: readonly WhereCondition[]): 
 
 const isExact = (filter: KeyFilter): boolean => filter.isExact;
 
-function filterOf(table: TableModel, condition: WhereCondition): KeyFilter {
-  if (condition.is === 'any') return union(condition.of.map((all) => keyFilter(table, all)));
+function keyFilterForCondition(table: TableModel, condition: WhereCondition): KeyFilter {
+  if (condition.is === 'any')
+    return unionFilters(condition.of.map((all) => keyFilterForWhere(table, all)));
   const { is, column } = condition;
-  if (!('value' in condition) || table.columnIndex(column) !== table.keyColumn) return UNMODELED;
+  if (!('value' in condition) || table.columnIndex(column) !== table.keyColumn)
+    return UNMODELED_FILTER;
   const bound = table.keyOf(condition.value);
-  if (bound === undefined) return UNMODELED;
+  if (bound === undefined) return UNMODELED_FILTER;
   if (is === '=') return { keys: [bound], isExact: true };
-  if (!(is in COMPARE)) return UNMODELED;
-  const compare = COMPARE[is as keyof typeof COMPARE];
+  if (!(is in COMPARATORS)) return UNMODELED_FILTER;
+  const compare = COMPARATORS[is as keyof typeof COMPARATORS];
   return { keys: (key) => compare(key, bound), isExact: true };
 }
 
-function union(filters: readonly KeyFilter[]): KeyFilter {
+function unionFilters(filters: readonly KeyFilter[]): KeyFilter {
   const sets = filters.map(({ keys }) => keys);
   const keys: KeySet = sets.every((set) => typeof set !== 'function')
     ? [...new Set(sets.flat())]

@@ -9,10 +9,14 @@ import { BASE } from '../../scenario/demonstrations/base-config.ts';
 import { PRESETS } from '../../scenario/presets.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { type Micros, millis, seconds } from '../../sim/engine/time.ts';
-import { fuzzed } from '../fuzz/batch.ts';
-import { promisesProgress, type SingleFault, singleFaults } from './single-faults.ts';
-import { COMMIT_STALL, commitStallViolations, stallBoundUs } from './stall-bound.ts';
-import { longestStall } from './stall-run.ts';
+import { runFuzzBatch } from '../fuzz/batch.ts';
+import { isProgressGuaranteed, listSingleFaults, type SingleFault } from './single-faults.ts';
+import {
+  COMMIT_STALL_INVARIANT_ID,
+  commitStallViolations,
+  maxCommitStallUs,
+} from './stall-bound.ts';
+import { measureLongestStall } from './stall-run.ts';
 
 const EXHAUSTIVE_US = millis(Number(process.env['COMMIT_STALLS_MS'] ?? 0));
 
@@ -35,7 +39,7 @@ const keys = [...configs.values()].map(keyOf);
 const distinct = [...configs.keys()].filter((id, i) => keys.indexOf(keyOf(configOf(id))) === i);
 
 const promised = (config: ClusterConfig): readonly SingleFault[] =>
-  singleFaults(config).filter((fault) => promisesProgress(config, fault));
+  listSingleFaults(config).filter((fault) => isProgressGuaranteed(config, fault));
 
 /** One fault of each kind; `turn` picks its target. */
 function sample(faults: readonly SingleFault[], turn: number): readonly SingleFault[] {
@@ -48,18 +52,18 @@ function sample(faults: readonly SingleFault[], turn: number): readonly SingleFa
 /** The faults after which commits stall for longer than the bound. */
 const exceeding = (config: ClusterConfig, faults: readonly SingleFault[], lengthUs: Micros) =>
   faults.flatMap((fault) => {
-    const stall = longestStall(config, fault, { seed: 1, lengthUs });
+    const stall = measureLongestStall(config, fault, { seed: 1, lengthUs });
     return commitStallViolations(config, stall, 0).map(({ says }) => `${fault.name}: ${says}`);
   });
 
 const named = (config: ClusterConfig, name: string): readonly SingleFault[] =>
-  singleFaults(config).filter((fault) => fault.name === name);
+  listSingleFaults(config).filter((fault) => fault.name === name);
 
 /** About as long as the workload needs to fill the busiest group's three undo pages, plus the bound. */
 function undoFillUs(config: ClusterConfig): Micros {
   const { groups, undoEntries, workload } = config;
   const transactions = 4 * undoEntries * Math.min(groups, 4);
-  return Math.ceil(seconds(transactions) / workload.perSecond) + stallBoundUs(config);
+  return Math.ceil(seconds(transactions) / workload.perSecond) + maxCommitStallUs(config);
 }
 
 describe('commits do not stall after a single fault', () => {
@@ -75,7 +79,9 @@ describe('commits do not stall after a single fault', () => {
       expect(exceeding(config, faults, EXHAUSTIVE_US)).toEqual([]);
       return;
     }
-    expect(exceeding(config, sample(faults, turn), millis(35) + stallBoundUs(config))).toEqual([]);
+    expect(exceeding(config, sample(faults, turn), millis(35) + maxCommitStallUs(config))).toEqual(
+      [],
+    );
     const longRead = faults.filter(({ kind }) => kind.startsWith('long read')).slice(-1);
     expect(exceeding(config, longRead, undoFillUs(config))).toEqual([]);
   });
@@ -107,7 +113,7 @@ it.each(['crash A1', 'crash zone C'])('the volume grows within the bound after %
 describe('progress is promised', () => {
   const unpromised = (changes: Partial<ClusterConfig>): readonly string[] => {
     const config = { ...BASE, ...changes };
-    const faults = singleFaults(config).filter((fault) => !promisesProgress(config, fault));
+    const faults = listSingleFaults(config).filter((fault) => !isProgressGuaranteed(config, fault));
     return [...new Set(faults.map(({ kind }) => kind))];
   };
   const zones = ['crash zone', 'lose zone', 'isolate zone'];
@@ -127,7 +133,7 @@ describe('progress is promised', () => {
 
 it('the fuzzer finds commit stalls in engine 6, and none in engine 7', () => {
   const task = { faults: 'single-fault', mutations: [], from: 1, to: 6 };
-  const [failed] = fuzzed({ ...task, engine: 6 }, true).failed;
-  expect(failed?.violation.invariant).toBe(COMMIT_STALL);
-  expect(fuzzed(task).failed).toEqual([]);
+  const [failed] = runFuzzBatch({ ...task, engine: 6 }, true).failed;
+  expect(failed?.violation.invariant).toBe(COMMIT_STALL_INVARIANT_ID);
+  expect(runFuzzBatch(task).failed).toEqual([]);
 });

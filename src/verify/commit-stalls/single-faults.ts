@@ -24,10 +24,10 @@ export interface SingleFault {
   readonly name: string;
   readonly acts: readonly Act[];
   /** Storage nodes that stop acknowledging. */
-  readonly silences: readonly ActorId[];
+  readonly silencedNodes: readonly ActorId[];
 }
 
-const SCAN: Statement = {
+const COUNT_ORDERS: Statement = {
   kind: 'select',
   table: { database: 'shop', table: 'orders' },
   columns: 'count',
@@ -35,15 +35,15 @@ const SCAN: Statement = {
   limit: null,
 };
 
-const actOn = (op: 'crash' | 'lose' | 'slow' | 'isolate', target: ActorId): Act =>
+const faultAct = (op: 'crash' | 'lose' | 'slow' | 'isolate', target: ActorId): Act =>
   op === 'slow' || op === 'isolate' ? { op, target, on: true } : { op, target };
 
 const nodeFaults = (node: ActorId): readonly SingleFault[] =>
   (['crash', 'lose', 'slow', 'isolate'] as const).map((op) => ({
     kind: `${op} node`,
     name: `${op} ${node}`,
-    acts: [actOn(op, node)],
-    silences: op === 'slow' ? [] : [node],
+    acts: [faultAct(op, node)],
+    silencedNodes: op === 'slow' ? [] : [node],
   }));
 
 /** A replica has no disk to lose. */
@@ -51,8 +51,8 @@ const replicaFaults = (replica: ActorId): readonly SingleFault[] =>
   (['crash', 'slow', 'isolate'] as const).map((op) => ({
     kind: `${op} replica`,
     name: `${op} ${replica}`,
-    acts: [actOn(op, replica)],
-    silences: [],
+    acts: [faultAct(op, replica)],
+    silencedNodes: [],
   }));
 
 function zoneFaults(
@@ -65,44 +65,44 @@ function zoneFaults(
   const crash: Act = { op: 'crash-zone', az };
   const acts: Readonly<Record<string, readonly Act[]>> = {
     crash: [crash],
-    lose: [crash, ...nodes.map((node) => actOn('lose', node))],
-    slow: [...nodes, ...replicas].map((target) => actOn('slow', target)),
+    lose: [crash, ...nodes.map((node) => faultAct('lose', node))],
+    slow: [...nodes, ...replicas].map((target) => faultAct('slow', target)),
     isolate: [{ op: 'isolate-zone', az, on: true }],
   };
   return Object.entries(acts).map(([op, all]) => ({
     kind: `${op} zone`,
     name: `${op} zone ${az}`,
     acts: all,
-    silences: op === 'slow' ? [] : nodes,
+    silencedNodes: op === 'slow' ? [] : nodes,
   }));
 }
 
-function longRead(endpoint: ActorId): SingleFault {
-  const statements: readonly Statement[] = [{ kind: 'begin' }, SCAN];
+function longReadFault(endpoint: ActorId): SingleFault {
+  const statements: readonly Statement[] = [{ kind: 'begin' }, COUNT_ORDERS];
   return {
     kind: `long read on ${endpoint === INITIAL_WRITER_ID ? 'writer' : 'replica'}`,
     name: `long read on ${endpoint}`,
     acts: [{ op: 'sql', session: FIRST_CONSOLE_SESSION, endpoint, statements, text: '' }],
-    silences: [],
+    silencedNodes: [],
   };
 }
 
-const only = (name: string, ...acts: Act[]): SingleFault => ({
+const untargetedFault = (name: string, ...acts: Act[]): SingleFault => ({
   kind: name,
   name,
   acts,
-  silences: [],
+  silencedNodes: [],
 });
 
 /** Every single fault of a cluster that spares the writer, and no fault at all. */
-export function singleFaults(config: ClusterConfig): readonly SingleFault[] {
+export function listSingleFaults(config: ClusterConfig): readonly SingleFault[] {
   const nodes = hostIds(config.hostsPerZone);
   const replicas = Array.from({ length: config.replicas }, (_, i) => replicaId(i));
   const zones = AZS.filter((az) => az !== zoneOfInstance(INITIAL_WRITER_ID));
   return [
-    only('no fault'),
-    only('control plane down', { op: 'control', on: false }),
-    ...[INITIAL_WRITER_ID, ...replicas].map(longRead),
+    untargetedFault('no fault'),
+    untargetedFault('control plane down', { op: 'control', on: false }),
+    ...[INITIAL_WRITER_ID, ...replicas].map(longReadFault),
     ...replicas.flatMap(replicaFaults),
     ...nodes.flatMap(nodeFaults),
     ...zones.flatMap((az) => zoneFaults(az, nodes, replicas)),
@@ -113,14 +113,17 @@ export function singleFaults(config: ClusterConfig): readonly SingleFault[] {
  * Whether the papers promise that commits continue: no rule is broken on purpose, and the fault leaves every
  * protection group a write quorum (SIGMOD'17 §2.1).
  */
-export function promisesProgress(config: ClusterConfig, { silences }: SingleFault): boolean {
+export function isProgressGuaranteed(
+  config: ClusterConfig,
+  { silencedNodes }: SingleFault,
+): boolean {
   const groups = Array.from({ length: config.groups }, (_, group) => group);
   return (
     config.mutations.length === 0 &&
     groups.every((group) =>
       satisfiesQuorum(
         writeQuorumOf(initialMembership(config, group)),
-        (segment) => !silences.includes(hostOfSegment(config.hostsPerZone, segment)),
+        (segment) => !silencedNodes.includes(hostOfSegment(config.hostsPerZone, segment)),
       ),
     )
   );

@@ -6,7 +6,7 @@ import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
 /** A time during which the workload waited for a write. */
-export interface Stall {
+export interface CommitStall {
   readonly fromUs: Micros;
   readonly lengthUs: Micros;
   /** The writer asked for a new protection group meanwhile. */
@@ -22,16 +22,16 @@ const isWrite = ({ kind }: Statement): boolean =>
  * - the whole workload's, from submitting a write until any write succeeds. This includes writes that fail, and
  *   writes that never reach the writer because their connections are blocked.
  */
-export class StallMeter {
+export class CommitStallMeter {
   /** When each connection's current write arrived at the writer. */
   readonly #arrivedUs = new Map<SessionId, Micros>();
   /** When the first write after the last successful one was submitted. */
   #submittedUs: Micros | null = null;
-  #longest: Stall = { fromUs: 0, lengthUs: 0, includesGrowth: false };
+  #longest: CommitStall = { fromUs: 0, lengthUs: 0, includesGrowth: false };
   #growthRequestedUs = Number.NEGATIVE_INFINITY;
 
   /** Call after every event. */
-  see({ envelope: { message, from, to }, timeUs, sent, notes }: AuroraEvent): void {
+  observe({ envelope: { message, from, to }, timeUs, sent, notes }: AuroraEvent): void {
     if (message.type === 'QUERY' && isApplicationClient(from) && isWrite(message.statement))
       this.#arrivedUs.set(message.session, timeUs);
     const isSubmitted =
@@ -40,11 +40,11 @@ export class StallMeter {
     const isIssued = message.type === 'RAW' && notes.some(({ type }) => type === 'mtr-closed');
     if (isSubmitted || isIssued) this.#submittedUs ??= timeUs;
     if (notes.some(({ type }) => type === 'growth-asked')) this.#growthRequestedUs = timeUs;
-    for (const each of sent) if (each.message.type === 'REPLY') this.#replied(each.message, timeUs);
+    for (const each of sent) if (each.message.type === 'REPLY') this.#onReply(each.message, timeUs);
   }
 
   /** The longest stall up to a time, including one that has not ended. */
-  longest(nowUs: Micros): Stall {
+  longest(nowUs: Micros): CommitStall {
     const fromUs = Math.min(this.#submittedUs ?? nowUs, ...this.#arrivedUs.values());
     const lengthUs = nowUs - fromUs;
     if (lengthUs <= this.#longest.lengthUs) return this.#longest;
@@ -52,7 +52,7 @@ export class StallMeter {
   }
 
   /** A reply without a session acknowledges a bare record. */
-  #replied({ session, problem }: QueryReply, timeUs: Micros): void {
+  #onReply({ session, problem }: QueryReply, timeUs: Micros): void {
     if (session !== null && !this.#arrivedUs.has(session)) return;
     this.#longest = this.longest(timeUs);
     if (session !== null) this.#arrivedUs.delete(session);

@@ -1,16 +1,16 @@
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import { INVARIANTS } from '../invariants/catalogue.ts';
-import { LIVENESS } from '../invariants/liveness.ts';
+import { LIVENESS_PROPERTIES } from '../invariants/liveness.ts';
 
 /** Where a broken rule is looked for, and by what it is known. */
-interface Aim {
+interface MutationTarget {
   /** The fault profile in which it shows soonest. */
   readonly faults: string;
   /** Invariants that count: those by which a client can tell, where the rule can break one. */
   readonly shows: readonly string[];
 }
 
-const AIMS: Readonly<Record<MutationName, Aim>> = {
+const MUTATION_TARGETS: Readonly<Record<MutationName, MutationTarget>> = {
   'commit-at-four-acks': { faults: 'groups-apart', shows: ['I13'] },
   'vcl-is-least-pgcl': { faults: 'lost-once', shows: ['L1'] },
   'per-record-with-max-scl': { faults: 'copies-apart', shows: ['I13'] },
@@ -49,10 +49,13 @@ const AIMS: Readonly<Record<MutationName, Aim>> = {
   'forward-runs-twice': { faults: 'user-forwarding', shows: ['H3'] },
 };
 
-export const aimAt = (mutation: MutationName): Aim => AIMS[mutation];
+export const fuzzTargetForMutation = (mutation: MutationName): MutationTarget =>
+  MUTATION_TARGETS[mutation];
 
-const ALL: readonly string[] = [...INVARIANTS, ...LIVENESS].map(({ id }) => id);
+const ALL_INVARIANT_IDS: readonly string[] = [...INVARIANTS, ...LIVENESS_PROPERTIES].map(
+  ({ id }) => id,
+);
 
 /** What is passed over, so that a run goes on until one of these is broken. */
-export const allBut = (shows: readonly string[]): readonly string[] =>
-  ALL.filter((id) => !shows.includes(id));
+export const invariantIdsExcept = (invariantIds: readonly string[]): readonly string[] =>
+  ALL_INVARIANT_IDS.filter((id) => !invariantIds.includes(id));

@@ -1,17 +1,17 @@
 import { ENGINE_VERSION, type EngineVersion } from '../../sim/aurora/settings/engine-version.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import type { Violation } from '../invariants/invariant.ts';
-import { allBut } from './aims.ts';
-import { carryOutSchedule } from './carry-out.ts';
-import { scheduleOf } from './draw.ts';
-import type { Profile } from './profiles/profile.ts';
-import { BY_TURNS, profileOf } from './profiles/profiles.ts';
-import type { Schedule } from './schedule.ts';
-import { type Failure, shrunk } from './shrink.ts';
-import { type ChartCounts, ChartTally } from './tally.ts';
+import { invariantIdsExcept } from './aims.ts';
+import { runSchedule } from './carry-out.ts';
+import { generateSchedule } from './draw.ts';
+import type { FaultProfile } from './profiles/profile.ts';
+import { findFaultProfile, ROUND_ROBIN_PROFILES } from './profiles/profiles.ts';
+import type { FuzzSchedule } from './schedule.ts';
+import { type FuzzFailure, shrinkFailure } from './shrink.ts';
+import { ChartCoverage, type TransitionCounts } from './tally.ts';
 
 /** What to try. */
-export interface Task {
+export interface FuzzTask {
   /** A profile's name, or `all`: then each seed plays one of them in turn. */
   readonly faults: string;
   readonly mutations: readonly MutationName[];
@@ -25,51 +25,54 @@ export interface Task {
 }
 
 /** A seed that failed, before anybody made it smaller. */
-export interface Failed {
+export interface FailedSeed {
   readonly seed: number;
   readonly profile: string;
   readonly violation: Violation;
 }
 
 /** What came of a stretch of seeds. Plain data: it travels between processes. */
-export interface Batch {
+export interface FuzzBatchResult {
   readonly runs: number;
   /** Runs with at least 20 commits and a fault that changed a message's fate or an actor's state. */
   readonly full: number;
   readonly events: readonly number[];
   readonly commits: readonly number[];
-  readonly failed: readonly Failed[];
-  readonly counts: ChartCounts;
+  readonly failed: readonly FailedSeed[];
+  readonly counts: TransitionCounts;
 }
 
 /** A schedule counts when so much was committed and something went wrong. */
 const MIN_COMMITS = 20;
 
 /** The profile that a seed plays. */
-function profileFor(faults: string, seed: number): Profile {
-  const named = profileOf(faults) ?? BY_TURNS[seed % BY_TURNS.length];
-  return named ?? (BY_TURNS[0] as Profile);
+function profileForSeed(faults: string, seed: number): FaultProfile {
+  const profile =
+    findFaultProfile(faults) ?? ROUND_ROBIN_PROFILES[seed % ROUND_ROBIN_PROFILES.length];
+  return profile ?? (ROUND_ROBIN_PROFILES[0] as FaultProfile);
 }
 
-export function scheduleFor(
-  { faults, mutations, shows, engine = ENGINE_VERSION }: Omit<Task, 'from' | 'to'>,
+export function scheduleForSeed(
+  { faults, mutations, shows, engine = ENGINE_VERSION }: Omit<FuzzTask, 'from' | 'to'>,
   seed: number,
-): Schedule {
-  const drawn = scheduleOf(profileFor(faults, seed), seed, mutations);
-  const schedule = { ...drawn, config: { ...drawn.config, engine } };
-  return shows === undefined ? schedule : { ...schedule, excused: allBut(shows) };
+): FuzzSchedule {
+  const generated = generateSchedule(profileForSeed(faults, seed), seed, mutations);
+  const schedule = { ...generated, config: { ...generated.config, engine } };
+  return shows === undefined
+    ? schedule
+    : { ...schedule, ignoredInvariants: invariantIdsExcept(shows) };
 }
 
 /** Tries every seed of a task; with `stopAtFirst` only as far as the first that fails. */
-export function fuzzed(task: Task, stopAtFirst = false): Batch {
-  const tally = new ChartTally();
+export function runFuzzBatch(task: FuzzTask, stopAtFirst = false): FuzzBatchResult {
+  const tally = new ChartCoverage();
   const events: number[] = [];
   const commits: number[] = [];
-  const failed: Failed[] = [];
+  const failed: FailedSeed[] = [];
   let full = 0;
   for (let seed = task.from; seed <= task.to; seed++) {
-    const schedule = scheduleFor(task, seed);
-    const outcome = carryOutSchedule(schedule, tally);
+    const schedule = scheduleForSeed(task, seed);
+    const outcome = runSchedule(schedule, tally);
     events.push(outcome.events);
     commits.push(outcome.commits);
     if (outcome.commits >= MIN_COMMITS && outcome.faults > 0) full++;
@@ -82,8 +85,8 @@ export function fuzzed(task: Task, stopAtFirst = false): Batch {
 }
 
 /** A failed seed as the smallest schedule that fails alike. */
-export const minimal = (
-  task: Omit<Task, 'from' | 'to'>,
-  { seed, violation }: Failed,
+export const shrinkFailedSeed = (
+  task: Omit<FuzzTask, 'from' | 'to'>,
+  { seed, violation }: FailedSeed,
   maxRuns?: number,
-): Failure => shrunk({ schedule: scheduleFor(task, seed), violation }, maxRuns);
+): FuzzFailure => shrinkFailure({ schedule: scheduleForSeed(task, seed), violation }, maxRuns);

@@ -5,35 +5,35 @@ import { type Micros, millis } from '../../sim/engine/time.ts';
 import type { SeededRng } from './dice.ts';
 
 /** What a fault profile changes of the cluster it plays in. */
-export type ClusterChanges = Partial<Omit<ClusterConfig, 'workload' | 'detection'>> & {
-  readonly detects?: boolean;
+export type ClusterOverrides = Partial<Omit<ClusterConfig, 'workload' | 'detection'>> & {
+  readonly detectsFailures?: boolean;
   readonly endpointUs?: Micros;
   /** Whether there is load all the time; drawn without it. */
-  readonly steady?: boolean;
+  readonly steadyLoad?: boolean;
   readonly perSecond?: number;
   readonly readPermille?: number;
 };
 
 /** Bare records reach states of the log that statements, which read first, seldom come to. */
-const BARE_PERMILLE = 300;
+const RAW_RECORDS_PERMILLE = 300;
 /** Others are written to in bursts, which fill batches. */
-const STEADY_PERMILLE = 500;
+const STEADY_LOAD_PERMILLE = 500;
 
 /**
  * Small clusters in which everything meets soon: few pages cached, few groups, failures noticed within
  * tens of milliseconds, segments that weigh little.
  */
-export function smallCluster(rng: SeededRng, changes: ClusterChanges): ClusterConfig {
+export function randomSmallCluster(rng: SeededRng, overrides: ClusterOverrides): ClusterConfig {
   const {
-    detects = true,
+    detectsFailures = true,
     endpointUs,
-    steady,
+    steadyLoad,
     perSecond,
     readPermille,
     ...configOverrides
-  } = changes;
+  } = overrides;
   const groups = rng.pick([1, 1, 1, 2, 3]);
-  const source = rng.permille(BARE_PERMILLE) ? 'records' : 'sql';
+  const source = rng.chancePermille(RAW_RECORDS_PERMILLE) ? 'records' : 'sql';
   return {
     engine: ENGINE_VERSION,
     source,
@@ -55,14 +55,14 @@ export function smallCluster(rng: SeededRng, changes: ClusterChanges): ClusterCo
     scrubEveryUs: millis(rng.pick([50, 300])),
     replicaBehindUs: rng.pick([millis(20), millis(500)]),
     detection: {
-      on: detects,
+      on: detectsFailures,
       heartbeatUs: millis(5),
       instanceUs: millis(rng.pick([12, 18])),
       segmentUs: millis(rng.pick([15, 40])),
       endpointUs: endpointUs ?? millis(rng.pick([5, 20])),
     },
     workload: {
-      on: steady ?? rng.permille(STEADY_PERMILLE),
+      on: steadyLoad ?? rng.chancePermille(STEADY_LOAD_PERMILLE),
       perSecond: perSecond ?? rng.pick(source === 'sql' ? [400, 600, 900] : [800, 1_200]),
       readPermille: readPermille ?? rng.pick([0, 100, 300]),
       skewPermille: rng.below(1_000),

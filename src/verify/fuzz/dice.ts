@@ -3,7 +3,7 @@ import { deriveRandom, randomIntBelow } from '../../sim/engine/random/chance.ts'
 /** Throws that follow from a seed alone, one after another. */
 export class SeededRng {
   readonly #seed: number;
-  #thrown = 0;
+  #drawCount = 0;
 
   constructor(seed: number) {
     this.#seed = seed;
@@ -11,8 +11,8 @@ export class SeededRng {
 
   /** A whole number from 0 up to but excluding `limit`. */
   below(limit: number): number {
-    this.#thrown++;
-    return randomIntBelow(deriveRandom(this.#seed, this.#thrown), limit);
+    this.#drawCount++;
+    return randomIntBelow(deriveRandom(this.#seed, this.#drawCount), limit);
   }
 
   /** A whole number, both ends included. */
@@ -21,8 +21,8 @@ export class SeededRng {
   }
 
   /** True so many times in a thousand. */
-  permille(share: number): boolean {
-    return this.below(1_000) < share;
+  chancePermille(permille: number): boolean {
+    return this.below(1_000) < permille;
   }
 
   pick<T>(items: readonly [T, ...T[]]): T;
@@ -32,11 +32,11 @@ export class SeededRng {
   }
 
   /** So many different ones, or all when there are fewer. */
-  some<T>(items: readonly T[], count: number): readonly T[] {
-    const left = [...items];
+  sample<T>(items: readonly T[], count: number): readonly T[] {
+    const remaining = [...items];
     const selected: T[] = [];
-    while (selected.length < count && left.length > 0)
-      selected.push(...left.splice(this.below(left.length), 1));
+    while (selected.length < count && remaining.length > 0)
+      selected.push(...remaining.splice(this.below(remaining.length), 1));
     return selected;
   }
 }

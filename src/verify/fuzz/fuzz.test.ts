@@ -1,29 +1,29 @@
 import { describe, expect, it } from 'vitest';
 import { INVARIANTS } from '../invariants/catalogue.ts';
-import { LIVENESS } from '../invariants/liveness.ts';
-import { fuzzed, minimal, scheduleFor } from './batch.ts';
-import { carryOutSchedule } from './carry-out.ts';
-import { PROFILES } from './profiles/profiles.ts';
+import { LIVENESS_PROPERTIES } from '../invariants/liveness.ts';
+import { runFuzzBatch, scheduleForSeed, shrinkFailedSeed } from './batch.ts';
+import { runSchedule } from './carry-out.ts';
+import { FAULT_PROFILES } from './profiles/profiles.ts';
 
 const task = { faults: 'network', mutations: [] } as const;
 
 describe('a schedule', () => {
   it('is the same whenever its seed is asked for, and another for another seed', () => {
-    expect(scheduleFor(task, 7)).toEqual(scheduleFor(task, 7));
-    expect(scheduleFor(task, 7)).not.toEqual(scheduleFor(task, 8));
-    expect(carryOutSchedule(scheduleFor(task, 7))).toEqual(carryOutSchedule(scheduleFor(task, 7)));
+    expect(scheduleForSeed(task, 7)).toEqual(scheduleForSeed(task, 7));
+    expect(scheduleForSeed(task, 7)).not.toEqual(scheduleForSeed(task, 8));
+    expect(runSchedule(scheduleForSeed(task, 7))).toEqual(runSchedule(scheduleForSeed(task, 7)));
   });
 
   it('has commits, a fault that mattered, and thousands of events', () => {
-    const { runs, full, events } = fuzzed({ ...task, from: 1, to: 30 });
+    const { runs, full, events } = runFuzzBatch({ ...task, from: 1, to: 30 });
     expect(runs).toBe(30);
     expect(full).toBeGreaterThan(25);
     expect(events.toSorted((a, b) => a - b)[15]).toBeGreaterThan(2_000);
   });
 
   it('breaks things in time, and heals them before anything is demanded', () => {
-    for (const { id, heals = true } of PROFILES) {
-      const { interventions, healedUs, endUs } = scheduleFor({ faults: id, mutations: [] }, 3);
+    for (const { id, heals = true } of FAULT_PROFILES) {
+      const { interventions, healedUs, endUs } = scheduleForSeed({ faults: id, mutations: [] }, 3);
       const times = interventions.map(({ at }) => at.timeUs);
       expect(times).toEqual(times.toSorted((a, b) => a - b));
       expect(healedUs !== null).toBe(heals);
@@ -34,16 +34,16 @@ describe('a schedule', () => {
 
 describe('the profiles', () => {
   it('play every row of the fault matrix for which anything is claimed', () => {
-    const rows = new Set(PROFILES.flatMap((profile) => profile.rows));
+    const rows = new Set(FAULT_PROFILES.flatMap((profile) => profile.matrixRows));
     const claimed = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 15].map((row) => `F${row}`);
     expect(claimed.filter((row) => !rows.has(row))).toEqual([]);
   });
 
   it('excuse only what has a name', () => {
-    const ids: readonly string[] = [...INVARIANTS, ...LIVENESS].map(({ id }) => id);
-    for (const { excused = [], heals = true } of PROFILES) {
-      expect(excused.filter((id) => !ids.includes(id) && id !== 'I34')).toEqual([]);
-      if (excused.length > 0) expect(heals).toBe(false);
+    const ids: readonly string[] = [...INVARIANTS, ...LIVENESS_PROPERTIES].map(({ id }) => id);
+    for (const { ignoredInvariants = [], heals = true } of FAULT_PROFILES) {
+      expect(ignoredInvariants.filter((id) => !ids.includes(id) && id !== 'I34')).toEqual([]);
+      if (ignoredInvariants.length > 0) expect(heals).toBe(false);
     }
   });
 });
@@ -51,13 +51,13 @@ describe('the profiles', () => {
 describe('a failure', () => {
   it('is made smaller and still fails alike', () => {
     const broken = { faults: 'network', mutations: ['three-writes'] } as const;
-    const [failed] = fuzzed({ ...broken, from: 1, to: 1 }).failed;
+    const [failed] = runFuzzBatch({ ...broken, from: 1, to: 1 }).failed;
     if (failed === undefined) throw new Error('nobody noticed');
-    const { schedule, violation } = minimal(broken, failed);
+    const { schedule, violation } = shrinkFailedSeed(broken, failed);
     expect(violation.invariant).toBe(failed.violation.invariant);
-    const { violations } = carryOutSchedule(schedule);
+    const { violations } = runSchedule(schedule);
     expect(violations.map(({ invariant }) => invariant)).toContain(violation.invariant);
-    const { interventions, endUs } = scheduleFor(broken, failed.seed);
+    const { interventions, endUs } = scheduleForSeed(broken, failed.seed);
     expect(schedule.interventions.length).toBeLessThan(interventions.length);
     expect(schedule.endUs).toBeLessThan(endUs);
   });
@@ -67,20 +67,20 @@ it.each([
   ['statements wait for a vCPU', 'overload'],
   ['queries inject faults', 'injection'],
 ])('no rule is broken while %s', (_, faults) => {
-  expect(fuzzed({ faults, mutations: [], from: 1, to: 15 }).failed).toEqual([]);
+  expect(runFuzzBatch({ faults, mutations: [], from: 1, to: 15 }).failed).toEqual([]);
 });
 
 it('a read that times out at a promoted replica does not shift the replies of its connection', () => {
-  expect(fuzzed({ faults: 'az-plus-one', mutations: [], from: 6_328, to: 6_328 }).failed).toEqual(
-    [],
-  );
+  expect(
+    runFuzzBatch({ faults: 'az-plus-one', mutations: [], from: 6_328, to: 6_328 }).failed,
+  ).toEqual([]);
 });
 
 it.each([2_507, 4_356, 5_851])(
   'a forwarding session does not read its own failed statement: seed %d',
   (seed) => {
     expect(
-      fuzzed({ faults: 'user-forwarding', mutations: [], from: seed, to: seed }).failed,
+      runFuzzBatch({ faults: 'user-forwarding', mutations: [], from: seed, to: seed }).failed,
     ).toEqual([]);
   },
 );

@@ -7,28 +7,31 @@ import {
 } from '../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { SeededRng } from './dice.ts';
-import { replicasOf } from './faults.ts';
+import { replicaIds } from './faults.ts';
 
 const table = { database: 'shop', table: 'orders' };
 const begin: Statement = { kind: 'begin' };
 const ITEMS = ['anvil', 'bell', 'comb', 'drum'] as const;
 
 /** An instance that comes into being when nobody is left to take over; before, it serves nobody. */
-const NOBODY = nextWriterId([INITIAL_WRITER_ID]);
+const FUTURE_WRITER = nextWriterId([INITIAL_WRITER_ID]);
 
 /** Few keys, so that sessions meet; some below 1,000, where the workload never goes. */
-const keyFrom = (rng: SeededRng): number =>
-  rng.permille(500) ? rng.between(1, 40) : 1_000 + rng.below(16) * 80;
+const randomKey = (rng: SeededRng): number =>
+  rng.chancePermille(500) ? rng.between(1, 40) : 1_000 + rng.below(16) * 80;
 
-const is = (id: number) => [{ column: 'id', is: '=', value: id }] as const;
+const whereId = (id: number) => [{ column: 'id', is: '=', value: id }] as const;
 
-function insert(rows: readonly (readonly (number | string)[])[], item: string | null): Statement {
+function insertStatement(
+  rows: readonly (readonly (number | string)[])[],
+  item: string | null,
+): Statement {
   const onDuplicate = item === null ? [] : [{ column: 'item', value: item }];
   return { kind: 'insert', table, columns: null, rows, onDuplicate };
 }
 
-function select(rng: SeededRng): Statement {
-  const from = keyFrom(rng);
+function randomSelect(rng: SeededRng): Statement {
+  const from = randomKey(rng);
   const where = [
     { column: 'id', is: '>=', value: from },
     { column: 'id', is: '<=', value: from + rng.below(900) },
@@ -37,40 +40,41 @@ function select(rng: SeededRng): Statement {
   return { kind: 'select', table, columns, where, limit: null };
 }
 
-function statement(rng: SeededRng): Statement {
+function randomStatement(rng: SeededRng): Statement {
   const item = rng.pick(ITEMS);
-  const id = keyFrom(rng);
+  const id = randomKey(rng);
   switch (rng.below(7)) {
     case 0:
-      return { kind: 'update', table, set: [{ column: 'item', value: item }], where: is(id) };
+      return { kind: 'update', table, set: [{ column: 'item', value: item }], where: whereId(id) };
     case 1:
-      return { kind: 'delete', table, where: is(id) };
+      return { kind: 'delete', table, where: whereId(id) };
     case 2:
-      return insert([[id, item]], null);
+      return insertStatement([[id, item]], null);
     case 3: {
       // Many new rows at once: pages split, and one mini-transaction reaches several groups.
       const first = 2_200 + rng.below(900);
-      return insert(
+      return insertStatement(
         Array.from({ length: 12 }, (_, i) => [first + i, item]),
         item,
       );
     }
     case 4:
-      return select(rng);
+      return randomSelect(rng);
     default:
-      return insert([[id, item]], item);
+      return insertStatement([[id, item]], item);
   }
 }
 
 /** What people at the console do: transactions that end, do not end, or are taken back. */
-export function request(rng: SeededRng, cluster: ClusterConfig): Act {
-  if (rng.permille(300)) return reading(rng, cluster);
-  if (rng.permille(100)) return { op: 'write', count: rng.between(1, 8) };
-  if (cluster.source === 'records' && rng.permille(200)) return bareRecords(rng, cluster);
-  const statements = Array.from({ length: rng.between(1, 4) }, () => statement(rng));
+export function randomRequest(rng: SeededRng, cluster: ClusterConfig): Act {
+  if (rng.chancePermille(300)) return randomReadRequest(rng, cluster);
+  if (rng.chancePermille(100)) return { op: 'write', count: rng.between(1, 8) };
+  if (cluster.source === 'records' && rng.chancePermille(200))
+    return randomRawRecords(rng, cluster);
+  const statements = Array.from({ length: rng.between(1, 4) }, () => randomStatement(rng));
   const end = rng.pick<Statement | null>([{ kind: 'commit' }, { kind: 'rollback' }, null]);
   const session = rng.between(101, 104);
-  const transaction = rng.permille(700)
+  const transaction = rng.chancePermille(700)
     ? [begin, ...statements, ...(end === null ? [] : [end])]
     : [];
   const sent = transaction.length > 0 ? transaction : statements;
@@ -78,26 +82,26 @@ export function request(rng: SeededRng, cluster: ClusterConfig): Act {
 }
 
 /** One mini-transaction over some groups, for the log alone. */
-function bareRecords(rng: SeededRng, { groups }: ClusterConfig): Act {
+function randomRawRecords(rng: SeededRng, { groups }: ClusterConfig): Act {
   const all = Array.from({ length: groups }, (_, group) => group);
-  return { op: 'records', groups: rng.some(all, rng.between(1, groups)) };
+  return { op: 'records', groups: rng.sample(all, rng.between(1, groups)) };
 }
 
-function reading(rng: SeededRng, cluster: ClusterConfig): Act {
+function randomReadRequest(rng: SeededRng, cluster: ClusterConfig): Act {
   const endpoint =
-    rng.pick([INITIAL_WRITER_ID, RESTORED_INSTANCE_ID, NOBODY, ...replicasOf(cluster)]) ??
+    rng.pick([INITIAL_WRITER_ID, RESTORED_INSTANCE_ID, FUTURE_WRITER, ...replicaIds(cluster)]) ??
     INITIAL_WRITER_ID;
   const session = rng.between(105, 107);
-  if (rng.permille(200) && endpoint !== RESTORED_INSTANCE_ID && endpoint !== NOBODY)
+  if (rng.chancePermille(200) && endpoint !== RESTORED_INSTANCE_ID && endpoint !== FUTURE_WRITER)
     return { op: 'read', target: endpoint };
-  return { op: 'sql', session, endpoint, statements: reads(rng), text: '' };
+  return { op: 'sql', session, endpoint, statements: randomReadStatements(rng), text: '' };
 }
 
 /** One SELECT, or a transaction that looks several times, and may stay open. */
-function reads(rng: SeededRng): readonly Statement[] {
-  if (rng.permille(500)) return [select(rng)];
+function randomReadStatements(rng: SeededRng): readonly Statement[] {
+  if (rng.chancePermille(500)) return [randomSelect(rng)];
   const level = rng.pick(['repeatable-read', 'read-committed'] as const);
-  const looks = Array.from({ length: rng.between(1, 4) }, () => select(rng));
-  const end: readonly Statement[] = rng.permille(700) ? [{ kind: 'commit' }] : [];
-  return [{ kind: 'set-isolation', level }, begin, ...looks, ...end];
+  const selects = Array.from({ length: rng.between(1, 4) }, () => randomSelect(rng));
+  const end: readonly Statement[] = rng.chancePermille(700) ? [{ kind: 'commit' }] : [];
+  return [{ kind: 'set-isolation', level }, begin, ...selects, ...end];
 }

@@ -3,7 +3,7 @@ import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
 /** One thing to try: a cluster, what is done to it and when, until everything is made whole again. */
-export interface Schedule {
+export interface FuzzSchedule {
   readonly profile: string;
   readonly config: ClusterConfig;
   readonly seed: number;
@@ -13,7 +13,7 @@ export interface Schedule {
   /** When it is over: nothing has to be true sooner. */
   readonly endUs: Micros;
   /** Invariants that may fail under these faults, because nobody promises them (protocol's own limits). */
-  readonly excused: readonly string[];
+  readonly ignoredInvariants: readonly string[];
   /** Whether commit stalls are checked against their bound. */
   readonly boundsCommitStalls?: true;
 }

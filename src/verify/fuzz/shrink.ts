@@ -2,13 +2,13 @@ import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Violation } from '../invariants/invariant.ts';
-import { STALL } from '../stall-violation.ts';
-import { carryOutSchedule } from './carry-out.ts';
-import type { Schedule } from './schedule.ts';
+import { STALL_VIOLATION_ID } from '../stall-violation.ts';
+import { runSchedule } from './carry-out.ts';
+import type { FuzzSchedule } from './schedule.ts';
 
 /** A schedule that breaks an invariant, and how it does. */
-export interface Failure {
-  readonly schedule: Schedule;
+export interface FuzzFailure {
+  readonly schedule: FuzzSchedule;
   readonly violation: Violation;
 }
 
@@ -19,31 +19,39 @@ const MAX_SHRINK_RUNS = 160;
  * The smallest schedule found that still breaks the same invariant: fewer interventions, then a smaller
  * cluster and less load, then everything earlier. What it returns has been run, and failed.
  */
-export function shrunk(failure: Failure, maxRuns: number = MAX_SHRINK_RUNS): Failure {
+export function shrinkFailure(
+  failure: FuzzFailure,
+  maxRuns: number = MAX_SHRINK_RUNS,
+): FuzzFailure {
   // Every attempt that reproduces a stall would use up the guard's whole budget.
-  if (failure.violation.invariant === STALL) return failure;
-  const shrinking = new Shrinking(failure, maxRuns);
-  shrinking.cutEnd();
-  shrinking.dropInterventions();
-  for (const smaller of SMALLER) shrinking.attempt(withConfig(smaller));
-  shrinking.dropInterventions();
-  shrinking.makeEarlier();
-  shrinking.cutEnd();
-  return shrinking.best;
+  if (failure.violation.invariant === STALL_VIOLATION_ID) return failure;
+  const shrinker = new Shrinker(failure, maxRuns);
+  shrinker.trimEnd();
+  shrinker.dropInterventions();
+  for (const reduce of CONFIG_REDUCTIONS) shrinker.attempt(withConfig(reduce));
+  shrinker.dropInterventions();
+  shrinker.makeEarlier();
+  shrinker.trimEnd();
+  return shrinker.best;
 }
 
-type Change = (schedule: Schedule) => Schedule | null;
+type ShrinkStep = (schedule: FuzzSchedule) => FuzzSchedule | null;
 
 const withConfig =
-  (smaller: (config: ClusterConfig) => Partial<ClusterConfig>): Change =>
+  (reduce: (config: ClusterConfig) => Partial<ClusterConfig>): ShrinkStep =>
   (schedule) => {
-    const config = { ...schedule.config, ...smaller(schedule.config) };
-    const interventions = schedule.interventions.flatMap((each) => stillNamed(each, config));
+    const config = { ...schedule.config, ...reduce(schedule.config) };
+    const interventions = schedule.interventions.flatMap((each) =>
+      dropMissingReplicas(each, config),
+    );
     return { ...schedule, config, interventions };
   };
 
 /** What is done to replicas that are no more is left out: no link could be opened that names them. */
-function stillNamed(intervention: Intervention, { replicas }: ClusterConfig): Intervention[] {
+function dropMissingReplicas(
+  intervention: Intervention,
+  { replicas }: ClusterConfig,
+): Intervention[] {
   const { at, act } = intervention;
   const exists = (id: ActorId): boolean => !/^R\d+$/.test(id) || Number(id.slice(1)) <= replicas;
   if (act.op === 'partition') {
@@ -51,16 +59,16 @@ function stillNamed(intervention: Intervention, { replicas }: ClusterConfig): In
     const to = act.to.filter(exists);
     return from.length > 0 && to.length > 0 ? [{ at, act: { ...act, from, to } }] : [];
   }
-  const named = 'target' in act ? act.target : 'endpoint' in act ? act.endpoint : null;
-  return named === null || exists(named) ? [intervention] : [];
+  const target = 'target' in act ? act.target : 'endpoint' in act ? act.endpoint : null;
+  return target === null || exists(target) ? [intervention] : [];
 }
 
-const load = (part: Partial<ClusterConfig['workload']>) => (config: ClusterConfig) => ({
+const withWorkload = (part: Partial<ClusterConfig['workload']>) => (config: ClusterConfig) => ({
   workload: { ...config.workload, ...part },
 });
 
 /** Each is tried once: some lead to another run altogether, and are not kept. */
-const SMALLER: readonly ((config: ClusterConfig) => Partial<ClusterConfig>)[] = [
+const CONFIG_REDUCTIONS: readonly ((config: ClusterConfig) => Partial<ClusterConfig>)[] = [
   () => ({ lossPpm: 0 }),
   () => ({ duplicatePpm: 0 }),
   () => ({ tailPpm: 0 }),
@@ -69,38 +77,36 @@ const SMALLER: readonly ((config: ClusterConfig) => Partial<ClusterConfig>)[] = 
   () => ({ groups: 1, pagesPerGroup: 31 }),
   ({ groups }) => ({ groups: Math.min(2, groups), pagesPerGroup: 31 }),
   () => ({ connections: 1 }),
-  load({ on: false }),
-  load({ statementsPerTransaction: 1 }),
-  load({ readPermille: 0 }),
-  load({ perSecond: 100 }),
-  load({ perSecond: 200 }),
+  withWorkload({ on: false }),
+  withWorkload({ statementsPerTransaction: 1 }),
+  withWorkload({ readPermille: 0 }),
+  withWorkload({ perSecond: 100 }),
+  withWorkload({ perSecond: 200 }),
 ];
 
-class Shrinking {
-  best: Failure;
-  #left: number;
+class Shrinker {
+  best: FuzzFailure;
+  #runsLeft: number;
 
-  constructor(failure: Failure, maxRuns: number) {
+  constructor(failure: FuzzFailure, maxRuns: number) {
     this.best = failure;
-    this.#left = maxRuns;
+    this.#runsLeft = maxRuns;
   }
 
   /** Keeps a changed schedule when it still breaks the invariant. */
-  attempt(change: Change): boolean {
-    const schedule = this.#left > 0 ? change(this.best.schedule) : null;
+  attempt(step: ShrinkStep): boolean {
+    const schedule = this.#runsLeft > 0 ? step(this.best.schedule) : null;
     if (schedule === null) return false;
-    this.#left--;
+    this.#runsLeft--;
     const { invariant } = this.best.violation;
-    const found = carryOutSchedule(schedule).violations.find(
-      (each) => each.invariant === invariant,
-    );
+    const found = runSchedule(schedule).violations.find((each) => each.invariant === invariant);
     if (found === undefined) return false;
     this.best = { schedule, violation: found };
     return true;
   }
 
   /** Nothing after the violation matters; a promise of progress needs all of its time. */
-  cutEnd(): void {
+  trimEnd(): void {
     const { violation } = this.best;
     if (violation.invariant.startsWith('L')) return;
     const endUs = violation.at.timeUs;
@@ -117,7 +123,7 @@ class Shrinking {
     for (let size = this.#droppable().length; size >= 1; size = Math.floor(size / 2))
       for (let from = 0; from < this.#droppable().length; ) {
         const removed = this.#droppable().slice(from, from + size);
-        if (!this.attempt(without(removed))) from += size;
+        if (!this.attempt(withoutInterventions(removed))) from += size;
       }
   }
 
@@ -131,22 +137,27 @@ class Shrinking {
   makeEarlier(): void {
     const count = this.#droppable().length;
     for (let i = 0; i < count; i++)
-      for (const parts of [1, 2, 3]) {
-        const moved = (schedule: Schedule): Schedule | null => earlier(schedule, i, parts);
+      for (const quarters of [1, 2, 3]) {
+        const moved = (schedule: FuzzSchedule): FuzzSchedule | null =>
+          moveInterventionEarlier(schedule, i, quarters);
         if (this.attempt(moved)) break;
       }
   }
 }
 
-const without =
-  (removed: readonly Intervention[]): Change =>
+const withoutInterventions =
+  (removed: readonly Intervention[]): ShrinkStep =>
   (schedule) =>
     removed.length === 0
       ? null
       : { ...schedule, interventions: schedule.interventions.filter((i) => !removed.includes(i)) };
 
 /** The i-th intervention at some quarters of its time, but not before the one that precedes it. */
-function earlier(schedule: Schedule, index: number, quarters: number): Schedule | null {
+function moveInterventionEarlier(
+  schedule: FuzzSchedule,
+  index: number,
+  quarters: number,
+): FuzzSchedule | null {
   const { interventions } = schedule;
   const moved = interventions[index];
   if (moved === undefined) return null;

@@ -41,7 +41,7 @@ export function isProgressPossible(ledger: Ledger): boolean {
   if (state === 'unavailable' || !ledger.cluster.config.detection.on) return false;
   return (
     canRunInstance(ledger) &&
-    currentMemberships(context.repair).every((each) => canHeal(ledger.world, each))
+    currentMemberships(context.repair).every((each) => canRegainWriteQuorum(ledger.world, each))
   );
 }
 
@@ -60,21 +60,21 @@ export const isSegmentAlive = (world: World, id: SegmentId): boolean =>
   isInService(world, hostOf(world, id)) && getSegment(world, id).state !== 'absent';
 
 /** True if the group has a read quorum, and spare nodes enough to get back to a write quorum. */
-export function canHeal(world: World, membership: Membership): boolean {
+export function canRegainWriteQuorum(world: World, membership: Membership): boolean {
   const isAlive = (id: SegmentId): boolean => isSegmentAlive(world, id);
   if (!satisfiesQuorum(readQuorumOf(membership), isAlive)) return false;
-  const taken = membersOf(membership).map((id) => hostOf(world, id));
+  const usedHosts = membersOf(membership).map((id) => hostOf(world, id));
   const spares = world.network.cluster.hosts.filter(
-    (host) => !taken.includes(host) && isInService(world, host),
+    (host) => !usedHosts.includes(host) && isInService(world, host),
   );
   // A place can be held by its member, by a replacement that is under way, or by a spare node of its zone.
-  const held = membership.places.filter(({ slot, member, replacement }) => {
+  const fillable = membership.places.filter(({ slot, member, replacement }) => {
     if (isAlive(member) || (replacement !== null && isAlive(replacement.segment))) return true;
     const spare = spares.findIndex((host) => zoneOfHost(host) === azOfSlot(slot));
     return spare >= 0 && spares.splice(spare, 1).length > 0;
   });
   const places = membership.places.map((place) => ({ ...place, replacement: null }));
   return satisfiesQuorum(writeQuorumOf({ ...membership, places }), (id) =>
-    held.some(({ member }) => member === id),
+    fillable.some(({ member }) => member === id),
   );
 }

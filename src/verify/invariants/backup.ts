@@ -14,52 +14,60 @@ import type { Page } from '../../sim/database/pages/page.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { formatNumber } from '../../text/format.ts';
 import type { Ledger } from '../ledger/books.ts';
-import { type Breach, breach } from './invariant.ts';
-import { readSetOf } from './quorums.ts';
+import { type Breach, createBreach } from './invariant.ts';
+import { expectedReadQuorum } from './quorums.ts';
 
 /** Log up to a floor is gone at one segment: the object store and full members have it. */
-export function notBackedUp(ledger: Ledger, segment: SegmentId, floor: Lsn): Breach | null {
+export function checkDiscardedLogBackedUp(
+  ledger: Ledger,
+  segment: SegmentId,
+  floor: Lsn,
+): Breach | null {
   const { group } = parseSegmentId(segment);
-  const tail = ledger.line.tail(group, floor);
+  const tail = ledger.timeline.lastGroupLsnUpTo(group, floor);
   const evidence = { segments: [segment], lsns: [floor] };
   const store = ledger.world.actor(OBJECT_STORE_ID)?.context as ObjectStore | undefined;
-  const stored = store === undefined ? ledger.cluster.firstLsn : backedUpLsn(store, group);
-  if (ledger.cluster.config.backupEveryUs > 0 && stored < tail)
-    return breach(
-      `${segment} discarded redo records up to LSN ${floor}, but the backup has them only up to LSN ${stored}.`,
+  const backupLsn = store === undefined ? ledger.cluster.firstLsn : backedUpLsn(store, group);
+  if (ledger.cluster.config.backupEveryUs > 0 && backupLsn < tail)
+    return createBreach(
+      `${segment} discarded redo records up to LSN ${floor}, but the backup has them only up to LSN ${backupLsn}.`,
       evidence,
     );
-  const isTail = ledger.segmentIn(segment)?.kind === 'tail';
-  if (isTail && (ledger.folded.get(group) ?? ledger.cluster.firstLsn) < floor)
-    return breach(
+  const isTail = ledger.segmentState(segment)?.kind === 'tail';
+  if (isTail && (ledger.coalescedLsn.get(group) ?? ledger.cluster.firstLsn) < floor)
+    return createBreach(
       `${segment} discarded redo records up to LSN ${floor} before a full segment had applied them to its pages.`,
       evidence,
     );
-  const writer = ledger.writerIn(ledger.incarnation.instance);
+  const writer = ledger.writerState(ledger.latestIncarnation.instance);
   const writerGroup = writer?.groups.at(group);
   if (writerGroup === undefined) return null;
   // Who is gone for good answers nobody, as part of no quorum.
   const lacks = (id: SegmentId): boolean =>
     !ledger.disk(id).isWiped &&
     (!isFullSegment(writerGroup.membership, id) || ledger.disk(id).scl < tail);
-  if (!satisfiesQuorum(readSetOf(writerGroup), lacks)) return null;
-  return breach(
+  if (!satisfiesQuorum(expectedReadQuorum(writerGroup), lacks)) return null;
+  return createBreach(
     `${segment} discarded redo records up to LSN ${floor}, but one read quorum has no full segment that holds them.`,
     evidence,
   );
 }
 
 /** A page image that is handed on is what the log makes of it at its own LSN. */
-export function imageBreach(ledger: Ledger, from: ActorId, page: Page | null): Breach | null {
+export function checkSentPageImage(
+  ledger: Ledger,
+  from: ActorId,
+  page: Page | null,
+): Breach | null {
   if (page === null || !isSegment(from)) return null;
-  const { line } = ledger.disk(from);
-  const wrong = ledger.wrongPage(line, page, page.lsn);
-  if (wrong === null) return null;
-  return breach(`${from} sent ${wrong}.`, { segments: [from], pages: [page.no] });
+  const { timeline } = ledger.disk(from);
+  const mismatch = ledger.describePageMismatch(timeline, page, page.lsn);
+  if (mismatch === null) return null;
+  return createBreach(`${from} sent ${mismatch}.`, { segments: [from], pages: [page.no] });
 }
 
 /** The first thing found among several. */
-export function firstBreach<T>(
+export function findFirstBreach<T>(
   items: readonly T[],
   check: (item: T) => Breach | null,
 ): Breach | null {
@@ -71,27 +79,29 @@ export function firstBreach<T>(
 }
 
 /** Page by page, and at a point that was durable at the time asked for. */
-export function restoredTruly(
+export function checkRestoredVolume(
   { volume, lsn, wantedUs }: NoteOf<'volume-restored'>,
   ledger: Ledger,
 ): Breach | null {
   const evidence = { instances: [volume], lsns: [lsn] };
-  const { line } = ledger;
-  const reachedUs = ledger.reachedUs.get(lsn);
-  if (!line.isPoint(lsn))
-    return breach(
+  const { timeline } = ledger;
+  const reachedUs = ledger.vdlReachedUs.get(lsn);
+  if (!timeline.isConsistencyPoint(lsn))
+    return createBreach(
       `The volume was restored to LSN ${lsn}, which is not a consistency point.`,
       evidence,
     );
   if (reachedUs === undefined || reachedUs > wantedUs)
-    return breach(
+    return createBreach(
       `The volume was restored to LSN ${lsn}, which was not yet durable at the requested time, ${formatNumber(wantedUs)} µs.`,
       evidence,
     );
   const restored = ledger.world.actor(volume)?.context as RestoredVolume | undefined;
   if (restored === undefined) return null;
-  return firstBreach(line.pageNumbers(), (no) => {
-    const wrong = ledger.wrongPage(line, getRestoredPage(restored, no), lsn);
-    return wrong === null ? null : breach(`${volume} has ${wrong}.`, { ...evidence, pages: [no] });
+  return findFirstBreach(timeline.pageNumbers(), (no) => {
+    const mismatch = ledger.describePageMismatch(timeline, getRestoredPage(restored, no), lsn);
+    return mismatch === null
+      ? null
+      : createBreach(`${volume} has ${mismatch}.`, { ...evidence, pages: [no] });
   });
 }

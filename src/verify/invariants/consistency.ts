@@ -1,4 +1,4 @@
-import { breach, type Invariant } from './invariant.ts';
+import { createBreach, type Invariant } from './invariant.ts';
 
 /** I37. That the rows are those of the read view, with the session's open changes, is I21's to say. */
 export const CONSISTENCY_INVARIANT: Invariant = {
@@ -8,19 +8,20 @@ export const CONSISTENCY_INVARIANT: Invariant = {
   checks: {
     sent: {
       REPLY({ from, message: { session, result } }, ledger) {
-        const promised = ledger.sessions.at(from, session);
-        if (!promised || session === null || result === null) return null;
-        const { level, own, anybodys } = promised;
-        const view = ledger.pendingSelects(from).get(session)?.lsn;
-        if (view === undefined || level === '' || level === 'eventual') return null;
-        const line = ledger.lineOf(from);
+        const tracked = ledger.sessions.get(from, session);
+        if (!tracked || session === null || result === null) return null;
+        const { level, ownCommitLsn, globalCommitLsn } = tracked;
+        const viewLsn = ledger.pendingSelects(from).get(session)?.lsn;
+        if (viewLsn === undefined || level === '' || level === 'eventual') return null;
+        const timeline = ledger.timelineOf(from);
         // A writer that was replaced and has not heard of it cannot tell of its successor's commits.
-        const isOwed = level === 'global' && line.record(anybodys) !== undefined;
-        const due = Math.max(own, isOwed ? anybodys : 0);
-        if (view >= due) return null;
-        return breach(
-          `${from} answered session ${session} as of LSN ${view}, but ${level} consistency requires the commit at LSN ${due}.`,
-          { instances: [from], lsns: [view, due] },
+        const needsGlobalCommit =
+          level === 'global' && timeline.record(globalCommitLsn) !== undefined;
+        const requiredLsn = Math.max(ownCommitLsn, needsGlobalCommit ? globalCommitLsn : 0);
+        if (viewLsn >= requiredLsn) return null;
+        return createBreach(
+          `${from} answered session ${session} as of LSN ${viewLsn}, but ${level} consistency requires the commit at LSN ${requiredLsn}.`,
+          { instances: [from], lsns: [viewLsn, requiredLsn] },
         );
       },
     },

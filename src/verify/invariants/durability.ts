@@ -1,7 +1,7 @@
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { Ledger } from '../ledger/books.ts';
-import { lackingReaders } from './durable.ts';
-import { type Breach, breach, type Invariant } from './invariant.ts';
+import { checkReadQuorumCoverage } from './durable.ts';
+import { type Breach, createBreach, type Invariant } from './invariant.ts';
 
 /** I11 to I15: what was acknowledged or shown stays. */
 export const DURABILITY_INVARIANTS: readonly Invariant[] = [
@@ -11,9 +11,9 @@ export const DURABILITY_INVARIANTS: readonly Invariant[] = [
     says: 'The writer acknowledges a commit only when its commit record is at or below the VDL, counting only acks from the writer’s own epoch.',
     checks: {
       sent: {
-        REPLY: ({ from, message }, ledger) => early(ledger, from, message.commit?.lsn),
+        REPLY: ({ from, message }, ledger) => checkCommitDurable(ledger, from, message.commit?.lsn),
         FORWARDED: ({ from, message: { answer } }, ledger) =>
-          answer.kind === 'ran' ? early(ledger, from, answer.reply.commit?.lsn) : null,
+          answer.kind === 'ran' ? checkCommitDurable(ledger, from, answer.reply.commit?.lsn) : null,
       },
     },
   },
@@ -22,9 +22,10 @@ export const DURABILITY_INVARIANTS: readonly Invariant[] = [
     title: 'Durable records stay readable',
     says: 'Every read quorum holds at least one copy of each redo record at or below the highest VDL ever reached.',
     checks: {
-      notes: { vdl: ({ from, to }, ledger) => lackingReaders(ledger, from, to) },
-      opened: ({ vdl }, ledger) => lackingReaders(ledger, ledger.cluster.firstLsn, vdl),
-      seldom: (ledger) => lackingReaders(ledger, ledger.cluster.firstLsn, ledger.incarnation.vdl),
+      notes: { vdl: ({ from, to }, ledger) => checkReadQuorumCoverage(ledger, from, to) },
+      opened: ({ vdl }, ledger) => checkReadQuorumCoverage(ledger, ledger.cluster.firstLsn, vdl),
+      seldom: (ledger) =>
+        checkReadQuorumCoverage(ledger, ledger.cluster.firstLsn, ledger.latestIncarnation.vdl),
     },
   },
   {
@@ -32,19 +33,19 @@ export const DURABILITY_INVARIANTS: readonly Invariant[] = [
     title: 'Acknowledged commits survive',
     says: 'Crash recovery finds a VDL at or above every acknowledged commit, so none of them is ever truncated.',
     checks: {
-      truncated({ epoch, above }, { acknowledged }) {
-        if (above >= acknowledged) return null;
-        return breach(
-          `Recovery in epoch ${epoch} truncated the log after LSN ${above}, but the commit at LSN ${acknowledged} had been acknowledged.`,
-          { lsns: [above, acknowledged] },
+      truncated({ epoch, above }, { maxAckedLsn }) {
+        if (above >= maxAckedLsn) return null;
+        return createBreach(
+          `Recovery in epoch ${epoch} truncated the log after LSN ${above}, but the commit at LSN ${maxAckedLsn} had been acknowledged.`,
+          { lsns: [above, maxAckedLsn] },
         );
       },
       sent: {
-        REPLY({ from, message }, { line, cluster }) {
+        REPLY({ from, message }, { timeline, cluster }) {
           const lsn = message.commit?.lsn;
-          if (lsn === undefined || lsn <= cluster.firstLsn || line.record(lsn) !== undefined)
+          if (lsn === undefined || lsn <= cluster.firstLsn || timeline.record(lsn) !== undefined)
             return null;
-          return breach(
+          return createBreach(
             `${from} acknowledged the commit at LSN ${lsn}, which recovery had truncated.`,
             {
               lsns: [lsn],
@@ -59,18 +60,18 @@ export const DURABILITY_INVARIANTS: readonly Invariant[] = [
     id: 'I14',
     title: 'Transactions are atomic',
     says: 'A transaction that is rolled back, even by crash recovery, leaves no row versions behind. Only transactions with a commit record are visible.',
-    checks: { notes: { 'rolled-back': ({ txn }, ledger) => nothingLeft(ledger, txn) } },
+    checks: { notes: { 'rolled-back': ({ txn }, ledger) => checkRollbackComplete(ledger, txn) } },
   },
   {
     id: 'I15',
     title: 'Data that a client has read is never lost',
     says: 'Committed data that any client has read survives crash recovery: the recovered VDL is at or above the LSN of that read.',
     checks: {
-      truncated({ epoch, above }, { shown }) {
-        if (above >= shown) return null;
-        return breach(
-          `Recovery in epoch ${epoch} truncated the log after LSN ${above}, but a client had already read data as of LSN ${shown}.`,
-          { lsns: [above, shown] },
+      truncated({ epoch, above }, { maxReadLsn }) {
+        if (above >= maxReadLsn) return null;
+        return createBreach(
+          `Recovery in epoch ${epoch} truncated the log after LSN ${above}, but a client had already read data as of LSN ${maxReadLsn}.`,
+          { lsns: [above, maxReadLsn] },
         );
       },
     },
@@ -78,24 +79,27 @@ export const DURABILITY_INVARIANTS: readonly Invariant[] = [
 ];
 
 /** Rows that a transaction wrote, on the pages it changed. */
-function nothingLeft(ledger: Ledger, txn: number): Breach | null {
-  const line = ledger.lineOf(ledger.event?.envelope.to ?? '');
-  const found: Lsn[] = [];
-  for (const no of line.pageNumbers()) {
-    const { body, lsn } = line.page(no);
-    if (body.kind === 'leaf' && body.rows.some((row) => row.txn === txn)) found.push(lsn);
+function checkRollbackComplete(ledger: Ledger, txn: number): Breach | null {
+  const timeline = ledger.timelineOf(ledger.event?.envelope.to ?? '');
+  const lsns: Lsn[] = [];
+  for (const pageNo of timeline.pageNumbers()) {
+    const { body, lsn } = timeline.page(pageNo);
+    if (body.kind === 'leaf' && body.rows.some((row) => row.txn === txn)) lsns.push(lsn);
   }
-  if (found.length === 0) return null;
-  return breach(`Transaction ${txn} was rolled back, but some of its rows remain.`, {
-    lsns: found,
+  if (lsns.length === 0) return null;
+  return createBreach(`Transaction ${txn} was rolled back, but some of its rows remain.`, {
+    lsns,
   });
 }
 
-function early(ledger: Ledger, from: string, lsn: Lsn | undefined): Breach | null {
-  const vdl = ledger.writing(from)?.vdl;
+function checkCommitDurable(ledger: Ledger, from: string, lsn: Lsn | undefined): Breach | null {
+  const vdl = ledger.activeIncarnation(from)?.vdl;
   if (lsn === undefined || vdl === undefined || lsn <= vdl) return null;
-  return breach(`${from} acknowledged the commit at LSN ${lsn} while the VDL was only ${vdl}.`, {
-    lsns: [lsn, vdl],
-    instances: [from],
-  });
+  return createBreach(
+    `${from} acknowledged the commit at LSN ${lsn} while the VDL was only ${vdl}.`,
+    {
+      lsns: [lsn, vdl],
+      instances: [from],
+    },
+  );
 }

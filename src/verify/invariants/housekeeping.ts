@@ -1,9 +1,14 @@
-import { firstBreach, imageBreach, notBackedUp, restoredTruly } from './backup.ts';
-import { breach, type Invariant } from './invariant.ts';
-import { oldestNeeded } from './needed.ts';
+import {
+  checkDiscardedLogBackedUp,
+  checkRestoredVolume,
+  checkSentPageImage,
+  findFirstBreach,
+} from './backup.ts';
+import { createBreach, type Invariant } from './invariant.ts';
+import { findOldestNeededLsn } from './needed.ts';
 
 /** I33 to I36: collection, backup, scrub and restore. */
-export const HOUSEKEEPING_INVARIANTS: readonly Invariant[] = [
+export const MAINTENANCE_INVARIANTS: readonly Invariant[] = [
   {
     id: 'I33',
     title: 'Garbage collection keeps what reads need',
@@ -11,9 +16,9 @@ export const HOUSEKEEPING_INVARIANTS: readonly Invariant[] = [
     checks: {
       notes: {
         collected({ segment, floor }, ledger) {
-          const needed = oldestNeeded(ledger);
+          const needed = findOldestNeededLsn(ledger);
           if (floor <= needed.lsn) return null;
-          return breach(
+          return createBreach(
             `${segment} discarded data that ${needed.instance} needs for a read as of LSN ${needed.lsn}.`,
             {
               segments: [segment],
@@ -31,7 +36,8 @@ export const HOUSEKEEPING_INVARIANTS: readonly Invariant[] = [
     says: 'A segment discards redo records only when they are backed up and every read quorum has a full segment that holds them. A tail segment also waits until a full segment has applied them to its pages.',
     checks: {
       notes: {
-        collected: ({ segment, floor }, ledger) => notBackedUp(ledger, segment, floor),
+        collected: ({ segment, floor }, ledger) =>
+          checkDiscardedLogBackedUp(ledger, segment, floor),
       },
     },
   },
@@ -41,12 +47,14 @@ export const HOUSEKEEPING_INVARIANTS: readonly Invariant[] = [
     says: 'A stored page that fails its checksum is never sent to an instance, a peer, or the backup. The segment fetches a good copy instead.',
     checks: {
       sent: {
-        PAGE: ({ from, message }, ledger) => imageBreach(ledger, from, message.page),
-        BLOCK: ({ from, message }, ledger) => imageBreach(ledger, from, message.image),
+        PAGE: ({ from, message }, ledger) => checkSentPageImage(ledger, from, message.page),
+        BLOCK: ({ from, message }, ledger) => checkSentPageImage(ledger, from, message.image),
         STAGE: ({ from, message }, ledger) =>
-          firstBreach(message.blocks, (page) => imageBreach(ledger, from, page)),
+          findFirstBreach(message.blocks, (page) => checkSentPageImage(ledger, from, page)),
         GOSSIP_FILL: ({ from, message }, ledger) =>
-          firstBreach(message.blocks?.pages ?? [], (page) => imageBreach(ledger, from, page)),
+          findFirstBreach(message.blocks?.pages ?? [], (page) =>
+            checkSentPageImage(ledger, from, page),
+          ),
       },
     },
   },
@@ -54,6 +62,6 @@ export const HOUSEKEEPING_INVARIANTS: readonly Invariant[] = [
     id: 'I36',
     title: 'Point-in-time restore is exact',
     says: 'Every page of a restored volume matches the redo log at a consistency point that was durable at the requested time.',
-    checks: { notes: { 'volume-restored': restoredTruly } },
+    checks: { notes: { 'volume-restored': checkRestoredVolume } },
   },
 ];

@@ -8,9 +8,9 @@ import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Envelope } from '../../sim/engine/happening.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import type { Ledger } from '../ledger/books.ts';
-import type { SegmentDisk } from '../ledger/copies.ts';
-import type { Configuration, Issue, Truncation } from '../ledger/entries.ts';
-import type { Incarnation } from '../ledger/incarnation.ts';
+import type { ShadowSegmentDisk } from '../ledger/copies.ts';
+import type { IssuedRecord, LogTruncation, ObservedMembershipChange } from '../ledger/entries.ts';
+import type { WriterIncarnation } from '../ledger/incarnation.ts';
 
 /** What a violation can be shown by. */
 export interface Evidence {
@@ -36,34 +36,34 @@ export interface Violation extends Breach {
   readonly count: number;
 }
 
-type Found = Breach | null;
+type CheckResult = Breach | null;
 
-type ByMessage = {
+type MessageChecks = {
   readonly [T in AuroraMessage['type']]?: (
     flight: Envelope<Extract<AuroraMessage, { readonly type: T }>>,
     ledger: Ledger,
-  ) => Found;
+  ) => CheckResult;
 };
 
 /** What an invariant looks at; each function is handed the books as they are after the event. */
-export interface Checks {
+export interface InvariantChecks {
   /** Before a record enters the books. */
-  readonly issued?: (issue: Issue, ledger: Ledger) => Found;
-  readonly truncated?: (truncation: Truncation, ledger: Ledger) => Found;
+  readonly issued?: (issue: IssuedRecord, ledger: Ledger) => CheckResult;
+  readonly truncated?: (truncation: LogTruncation, ledger: Ledger) => CheckResult;
   /** An instance has the volume open for writing, in an epoch of its own. */
-  readonly opened?: (writer: Incarnation, ledger: Ledger) => Found;
-  readonly membership?: (configuration: Configuration, ledger: Ledger) => Found;
-  readonly notes?: { readonly [T in NoteType]?: (note: NoteOf<T>, ledger: Ledger) => Found };
+  readonly opened?: (writer: WriterIncarnation, ledger: Ledger) => CheckResult;
+  readonly membership?: (change: ObservedMembershipChange, ledger: Ledger) => CheckResult;
+  readonly notes?: { readonly [T in NoteType]?: (note: NoteOf<T>, ledger: Ledger) => CheckResult };
   /** Messages that their receiver's chart accepted, by type. */
-  readonly arrived?: ByMessage;
+  readonly arrived?: MessageChecks;
   /** Messages on their way, by type. */
-  readonly sent?: ByMessage;
+  readonly sent?: MessageChecks;
   /** After every event at one of them. */
-  readonly segment?: (segment: Segment, disk: SegmentDisk, ledger: Ledger) => Found;
-  readonly writer?: (writer: Writer, incarnation: Incarnation, ledger: Ledger) => Found;
-  readonly replica?: (replica: Replica, ledger: Ledger) => Found;
+  readonly segment?: (segment: Segment, disk: ShadowSegmentDisk, ledger: Ledger) => CheckResult;
+  readonly writer?: (writer: Writer, incarnation: WriterIncarnation, ledger: Ledger) => CheckResult;
+  readonly replica?: (replica: Replica, ledger: Ledger) => CheckResult;
   /** Costly ones: every few hundred events, and at the end. */
-  readonly seldom?: (ledger: Ledger) => Found;
+  readonly seldom?: (ledger: Ledger) => CheckResult;
 }
 
 /** A statement of the protocol that holds at every moment of every run. */
@@ -72,8 +72,8 @@ export interface Invariant {
   readonly title: string;
   /** The statement in words. */
   readonly says: string;
-  readonly checks: Checks;
+  readonly checks: InvariantChecks;
 }
 
 /** What is wrong, and where it can be seen. */
-export const breach = (says: string, evidence: Evidence = {}): Breach => ({ says, evidence });
+export const createBreach = (says: string, evidence: Evidence = {}): Breach => ({ says, evidence });

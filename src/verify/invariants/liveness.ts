@@ -16,30 +16,30 @@ import type { ActorId } from '../../sim/engine/effect.ts';
 import { formatCount, formatList } from '../../text/format.ts';
 import type { Ledger } from '../ledger/books.ts';
 import { isInService, isProgressPossible } from './availability.ts';
-import { type Breach, breach } from './invariant.ts';
+import { type Breach, createBreach } from './invariant.ts';
 
 /** Something that must come to an end, within a bound, once nothing is broken any more. */
-export interface Liveness {
+export interface LivenessProperty {
   readonly id: string;
   readonly title: string;
   readonly says: string;
   /** What is still open; null when the promise is kept. */
-  readonly open: (ledger: Ledger) => Breach | null;
+  readonly check: (ledger: Ledger) => Breach | null;
 }
 
 /** L1 to L5: what has to come true after everything was healed and the load has stopped. */
-export const AFTER_HEALING: readonly Liveness[] = [
+export const LIVENESS_AFTER_HEALING: readonly LivenessProperty[] = [
   {
     id: 'L1',
     title: 'Every write becomes durable',
     says: 'When every protection group has a write quorum, the VDL reaches the latest consistency point and every waiting commit is acknowledged.',
-    open(ledger) {
-      const writer = openWriter(ledger);
+    check(ledger) {
+      const writer = findOpenWriter(ledger);
       if (writer === null) return null;
       const { volume, commits, prevVolumeLsn, id } = writer;
       if (volume.vdl >= prevVolumeLsn && commits.length === 0) return null;
       const waiting = formatCount(commits.length, 'commit');
-      return breach(
+      return createBreach(
         `${id} is stuck at VDL ${volume.vdl} (latest LSN ${prevVolumeLsn}), with ${waiting} waiting.`,
         {
           instances: [id],
@@ -52,19 +52,19 @@ export const AFTER_HEALING: readonly Liveness[] = [
     id: 'L2',
     title: 'Segments converge',
     says: 'Gossip brings every healthy segment of a protection group to the same SCL.',
-    open(ledger) {
-      if (openWriter(ledger) === null) return null;
+    check(ledger) {
+      if (findOpenWriter(ledger) === null) return null;
       // By the metadata: a writer may learn only when it writes again who keeps a group.
       for (const membership of currentMemberships(getControlPlane(ledger.world).context.repair)) {
         const { group } = membership;
-        const { last } = ledger.line.chain(group);
-        const behind = membersOf(membership).filter((id) => !ledger.disk(id).isCompleteTo(last));
+        const { lastLsn } = ledger.timeline.chain(group);
+        const behind = membersOf(membership).filter((id) => !ledger.disk(id).isCompleteTo(lastLsn));
         if (behind.length > 0)
-          return breach(
-            `In protection group ${group}, ${formatList(behind)} never caught up to LSN ${last}.`,
+          return createBreach(
+            `In protection group ${group}, ${formatList(behind)} never caught up to LSN ${lastLsn}.`,
             {
               segments: behind,
-              lsns: [last],
+              lsns: [lastLsn],
             },
           );
       }
@@ -75,12 +75,13 @@ export const AFTER_HEALING: readonly Liveness[] = [
     id: 'L3',
     title: 'Reads and recovery finish',
     says: 'When every protection group has a read quorum and a full segment, one instance becomes the writer, the others become its read replicas, and every read and forwarded statement completes.',
-    open(ledger) {
-      const writer = openWriter(ledger);
-      if (writer === null) return breach('No instance is open for writing.');
+    check(ledger) {
+      const writer = findOpenWriter(ledger);
+      if (writer === null) return createBreach('No instance is open for writing.');
       for (const id of ledger.instances) {
-        const found = stuckReader(ledger, writer, id) ?? stuckForwarding(ledger, writer, id);
-        if (found !== null) return breach(found, { instances: [id] });
+        const problem =
+          describeStuckReads(ledger, writer, id) ?? describeStuckForwarding(ledger, writer, id);
+        if (problem !== null) return createBreach(problem, { instances: [id] });
       }
       return null;
     },
@@ -89,11 +90,11 @@ export const AFTER_HEALING: readonly Liveness[] = [
     id: 'L4',
     title: 'Membership changes finish',
     says: 'While enough segments are healthy, every membership change either completes or is rolled back.',
-    open(ledger) {
-      const membership = unfinished(ledger);
+    check(ledger) {
+      const membership = findUnfinishedMembershipChange(ledger);
       if (membership === undefined) return null;
       const { group, epoch } = membership;
-      return breach(
+      return createBreach(
         `Protection group ${group} is stuck in a membership change, at membership epoch ${epoch}.`,
         {
           segments: membersOf(membership),
@@ -105,10 +106,10 @@ export const AFTER_HEALING: readonly Liveness[] = [
     id: 'L5',
     title: 'Back-pressure does not last forever',
     says: 'A writer stalled at the LSN allocation limit resumes once every protection group has a write quorum.',
-    open(ledger) {
-      const writer = openWriter(ledger);
+    check(ledger) {
+      const writer = findOpenWriter(ledger);
       if (writer === null || writer.stalled.length === 0) return null;
-      return breach(
+      return createBreach(
         `${writer.id} still has ${formatCount(writer.stalled.length, 'session')} stalled at the LSN allocation limit.`,
         {
           instances: [writer.id],
@@ -119,51 +120,56 @@ export const AFTER_HEALING: readonly Liveness[] = [
 ];
 
 /** L6: what has to come true although some machines never return. */
-export const WITHOUT_HEALING: Liveness = {
+export const LIVENESS_WITHOUT_HEALING: LivenessProperty = {
   id: 'L6',
   title: 'Writes resume despite permanent faults',
   says: 'If every protection group has a read quorum and enough spare storage nodes, and an instance is up or can be created, then a writer recovers the volume, commits resume, and running read replicas catch up.',
-  open(ledger) {
-    const found = lackOfProgress(ledger);
-    return found !== null && isProgressPossible(ledger) ? found : null;
+  check(ledger) {
+    const problem = checkProgress(ledger);
+    return problem !== null && isProgressPossible(ledger) ? problem : null;
   },
 };
 
-export const LIVENESS: readonly Liveness[] = [...AFTER_HEALING, WITHOUT_HEALING];
+export const LIVENESS_PROPERTIES: readonly LivenessProperty[] = [
+  ...LIVENESS_AFTER_HEALING,
+  LIVENESS_WITHOUT_HEALING,
+];
 
-function lackOfProgress(ledger: Ledger): Breach | null {
+function checkProgress(ledger: Ledger): Breach | null {
   const { world } = ledger;
-  const writer = openWriter(ledger);
+  const writer = findOpenWriter(ledger);
   const alive = instanceIds(world).filter((id) => isInService(world, id));
   if (writer === null || !alive.includes(writer.id)) {
     const states = alive
       .map((id) => ` ${id} is in state "${getStorageNode(world, id).chart}".`)
       .join('');
-    return breach(`No live instance is open for writing.${states}`, { instances: alive });
+    return createBreach(`No live instance is open for writing.${states}`, { instances: alive });
   }
   const instances = [writer.id];
   if (writer.volume.vdl < writer.prevVolumeLsn)
-    return breach(
+    return createBreach(
       `${writer.id} is stuck at VDL ${writer.volume.vdl} (latest LSN ${writer.prevVolumeLsn}).`,
       {
         instances,
       },
     );
   for (const id of alive) {
-    const found = stuckReader(ledger, writer, id);
-    if (found !== null) return breach(found, { instances: [id] });
+    const problem = describeStuckReads(ledger, writer, id);
+    if (problem !== null) return createBreach(problem, { instances: [id] });
   }
-  const waiting = clientIds(world).find((id) => awaitsWriter(clientIn(world, id).context, writer));
-  return waiting ? breach(`${waiting} has no reply from the writer.`, { instances }) : null;
+  const waiting = clientIds(world).find((id) =>
+    isWaitingForWriter(clientIn(world, id).context, writer),
+  );
+  return waiting ? createBreach(`${waiting} has no reply from the writer.`, { instances }) : null;
 }
 
 /** A transaction that a user left open may hold a row lock for good, which is no failure of the cluster. */
-const awaitsWriter = ({ current }: Client, { db }: Writer): boolean =>
+const isWaitingForWriter = ({ current }: Client, { db }: Writer): boolean =>
   current?.endpoint === CLUSTER_ENDPOINT &&
   !db.waiting.some((id) => get(db.sessions, id)?.waiting?.wait.reason === 'row-lock');
 
 /** A group with a place that has two members, or with two quorum models. */
-function unfinished({ world }: Ledger): Membership | undefined {
+function findUnfinishedMembershipChange({ world }: Ledger): Membership | undefined {
   return currentMemberships(getControlPlane(world).context.repair).find(
     ({ places, towards }) =>
       towards !== null || places.some(({ replacement }) => replacement !== null),
@@ -171,13 +177,13 @@ function unfinished({ world }: Ledger): Membership | undefined {
 }
 
 /** The instance that is open for writing in the newest epoch. */
-function openWriter(ledger: Ledger): Writer | null {
-  const { instance } = ledger.incarnation;
-  const writer = ledger.writerIn(instance);
+function findOpenWriter(ledger: Ledger): Writer | null {
+  const { instance } = ledger.latestIncarnation;
+  const writer = ledger.writerState(instance);
   return writer !== null && getStorageNode(ledger.world, instance).state === 'open' ? writer : null;
 }
 
-function stuckReader(ledger: Ledger, writer: Writer, id: ActorId): string | null {
+function describeStuckReads(ledger: Ledger, writer: Writer, id: ActorId): string | null {
   if (ledger.world.actor(id) === undefined) return null;
   const { state, chart } = getStorageNode(ledger.world, id);
   if (state === 'absent') return null;
@@ -185,7 +191,7 @@ function stuckReader(ledger: Ledger, writer: Writer, id: ActorId): string | null
     return writer.reads.length === 0
       ? null
       : `${id} is still waiting for ${formatCount(writer.reads.length, 'page')}.`;
-  const replica = ledger.replicaIn(id);
+  const replica = ledger.replicaState(id);
   if (replica === null || state !== 'following') return `${id} is stuck in state "${chart}".`;
   if (replica.reads.length > 0)
     return `${id} is still waiting for ${formatCount(replica.reads.length, 'page')}.`;
@@ -194,16 +200,16 @@ function stuckReader(ledger: Ledger, writer: Writer, id: ActorId): string | null
 }
 
 /** Who forwards through a replica and is not answered, or still has a transaction at the writer. */
-function stuckForwarding(
+function describeStuckForwarding(
   ledger: Ledger,
   { db, forwarded }: Writer,
   replica: ActorId,
 ): string | null {
-  const through = forwarded.filter((each) => each.replica === replica);
-  const open = through.find(({ id }) => get(db.sessions, id)?.txn);
+  const viaReplica = forwarded.filter((each) => each.replica === replica);
+  const open = viaReplica.find(({ id }) => get(db.sessions, id)?.txn);
   if (open)
     return `The transaction that ${replica} forwarded for session ${open.id} is still open.`;
-  const waiting = [...through, ...(ledger.replicaIn(replica)?.forwardingSessions ?? [])].find(
+  const waiting = [...viaReplica, ...(ledger.replicaState(replica)?.forwardingSessions ?? [])].find(
     ({ id }) => clientIn(ledger.world, clientOfSession(id)).context.current !== null,
   );
   return waiting ? `Session ${waiting.id} got no reply from ${replica}.` : null;

@@ -1,4 +1,4 @@
-import { breach, type Invariant } from './invariant.ts';
+import { createBreach, type Invariant } from './invariant.ts';
 
 /** I1 to I4: how the writer allocates and links log records. */
 export const LOG_ORDER_INVARIANTS: readonly Invariant[] = [
@@ -9,26 +9,27 @@ export const LOG_ORDER_INVARIANTS: readonly Invariant[] = [
     checks: {
       issued({ record, writer }, ledger) {
         const { lsn } = record;
-        if (lsn <= writer.line.lastLsn)
-          return breach(
-            `LSN ${lsn} was allocated out of order, after LSN ${writer.line.lastLsn}.`,
+        if (lsn <= writer.timeline.lastLsn)
+          return createBreach(
+            `LSN ${lsn} was allocated out of order, after LSN ${writer.timeline.lastLsn}.`,
             { lsns: [lsn] },
           );
         const other = ledger.incarnations.find(
-          (each) => each.epoch !== writer.epoch && each.line.record(lsn)?.epoch === each.epoch,
+          (each) => each.epoch !== writer.epoch && each.timeline.record(lsn)?.epoch === each.epoch,
         );
         if (other === undefined) return null;
-        return breach(
+        return createBreach(
           `LSN ${lsn} was allocated twice, in epochs ${other.epoch} and ${writer.epoch}.`,
           {
             lsns: [lsn],
           },
         );
       },
-      writer({ prevVolumeLsn }, { line, instance }) {
-        if (prevVolumeLsn === line.lastLsn || line.points.includes(prevVolumeLsn)) return null;
-        return breach(
-          `${instance} continues from LSN ${prevVolumeLsn}, but its log ends at LSN ${line.lastLsn}.`,
+      writer({ prevVolumeLsn }, { timeline, instance }) {
+        if (prevVolumeLsn === timeline.lastLsn || timeline.declaredPoints.includes(prevVolumeLsn))
+          return null;
+        return createBreach(
+          `${instance} continues from LSN ${prevVolumeLsn}, but its log ends at LSN ${timeline.lastLsn}.`,
           {
             lsns: [prevVolumeLsn],
             instances: [instance],
@@ -45,7 +46,7 @@ export const LOG_ORDER_INVARIANTS: readonly Invariant[] = [
       issued({ record, writer }, { cluster }) {
         const { allocationLimit } = cluster.config;
         if (record.lsn <= writer.vdl + allocationLimit) return null;
-        return breach(
+        return createBreach(
           `LSN ${record.lsn} was allocated while the VDL was ${writer.vdl}, exceeding the allocation limit of ${allocationLimit}.`,
           { lsns: [record.lsn] },
         );
@@ -57,15 +58,16 @@ export const LOG_ORDER_INVARIANTS: readonly Invariant[] = [
     title: 'Back-pointers form chains',
     says: 'Each redo record points to the previous record of its volume, protection group, and page. A mini-transaction has contiguous LSNs, and only its last record is a consistency point.',
     checks: {
-      issued({ record, last, mtr, writer: { line } }) {
+      issued({ record, isLastInMtr, mtr, writer: { timeline } }) {
         const { lsn, group, page, cpl } = record;
-        const wrong =
-          (record.prevVolumeLsn !== line.lastLsn && 'the volume') ||
-          (record.prevSegmentLsn !== line.chain(group).last && `protection group ${group}`) ||
-          (record.prevBlockLsn !== line.pageLsn(page) && `page ${page}`) ||
-          ((cpl !== last || record.mtr !== mtr) && 'its mini-transaction');
-        if (wrong === false) return null;
-        return breach(`Redo record ${lsn} is linked incorrectly within ${wrong}.`, {
+        const brokenChain =
+          (record.prevVolumeLsn !== timeline.lastLsn && 'the volume') ||
+          (record.prevSegmentLsn !== timeline.chain(group).lastLsn &&
+            `protection group ${group}`) ||
+          (record.prevBlockLsn !== timeline.pageLsn(page) && `page ${page}`) ||
+          ((cpl !== isLastInMtr || record.mtr !== mtr) && 'its mini-transaction');
+        if (brokenChain === false) return null;
+        return createBreach(`Redo record ${lsn} is linked incorrectly within ${brokenChain}.`, {
           lsns: [lsn],
           pages: [page],
         });
@@ -77,10 +79,10 @@ export const LOG_ORDER_INVARIANTS: readonly Invariant[] = [
     title: 'New LSNs start above the truncation range',
     says: 'Every new redo record has an LSN above the truncation ranges of its own volume epoch and all earlier ones.',
     checks: {
-      issued({ record, writer: { line } }) {
-        const end = Math.max(...line.points);
+      issued({ record, writer: { timeline } }) {
+        const end = Math.max(...timeline.declaredPoints);
         if (record.lsn > end) return null;
-        return breach(
+        return createBreach(
           `LSN ${record.lsn} was allocated inside a truncation range that ends at LSN ${end}.`,
           {
             lsns: [record.lsn],

@@ -22,7 +22,7 @@ const replaced = [actAt(50, { op: 'replace', target: '0/f', reason: 'hot' })];
 /** A run with the checker looking on. */
 function checked(trial: TestCluster): Checker {
   const checker = new Checker(trial.kernel);
-  trial.watch((event) => checker.see(event, trial.kernel));
+  trial.watch((event) => checker.observe(event, trial.kernel));
   return checker;
 }
 
@@ -40,7 +40,7 @@ describe('members that come and go', () => {
     const trial = script();
     const checker = checked(trial);
     trial.runTo(ms);
-    checker.finish();
+    checker.runPeriodicChecks();
     expect(checker.violations).toEqual([]);
   });
 
@@ -102,18 +102,18 @@ describe('the map of the volume (I32)', () => {
     expect(checks.segment!(ahead, known.disk('1/a'), known)?.says).toContain(
       'epoch 2, but the volume is only at 1',
     );
-    known.changes.geometry = 2;
+    known.membershipHistory.geometryEpoch = 2;
     expect(checks.segment!(ahead, known.disk('1/a'), known)).toBeNull();
 
-    const { incarnation } = known;
-    expect(checks.writer!(trial.writer, incarnation, known)).toBeNull();
-    known.changes.groups = 1;
-    expect(checks.writer!(trial.writer, incarnation, known)?.says).toContain(
+    const { latestIncarnation } = known;
+    expect(checks.writer!(trial.writer, latestIncarnation, known)).toBeNull();
+    known.membershipHistory.groupCount = 1;
+    expect(checks.writer!(trial.writer, latestIncarnation, known)?.says).toContain(
       '4 protection groups, but the volume has only 1',
     );
 
     const record = trial.notesOf('mtr-closed')[0]!.records[0]!;
-    const issue = { mtr: 1, last: true, writer: incarnation };
+    const issue = { mtr: 1, isLastInMtr: true, writer: latestIncarnation };
     expect(checks.issued!({ ...issue, record }, known)).toBeNull();
     const moved = { ...record, group: record.group + 1 };
     expect(checks.issued!({ ...issue, record: moved }, known)?.says).toContain(
@@ -138,7 +138,7 @@ describe('a change of members (L4)', () => {
       actAt(2_000, { op: 'control', on: true }),
     ]);
     const checker = checked(trial);
-    const open = (): readonly string[] => checker.open().map(({ invariant }) => invariant);
+    const open = (): readonly string[] => checker.unmetLiveness().map(({ invariant }) => invariant);
     expect(open()).not.toContain('L4');
     trial.runTo(1_900);
     expect(open()).toContain('L4');
@@ -156,7 +156,9 @@ describe('a change of members (L4)', () => {
     expect(trial.notesOf('group-founded')).toHaveLength(1);
     const steps = trial.notesOf('membership').filter(({ step }) => step === 'without the zone');
     expect(steps.map(({ group }) => group).toSorted()).toEqual([0, 1, 2, 3]);
-    expect(checker.open()).not.toContainEqual(expect.objectContaining({ invariant: 'L4' }));
+    expect(checker.unmetLiveness()).not.toContainEqual(
+      expect.objectContaining({ invariant: 'L4' }),
+    );
     expect(checker.violations).toEqual([]);
   });
 });

@@ -3,7 +3,7 @@ import { isSegment } from '../../sim/aurora/cluster/cluster.ts';
 import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { Ledger } from '../ledger/books.ts';
-import { type Breach, breach, type Invariant } from './invariant.ts';
+import { type Breach, createBreach, type Invariant } from './invariant.ts';
 
 /** I29, I30 and I32: members are filled before they count and kept until they do not; groups stay. */
 export const MEMBERSHIP_INVARIANTS: readonly Invariant[] = [
@@ -14,10 +14,10 @@ export const MEMBERSHIP_INVARIANTS: readonly Invariant[] = [
     checks: {
       notes: {
         hydrated: ({ segment }, ledger) =>
-          unfilled(ledger, segment, 'counted toward a read quorum'),
+          checkMemberHydrated(ledger, segment, 'counted toward a read quorum'),
         membership: ({ step, subject }, ledger) =>
           step === 'forward' && subject !== null
-            ? unfilled(ledger, subject, 'replaced the old segment')
+            ? checkMemberHydrated(ledger, subject, 'replaced the old segment')
             : null,
       },
     },
@@ -26,7 +26,7 @@ export const MEMBERSHIP_INVARIANTS: readonly Invariant[] = [
     id: 'I30',
     title: 'Replaced segments are not erased early',
     says: 'A replaced segment is erased only after a write quorum has recorded the new membership.',
-    checks: { arrived: { ERASE: erasedEarly } },
+    checks: { arrived: { ERASE: checkEraseIsSafe } },
   },
   {
     id: 'I32',
@@ -36,7 +36,7 @@ export const MEMBERSHIP_INVARIANTS: readonly Invariant[] = [
       issued({ record }, { cluster }) {
         const { group, page, lsn } = record;
         if (group === Math.floor(page / cluster.config.pagesPerGroup)) return null;
-        return breach(
+        return createBreach(
           `Redo record ${lsn} for page ${page} went to the wrong protection group, PG ${group}.`,
           {
             lsns: [lsn],
@@ -45,27 +45,32 @@ export const MEMBERSHIP_INVARIANTS: readonly Invariant[] = [
         );
       },
       notes: {
-        'group-founded': ({ group, epoch }, { changes }) =>
-          group === changes.groups
-            ? skippedEpoch(changes.geometry, epoch)
-            : breach(
-                `Protection group ${group} was added out of order: the next should be PG ${changes.groups}.`,
+        'group-founded': ({ group, epoch }, { membershipHistory }) =>
+          group === membershipHistory.groupCount
+            ? checkGeometryEpochStep(membershipHistory.geometryEpoch, epoch)
+            : createBreach(
+                `Protection group ${group} was added out of order: the next should be PG ${membershipHistory.groupCount}.`,
               ),
-        geometry: ({ epoch }, { changes }) => skippedEpoch(changes.geometry, epoch),
+        geometry: ({ epoch }, { membershipHistory }) =>
+          checkGeometryEpochStep(membershipHistory.geometryEpoch, epoch),
       },
-      segment({ id, group, epochs }, _, { changes }) {
-        if (epochs.geometry <= changes.geometry || group >= changes.groups) return null;
-        return breach(
-          `${id} is at geometry epoch ${epochs.geometry}, but the volume is only at ${changes.geometry}.`,
+      segment({ id, group, epochs }, _, { membershipHistory }) {
+        if (
+          epochs.geometry <= membershipHistory.geometryEpoch ||
+          group >= membershipHistory.groupCount
+        )
+          return null;
+        return createBreach(
+          `${id} is at geometry epoch ${epochs.geometry}, but the volume is only at ${membershipHistory.geometryEpoch}.`,
           {
             segments: [id],
           },
         );
       },
-      writer({ id, groups }, _, { changes }) {
-        if (groups.length <= changes.groups) return null;
-        return breach(
-          `${id} writes to ${groups.length} protection groups, but the volume has only ${changes.groups}.`,
+      writer({ id, groups }, _, { membershipHistory }) {
+        if (groups.length <= membershipHistory.groupCount) return null;
+        return createBreach(
+          `${id} writes to ${groups.length} protection groups, but the volume has only ${membershipHistory.groupCount}.`,
           {
             instances: [id],
           },
@@ -76,15 +81,19 @@ export const MEMBERSHIP_INVARIANTS: readonly Invariant[] = [
 ];
 
 /** A member that lacks what was durable before it joined. */
-function unfilled(ledger: Ledger, segment: SegmentId, does: string): Breach | null {
-  const durable = ledger.changes.durableBefore(segment);
+function checkMemberHydrated(
+  ledger: Ledger,
+  segment: SegmentId,
+  actionText: string,
+): Breach | null {
+  const durable = ledger.membershipHistory.durableLsnAtJoin(segment);
   if (durable === undefined) return null;
-  const requiredLsn: Lsn = ledger.line.tail(parseSegmentId(segment).group, durable);
-  const { scl, wasCompleteTo } = ledger.disk(segment);
+  const requiredLsn: Lsn = ledger.timeline.lastGroupLsnUpTo(parseSegmentId(segment).group, durable);
+  const { scl, sclBeforeWipe } = ledger.disk(segment);
   // Its word may be older than the loss of its disk.
-  if (Math.max(scl, wasCompleteTo) >= requiredLsn) return null;
-  return breach(
-    `${segment} ${does} with an SCL of only ${scl}, but LSN ${requiredLsn} was already durable when it joined.`,
+  if (Math.max(scl, sclBeforeWipe) >= requiredLsn) return null;
+  return createBreach(
+    `${segment} ${actionText} with an SCL of only ${scl}, but LSN ${requiredLsn} was already durable when it joined.`,
     {
       segments: [segment],
       lsns: [scl, requiredLsn],
@@ -92,14 +101,14 @@ function unfilled(ledger: Ledger, segment: SegmentId, does: string): Breach | nu
   );
 }
 
-function erasedEarly({ to }: AuroraEnvelope, { changes }: Ledger): Breach | null {
-  if (!isSegment(to) || changes.isDispensable(to)) return null;
-  return breach(`${to} was erased before a write quorum had recorded the new membership.`, {
+function checkEraseIsSafe({ to }: AuroraEnvelope, { membershipHistory }: Ledger): Breach | null {
+  if (!isSegment(to) || membershipHistory.canErase(to)) return null;
+  return createBreach(`${to} was erased before a write quorum had recorded the new membership.`, {
     segments: [to],
   });
 }
 
-const skippedEpoch = (from: number, to: number): Breach | null =>
+const checkGeometryEpochStep = (from: number, to: number): Breach | null =>
   to === from + 1
     ? null
-    : breach(`The geometry epoch jumped from ${from} to ${to} instead of increasing by one.`);
+    : createBreach(`The geometry epoch jumped from ${from} to ${to} instead of increasing by one.`);

@@ -1,17 +1,17 @@
 import { minReadPoint } from '../../sim/aurora/writer/read-floor.ts';
 import { formatCount } from '../../text/format.ts';
-import { breach, type Invariant } from './invariant.ts';
-import { ackIsTrue, pgclGrows, pgclIsSound } from './points-pgcl.ts';
+import { createBreach, type Invariant } from './invariant.ts';
+import { checkAckedScl, checkPgclHasWriteQuorum, checkPgclMonotonic } from './points-pgcl.ts';
 
 /** I5 to I10: SCL, PGCL, VCL, VDL and PGMRPL. */
-export const POINT_INVARIANTS: readonly Invariant[] = [
+export const LOG_POSITION_INVARIANTS: readonly Invariant[] = [
   {
     id: 'I5',
     title: 'SCL is exact',
     says: 'A segment has no gaps in its redo log between its garbage collection point and its SCL. It does not yet have the first record after its SCL.',
     checks: {
       segment({ id, scl, floor, log, aboveGap }, disk) {
-        const wrong =
+        const problem =
           (!disk.isCompleteTo(scl) &&
             `its SCL is ${scl}, but its disk is complete only up to LSN ${disk.scl}`) ||
           (floor > scl && `it garbage collected up to LSN ${floor}, above its SCL of ${scl}`) ||
@@ -20,7 +20,7 @@ export const POINT_INVARIANTS: readonly Invariant[] = [
           (aboveGap[0] !== undefined &&
             aboveGap[0].prevSegmentLsn <= scl &&
             `its SCL should have advanced to LSN ${aboveGap[0].lsn}`);
-        return wrong ? breach(`${id}: ${wrong}.`, { segments: [id], lsns: [scl] }) : null;
+        return problem ? createBreach(`${id}: ${problem}.`, { segments: [id], lsns: [scl] }) : null;
       },
     },
   },
@@ -30,7 +30,8 @@ export const POINT_INVARIANTS: readonly Invariant[] = [
     says: 'The PGCL advances only when a write quorum of the protection group is complete up to it. The writer never overestimates a segment’s SCL.',
     checks: {
       arrived: {
-        ACK: (flight, ledger) => ackIsTrue(flight, ledger) ?? pgclIsSound(flight, ledger),
+        ACK: (flight, ledger) =>
+          checkAckedScl(flight, ledger) ?? checkPgclHasWriteQuorum(flight, ledger),
       },
     },
   },
@@ -41,7 +42,7 @@ export const POINT_INVARIANTS: readonly Invariant[] = [
     checks: {
       writer({ volume }, { vcl, instance }) {
         if (volume.vcl === vcl) return null;
-        return breach(`The VCL of ${instance} is ${volume.vcl}, but should be ${vcl}.`, {
+        return createBreach(`The VCL of ${instance} is ${volume.vcl}, but should be ${vcl}.`, {
           lsns: [volume.vcl, vcl],
           instances: [instance],
         });
@@ -55,7 +56,7 @@ export const POINT_INVARIANTS: readonly Invariant[] = [
     checks: {
       writer({ volume }, { vdl, instance }) {
         if (volume.vdl === vdl && volume.vdl <= volume.vcl) return null;
-        return breach(`The VDL of ${instance} is ${volume.vdl}, but should be ${vdl}.`, {
+        return createBreach(`The VDL of ${instance} is ${volume.vdl}, but should be ${vdl}.`, {
           lsns: [volume.vdl, vdl],
           instances: [instance],
         });
@@ -67,10 +68,10 @@ export const POINT_INVARIANTS: readonly Invariant[] = [
     title: 'Log positions stay in order',
     says: 'Garbage collection point ≤ minimum read point (PGMRPL) ≤ every read point in use ≤ VDL ≤ VCL ≤ latest LSN ≤ VDL plus the allocation limit.',
     checks: {
-      segment({ id, floor, pgmrpl }, { line }, ledger) {
-        const writerPgmrpl = ledger.writerOf(line)?.pgmrpl ?? pgmrpl;
+      segment({ id, floor, pgmrpl }, { timeline }, ledger) {
+        const writerPgmrpl = ledger.incarnationOfTimeline(timeline)?.pgmrpl ?? pgmrpl;
         if (floor <= pgmrpl && pgmrpl <= writerPgmrpl) return null;
-        return breach(
+        return createBreach(
           `${id} garbage collected up to LSN ${floor} with a minimum read point (PGMRPL) of ${pgmrpl}, but the writer’s PGMRPL is ${writerPgmrpl}.`,
           {
             segments: [id],
@@ -88,7 +89,7 @@ export const POINT_INVARIANTS: readonly Invariant[] = [
           volume.vcl <= issued &&
           issued <= volume.vdl + settings.allocationLimit;
         if (inOrder) return null;
-        return breach(
+        return createBreach(
           `The log positions of ${instance} are out of order or too far apart: PGMRPL ${lowest}, VDL ${volume.vdl}, VCL ${volume.vcl}, latest LSN ${issued}.`,
           { instances: [instance], lsns: [lowest, volume.vdl, volume.vcl] },
         );
@@ -100,15 +101,15 @@ export const POINT_INVARIANTS: readonly Invariant[] = [
     title: 'Log positions never decrease',
     says: 'A writer’s PGCL, VCL, VDL, and PGMRPL never decrease, nor does a segment’s garbage collection point. An SCL decreases only when recovery truncates records.',
     checks: {
-      arrived: { ACK: pgclGrows },
+      arrived: { ACK: checkPgclMonotonic },
       segment({ id, scl, floor, pgmrpl, epochs }, disk) {
         // A copy that was not begun yet, or whose disk is gone, holds nothing and promises nothing.
         if (scl === 0) return null;
         const { volume, membership, geometry } = disk.epochs;
         if (epochs.volume < volume || epochs.membership < membership || epochs.geometry < geometry)
-          return breach(`${id} went back to an older epoch.`, { segments: [id] });
+          return createBreach(`${id} went back to an older epoch.`, { segments: [id] });
         if (floor >= disk.floor && pgmrpl >= disk.pgmrpl) return null;
-        return breach(
+        return createBreach(
           `${id} moved backward, to garbage collection point ${floor} and PGMRPL ${pgmrpl}.`,
           {
             segments: [id],
@@ -116,13 +117,13 @@ export const POINT_INVARIANTS: readonly Invariant[] = [
         );
       },
       writer(writer, { instance, pgmrpl }) {
-        const now = minReadPoint(writer);
-        if (now >= pgmrpl) return null;
-        return breach(
-          `The minimum read point (PGMRPL) of ${instance} decreased from ${pgmrpl} to ${now}.`,
+        const current = minReadPoint(writer);
+        if (current >= pgmrpl) return null;
+        return createBreach(
+          `The minimum read point (PGMRPL) of ${instance} decreased from ${pgmrpl} to ${current}.`,
           {
             instances: [instance],
-            lsns: [pgmrpl, now],
+            lsns: [pgmrpl, current],
           },
         );
       },

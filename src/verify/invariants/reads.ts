@@ -5,9 +5,9 @@ import { parseSegmentId } from '../../sim/aurora/volume/topology.ts';
 import { cachedPages, peekPage } from '../../sim/database/pages/page-cache.ts';
 import type { Envelope } from '../../sim/engine/happening.ts';
 import type { Ledger } from '../ledger/books.ts';
-import { isSame } from '../oracle/fold.ts';
-import { expected } from '../oracle/select.ts';
-import { type Breach, breach, type Invariant } from './invariant.ts';
+import { isDeepEqual } from '../oracle/fold.ts';
+import { expectedSelectResult } from '../oracle/select.ts';
+import { type Breach, createBreach, type Invariant } from './invariant.ts';
 
 /** I16 to I21: pages and rows are what the log makes of them. */
 export const READ_INVARIANTS: readonly Invariant[] = [
@@ -21,16 +21,23 @@ export const READ_INVARIANTS: readonly Invariant[] = [
           const response = ledger.event?.sent.find((each) => each.type === 'PAGE');
           if (response === undefined) return null;
           const { page } = response.message;
-          const wrong = ledger.wrongPage(ledger.lineOf(instance), page, readPoint);
-          if (wrong === null) return null;
-          return breach(`${segment} answered a read as of LSN ${readPoint} with ${wrong}.`, {
-            segments: [segment],
-            pages: [page.no],
-            lsns: [readPoint],
-          });
+          const mismatch = ledger.describePageMismatch(
+            ledger.timelineOf(instance),
+            page,
+            readPoint,
+          );
+          if (mismatch === null) return null;
+          return createBreach(
+            `${segment} answered a read as of LSN ${readPoint} with ${mismatch}.`,
+            {
+              segments: [segment],
+              pages: [page.no],
+              lsns: [readPoint],
+            },
+          );
         },
       },
-      seldom: (ledger) => storedTruly(ledger),
+      seldom: (ledger) => checkStoredPage(ledger),
     },
   },
   {
@@ -42,10 +49,10 @@ export const READ_INVARIANTS: readonly Invariant[] = [
       notes: {
         'page-base'({ segment, readPoint, lsn }, ledger) {
           const disk = ledger.disk(segment);
-          const tail = disk.line.tail(parseSegmentId(segment).group, readPoint);
+          const tail = disk.timeline.lastGroupLsnUpTo(parseSegmentId(segment).group, readPoint);
           const { floor } = disk;
           if (disk.scl >= tail && readPoint >= floor && lsn <= readPoint) return null;
-          return breach(
+          return createBreach(
             `${segment} served a read as of LSN ${readPoint}, which needs records up to LSN ${tail}. Its SCL is ${disk.scl}, and it has garbage collected up to LSN ${floor}.`,
             { segments: [segment], lsns: [readPoint, tail] },
           );
@@ -60,9 +67,9 @@ export const READ_INVARIANTS: readonly Invariant[] = [
     checks: {
       notes: {
         evicted({ instance, page, lsn }, ledger) {
-          const writing = ledger.writing(instance);
+          const writing = ledger.activeIncarnation(instance);
           if (writing === undefined || lsn <= writing.vdl) return null;
-          return breach(
+          return createBreach(
             `${instance} evicted page ${page} at LSN ${lsn} while the VDL was only ${writing.vdl}.`,
             {
               instances: [instance],
@@ -80,14 +87,14 @@ export const READ_INVARIANTS: readonly Invariant[] = [
     says: 'A page cached by the writer has all of its redo records applied. A page cached by a read replica has exactly those at or below the replica’s VDL. A cache that survives a restart has only durable changes.',
     checks: {
       notes: {
-        'page-admitted': ({ instance, page }, ledger) => admitted(ledger, instance, page),
+        'page-admitted': ({ instance, page }, ledger) => checkAdmittedPage(ledger, instance, page),
         instance: ({ instance, cachedPages }, ledger) =>
-          cachedPages ? cacheIsCurrent(ledger, instance) : null,
+          cachedPages ? checkCacheCurrent(ledger, instance) : null,
         // A restarted writer must have refreshed its surviving cache before the first statement.
         'volume-opened': ({ instance }, ledger) =>
-          ledger.writerIn(instance)?.boot === 1 ? null : cacheIsCurrent(ledger, instance),
+          ledger.writerState(instance)?.boot === 1 ? null : checkCacheCurrent(ledger, instance),
       },
-      seldom: (ledger) => cachesAreCurrent(ledger),
+      seldom: (ledger) => checkAllCachesCurrent(ledger),
     },
   },
   {
@@ -98,11 +105,13 @@ export const READ_INVARIANTS: readonly Invariant[] = [
       sent: {
         READ_PAGE({ from, message }, ledger) {
           const { readPoint } = message;
-          return isPoint(ledger, from, readPoint);
+          return checkReadAtConsistencyPoint(ledger, from, readPoint);
         },
       },
-      notes: { 'read-view': ({ replica, to }, ledger) => isPoint(ledger, replica, to) },
-      replica: ({ id, vdl }, ledger) => isPoint(ledger, id, vdl),
+      notes: {
+        'read-view': ({ replica, to }, ledger) => checkReadAtConsistencyPoint(ledger, replica, to),
+      },
+      replica: ({ id, vdl }, ledger) => checkReadAtConsistencyPoint(ledger, id, vdl),
     },
   },
   {
@@ -114,17 +123,17 @@ export const READ_INVARIANTS: readonly Invariant[] = [
 ];
 
 /** What one segment would answer for one of its pages as of the newest VDL it has; others follow by turns. */
-function storedTruly(ledger: Ledger): Breach | null {
-  const { disk, turn } = ledger.nextDisk();
-  const segment = disk && ledger.segmentIn(disk.id);
+function checkStoredPage(ledger: Ledger): Breach | null {
+  const { disk, round } = ledger.nextDisk();
+  const segment = disk && ledger.segmentState(disk.id);
   if (disk === null || segment === null || segment.pages.length === 0) return null;
-  const readPoint = Math.min(ledger.incarnation.vdl, disk.scl);
-  if (disk.line !== ledger.line || readPoint < segment.floor) return null;
-  const page = materializePage(segment, turn % segment.pages.length, readPoint);
+  const readPoint = Math.min(ledger.latestIncarnation.vdl, disk.scl);
+  if (disk.timeline !== ledger.timeline || readPoint < segment.floor) return null;
+  const page = materializePage(segment, round % segment.pages.length, readPoint);
   // A damaged version is never answered: whoever needs it mends it first.
-  const wrong = page && ledger.wrongPage(disk.line, page, readPoint);
-  if (page === null || wrong === null) return null;
-  return breach(`${disk.id} would answer a read as of LSN ${readPoint} with ${wrong}.`, {
+  const mismatch = page && ledger.describePageMismatch(disk.timeline, page, readPoint);
+  if (page === null || mismatch === null) return null;
+  return createBreach(`${disk.id} would answer a read as of LSN ${readPoint} with ${mismatch}.`, {
     segments: [disk.id],
     pages: [page.no],
     lsns: [readPoint],
@@ -141,7 +150,7 @@ function checkStaleReadRejected(
   if (epochs.volume >= acceptedEpoch) return null;
   const isRefused = ledger.event?.sent.some(({ type }) => type.endsWith('REFUSED'));
   if (isRefused) return null;
-  return breach(
+  return createBreach(
     `${to} served a read for ${from} in epoch ${epochs.volume}, although it had accepted epoch ${acceptedEpoch}.`,
     {
       segments: [to],
@@ -150,62 +159,65 @@ function checkStaleReadRejected(
   );
 }
 
-function isPoint(ledger: Ledger, instance: string, lsn: number): Breach | null {
-  if (ledger.lineOf(instance).isPoint(lsn)) return null;
-  return breach(`${instance} read as of LSN ${lsn}, in the middle of a mini-transaction.`, {
+function checkReadAtConsistencyPoint(ledger: Ledger, instance: string, lsn: number): Breach | null {
+  if (ledger.timelineOf(instance).isConsistencyPoint(lsn)) return null;
+  return createBreach(`${instance} read as of LSN ${lsn}, in the middle of a mini-transaction.`, {
     instances: [instance],
     lsns: [lsn],
   });
 }
 
 /** A page that has just come from storage is as new as its reader. */
-function admitted(ledger: Ledger, instance: string, no: number): Breach | null {
+function checkAdmittedPage(ledger: Ledger, instance: string, pageNo: number): Breach | null {
   const cache = ledger.cacheOf(instance);
-  const page = cache && peekPage(cache, no);
-  return page === undefined || page === null ? null : wrongIn(ledger, instance, page);
+  const page = cache && peekPage(cache, pageNo);
+  return page === undefined || page === null ? null : checkCachedPage(ledger, instance, page);
 }
 
-function wrongIn(
+function checkCachedPage(
   ledger: Ledger,
   instance: string,
-  page: Parameters<Ledger['wrongPage']>[1],
+  page: Parameters<Ledger['describePageMismatch']>[1],
 ): Breach | null {
-  const line = ledger.lineOf(instance);
-  const reads = ledger.replicaIn(instance) !== null;
+  const timeline = ledger.timelineOf(instance);
+  const isReplica = ledger.replicaState(instance) !== null;
   // What one that is not attached remembers is of the time before.
-  if (reads && !ledger.isFollowing(instance)) return null;
-  const upTo = reads ? replicaCacheLsn(ledger, instance) : writerCacheLsn(ledger, instance);
-  const wrong = ledger.wrongPage(line, page, upTo);
-  if (wrong === null) return null;
-  return breach(`${instance} has cached ${wrong}.`, { instances: [instance], pages: [page.no] });
+  if (isReplica && !ledger.isFollowing(instance)) return null;
+  const upTo = isReplica ? replicaCacheLsn(ledger, instance) : writerCacheLsn(ledger, instance);
+  const mismatch = ledger.describePageMismatch(timeline, page, upTo);
+  if (mismatch === null) return null;
+  return createBreach(`${instance} has cached ${mismatch}.`, {
+    instances: [instance],
+    pages: [page.no],
+  });
 }
 
 /** The replica's VDL at the end of the event: one that attaches may apply more redo in the same event. */
 function replicaCacheLsn(ledger: Ledger, instance: string): number {
-  const moved = ledger.event?.notes.findLast((note) => note.type === 'read-view');
-  return moved?.replica === instance ? moved.to : ledger.replica(instance).vdl;
+  const viewNote = ledger.event?.notes.findLast((note) => note.type === 'read-view');
+  return viewNote?.replica === instance ? viewNote.to : ledger.replicaProgress(instance).vdl;
 }
 
 /** A running writer caches every record that it issued; a stopped one only those up to its VDL. */
 function writerCacheLsn(ledger: Ledger, instance: string): number {
-  const writer = ledger.writerIn(instance);
+  const writer = ledger.writerState(instance);
   const isStopped = writer?.recovery === null && !ledger.isOpen(instance);
-  return isStopped ? writer.volume.vdl : ledger.lineOf(instance).lastLsn;
+  return isStopped ? writer.volume.vdl : ledger.timelineOf(instance).lastLsn;
 }
 
-function cacheIsCurrent(ledger: Ledger, instance: string): Breach | null {
+function checkCacheCurrent(ledger: Ledger, instance: string): Breach | null {
   const cache = ledger.cacheOf(instance);
   for (const page of cache === null ? [] : cachedPages(cache)) {
-    const wrong = wrongIn(ledger, instance, page);
-    if (wrong !== null) return wrong;
+    const mismatch = checkCachedPage(ledger, instance, page);
+    if (mismatch !== null) return mismatch;
   }
   return null;
 }
 
-function cachesAreCurrent(ledger: Ledger): Breach | null {
+function checkAllCachesCurrent(ledger: Ledger): Breach | null {
   for (const instance of ledger.instances) {
-    const wrong = cacheIsCurrent(ledger, instance);
-    if (wrong !== null) return wrong;
+    const mismatch = checkCacheCurrent(ledger, instance);
+    if (mismatch !== null) return mismatch;
   }
   return null;
 }
@@ -215,11 +227,14 @@ function checkSelectResult({ from, message }: Envelope<QueryReply>, ledger: Ledg
   const { session, result } = message;
   const select = session === null ? undefined : ledger.pendingSelects(from).get(session);
   if (select === undefined || result?.kind !== 'rows') return null;
-  const line = ledger.lineOf(from);
-  const wanted = expected(line, select.statement, select);
-  if (wanted === null || isSame(result, wanted)) return null;
-  const difference = differenceOf(result.rows, wanted.kind === 'rows' ? wanted.rows : []);
-  return breach(
+  const timeline = ledger.timelineOf(from);
+  const expected = expectedSelectResult(timeline, select.statement, select);
+  if (expected === null || isDeepEqual(result, expected)) return null;
+  const difference = describeRowDifference(
+    result.rows,
+    expected.kind === 'rows' ? expected.rows : [],
+  );
+  return createBreach(
     `${from} returned a wrong result to session ${session} as of LSN ${select.lsn}: ${difference}.`,
     {
       instances: [from],
@@ -229,13 +244,18 @@ function checkSelectResult({ from, message }: Envelope<QueryReply>, ledger: Ledg
 }
 
 /** Which rows are missing and which should not be there, the first of each. */
-function differenceOf(actual: readonly unknown[], expected: readonly unknown[]): string {
-  const [have, want] = [actual, expected].map((rows) => rows.map((row) => JSON.stringify(row)));
-  const first = (rows: string[] = [], others: string[] = [], prefix: string): string[] => {
+function describeRowDifference(actual: readonly unknown[], expected: readonly unknown[]): string {
+  const [actualRows, expectedRows] = [actual, expected].map((rows) =>
+    rows.map((row) => JSON.stringify(row)),
+  );
+  const describeFirst = (rows: string[] = [], others: string[] = [], prefix: string): string[] => {
     const [row, ...more] = rows.filter((each) => !others.includes(each));
     if (row === undefined) return [];
     return [`${prefix} ${row}${more.length === 0 ? '' : ` and ${more.length} more`}`];
   };
-  const all = [...first(want, have, 'it is missing'), ...first(have, want, 'it wrongly includes')];
+  const all = [
+    ...describeFirst(expectedRows, actualRows, 'it is missing'),
+    ...describeFirst(actualRows, expectedRows, 'it wrongly includes'),
+  ];
   return all.length === 0 ? 'its rows are in the wrong order' : all.join('; ');
 }

@@ -1,7 +1,7 @@
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import { cachedPages } from '../../sim/database/pages/page-cache.ts';
 import type { Ledger } from '../ledger/books.ts';
-import { type Breach, breach, type Invariant } from './invariant.ts';
+import { type Breach, createBreach, type Invariant } from './invariant.ts';
 
 /** I22 to I25: replicas follow the log, never ahead of what is durable. */
 export const REPLICA_INVARIANTS: readonly Invariant[] = [
@@ -11,13 +11,15 @@ export const REPLICA_INVARIANTS: readonly Invariant[] = [
     says: 'A read replica applies redo records in LSN order, in whole mini-transactions, and its VDL never exceeds the writer’s.',
     checks: {
       notes: {
-        'replica-applied': ({ replica, lsn, page }, ledger) => inOrder(ledger, replica, lsn, page),
-        'replica-skipped': ({ replica, lsn, page }, ledger) => inOrder(ledger, replica, lsn, page),
+        'replica-applied': ({ replica, lsn, page }, ledger) =>
+          checkAppliedInOrder(ledger, replica, lsn, page),
+        'replica-skipped': ({ replica, lsn, page }, ledger) =>
+          checkAppliedInOrder(ledger, replica, lsn, page),
         'read-view'({ replica, from, to }, ledger) {
-          const { vdl, at } = ledger.replica(replica);
-          if (from === vdl && to === at) return null;
-          return breach(
-            `${replica} reported advancing from LSN ${from} to ${to}, but it was at LSN ${vdl} and had applied records up to LSN ${at}.`,
+          const { vdl, lastRecordLsn } = ledger.replicaProgress(replica);
+          if (from === vdl && to === lastRecordLsn) return null;
+          return createBreach(
+            `${replica} reported advancing from LSN ${from} to ${to}, but it was at LSN ${vdl} and had applied records up to LSN ${lastRecordLsn}.`,
             {
               instances: [replica],
               lsns: [from, to],
@@ -26,9 +28,9 @@ export const REPLICA_INVARIANTS: readonly Invariant[] = [
         },
       },
       replica({ id, vdl }, ledger) {
-        const writer = ledger.writerOf(ledger.lineOf(id));
+        const writer = ledger.incarnationOfTimeline(ledger.timelineOf(id));
         if (writer === undefined || vdl <= writer.vdl) return null;
-        return breach(
+        return createBreach(
           `${id} has advanced to LSN ${vdl}, but the VDL of ${writer.instance} is only ${writer.vdl}.`,
           {
             instances: [id],
@@ -47,7 +49,7 @@ export const REPLICA_INVARIANTS: readonly Invariant[] = [
         if (ledger.event?.notes.length === 0) return null;
         const ahead = cachedPages(cache).find(({ lsn }) => lsn > vdl);
         if (ahead === undefined) return null;
-        return breach(
+        return createBreach(
           `${id} has cached page ${ahead.no} at LSN ${ahead.lsn}, but its VDL is only ${vdl}.`,
           {
             instances: [id],
@@ -73,16 +75,21 @@ export const REPLICA_INVARIANTS: readonly Invariant[] = [
 ];
 
 /** The next record of the line, and no other, is looked at. */
-function inOrder(ledger: Ledger, replica: string, lsn: Lsn, page: PageNo): Breach | null {
-  const line = ledger.lineOf(replica);
-  const { at } = ledger.replica(replica);
-  const next = line.log.at(line.log.indexAbove(at));
+function checkAppliedInOrder(
+  ledger: Ledger,
+  replica: string,
+  lsn: Lsn,
+  page: PageNo,
+): Breach | null {
+  const timeline = ledger.timelineOf(replica);
+  const { lastRecordLsn } = ledger.replicaProgress(replica);
+  const next = timeline.log.at(timeline.log.indexAbove(lastRecordLsn));
   if (next?.lsn === lsn && next.page === page) return null;
-  return breach(
-    `${replica} processed redo record ${lsn} after LSN ${at}, but ${next ? `the next record is ${next.lsn}` : 'the log ends there'}.`,
+  return createBreach(
+    `${replica} processed redo record ${lsn} after LSN ${lastRecordLsn}, but ${next ? `the next record is ${next.lsn}` : 'the log ends there'}.`,
     {
       instances: [replica],
-      lsns: [at, lsn],
+      lsns: [lastRecordLsn, lsn],
     },
   );
 }

@@ -4,7 +4,7 @@ import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { INITIAL_WRITER_ID, replicaId } from '../../sim/aurora/volume/topology.ts';
 import { Kernel } from '../../sim/engine/kernel/kernel.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import { type Breach, breach } from './invariant.ts';
+import { type Breach, createBreach } from './invariant.ts';
 
 /**
  * I24 as two runs of one scenario: in the second the replicas hear nothing of the writer. Every commit is
@@ -12,22 +12,22 @@ import { type Breach, breach } from './invariant.ts';
  * it finds at most is the first commit that differs; for loads that do not wait for purge, which does wait
  * for the oldest read view of replicas.
  */
-export function waitsForReplicas(
+export function checkCommitsIndependentOfReplicas(
   config: ClusterConfig,
   seed: number,
   untilUs: Micros,
 ): Breach | null {
   const replicas = Array.from({ length: config.replicas }, (_, i) => replicaId(i));
-  const cut: Intervention = {
+  const partition: Intervention = {
     at: { timeUs: 0, n: 0 },
     act: { op: 'partition', from: [INITIAL_WRITER_ID], to: replicas, on: true },
   };
-  const usual = commitsOf(config, seed, [], untilUs);
-  const alone = commitsOf(config, seed, [cut], untilUs);
-  for (const [lsn, atUs] of usual)
-    if (alone.get(lsn) !== atUs)
-      return breach(
-        `The commit at LSN ${lsn} is acknowledged at ${atUs} µs with read replicas, but at ${alone.get(lsn)} µs without them.`,
+  const baseline = measureCommitTimes(config, seed, [], untilUs);
+  const partitioned = measureCommitTimes(config, seed, [partition], untilUs);
+  for (const [lsn, atUs] of baseline)
+    if (partitioned.get(lsn) !== atUs)
+      return createBreach(
+        `The commit at LSN ${lsn} is acknowledged at ${atUs} µs with read replicas, but at ${partitioned.get(lsn)} µs without them.`,
         {
           lsns: [lsn],
           instances: replicas,
@@ -37,7 +37,7 @@ export function waitsForReplicas(
 }
 
 /** When each commit was answered. */
-function commitsOf(
+function measureCommitTimes(
   config: ClusterConfig,
   seed: number,
   interventions: readonly Intervention[],

@@ -1,14 +1,14 @@
 import { zoneOfInstance } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Ledger } from '../ledger/books.ts';
-import { type Breach, breach, type Invariant } from './invariant.ts';
+import { type Breach, createBreach, type Invariant } from './invariant.ts';
 
-function runsInFailedZone(instance: ActorId, ledger: Ledger): Breach | null {
+function checkNotInFailedZone(instance: ActorId, ledger: Ledger): Breach | null {
   const az = zoneOfInstance(instance);
   const sinceUs = ledger.outages.get(az);
   // The outage reaches each instance in an event of its own, within the same microsecond.
   if (sinceUs === undefined || sinceUs === ledger.world.position.timeUs) return null;
-  return breach(`${instance} runs in Availability Zone ${az}, which is down.`, {
+  return createBreach(`${instance} runs in Availability Zone ${az}, which is down.`, {
     instances: [instance],
   });
 }
@@ -19,8 +19,8 @@ export const ZONE_INVARIANT: Invariant = {
   says: 'Until a failed Availability Zone or one of its storage nodes is restarted, no instance in it opens the volume or attaches to the writer.',
   checks: {
     sent: {
-      OPEN_VOLUME: ({ from }, ledger) => runsInFailedZone(from, ledger),
-      ATTACH: ({ from }, ledger) => runsInFailedZone(from, ledger),
+      OPEN_VOLUME: ({ from }, ledger) => checkNotInFailedZone(from, ledger),
+      ATTACH: ({ from }, ledger) => checkNotInFailedZone(from, ledger),
     },
   },
 };

@@ -22,33 +22,33 @@ import type { PageCache } from '../../sim/database/pages/page-cache.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import { isSameBody } from '../oracle/fold.ts';
-import { VolumeLine } from '../oracle/line.ts';
+import { isPageBodyEqual } from '../oracle/fold.ts';
+import { VolumeTimeline } from '../oracle/line.ts';
 import { MembershipHistory } from './changes.ts';
-import { SegmentDisk } from './copies.ts';
-import type { Configuration } from './entries.ts';
-import { Incarnation } from './incarnation.ts';
+import { ShadowSegmentDisk } from './copies.ts';
+import type { ObservedMembershipChange } from './entries.ts';
+import { WriterIncarnation } from './incarnation.ts';
 import { SessionConsistencyTracker } from './sessions.ts';
 
 /** How far a replica has come, by what it said of each record. */
-interface Following {
+interface ReplicaProgress {
   /** What the writer it attached to goes on with. */
-  line: VolumeLine;
+  timeline: VolumeTimeline;
   /** Its read view, and the last record it looked at. */
   vdl: Lsn;
-  at: Lsn;
+  lastRecordLsn: Lsn;
 }
 
 type Select = Extract<Statement, { readonly kind: 'select' }>;
 
 /** A SELECT under way, and the snapshot it reads at. */
-export interface OpenSelect {
+export interface PendingSelect {
   readonly statement: Select;
   readonly lsn: Lsn;
-  readonly own: TxnId | null;
+  readonly ownTxn: TxnId | null;
   readonly database: string | null;
   /** It waits for a vCPU at the writer, and has no snapshot yet. */
-  readonly waits?: boolean;
+  readonly awaitsCpu?: boolean;
 }
 
 /**
@@ -59,34 +59,34 @@ export class Ledger {
   readonly cluster: Cluster;
   /** Everyone who has been one: new ones may be launched. */
   readonly instances: Set<ActorId>;
-  readonly #first: VolumeLine;
+  readonly #firstTimeline: VolumeTimeline;
   /** One for each volume epoch that a recovery decided on, oldest first. */
-  readonly #lines: VolumeLine[];
-  readonly #disks = new Map<SegmentId, SegmentDisk>();
+  readonly #timelines: VolumeTimeline[];
+  readonly #disks = new Map<SegmentId, ShadowSegmentDisk>();
   /** One more after each recovery, newest last. */
-  readonly #incarnations: Incarnation[];
+  readonly #incarnations: WriterIncarnation[];
   /** When the VDL got to each LSN that it stood at. */
-  readonly reachedUs = new Map<Lsn, Micros>();
+  readonly vdlReachedUs = new Map<Lsn, Micros>();
   /** How far a full member of each group has made base pages. */
-  readonly folded = new Map<GroupId, Lsn>();
+  readonly coalescedLsn = new Map<GroupId, Lsn>();
   readonly #memberships = new Map<GroupId, Membership>();
-  readonly changes: MembershipHistory;
+  readonly membershipHistory: MembershipHistory;
   /** Availability Zones that were taken down, and when. */
   readonly outages = new Map<string, Micros>();
   readonly sessions = new SessionConsistencyTracker();
-  readonly #replicas = new Map<ActorId, Following>();
-  readonly #pendingSelects = new Map<ActorId, Map<SessionId, OpenSelect>>();
+  readonly #replicas = new Map<ActorId, ReplicaProgress>();
+  readonly #pendingSelects = new Map<ActorId, Map<SessionId, PendingSelect>>();
   /** Images found to be what the log makes of their page at their LSN. */
-  readonly #verified = new WeakSet<Page>();
+  readonly #verifiedPages = new WeakSet<Page>();
   /** The highest commit that a client was told of, and the highest point a client was shown. */
-  acknowledged: Lsn;
-  shown: Lsn;
-  #turn = 0;
+  maxAckedLsn: Lsn;
+  maxReadLsn: Lsn;
+  #diskCursor = 0;
   /** The actor of the event, and what it is if it is an instance or a segment: asked for several times. */
-  #here: ActorId = '';
-  #instanceHere: Instance | null = null;
+  #currentActor: ActorId = '';
+  #currentInstance: Instance | null = null;
   /** Null when the event happened to no segment. */
-  currentDisk: SegmentDisk | null = null;
+  currentDisk: ShadowSegmentDisk | null = null;
   world: World;
   event: AuroraEvent | null = null;
 
@@ -94,41 +94,41 @@ export class Ledger {
     const { cluster } = world.network;
     const { firstLsn, config } = cluster;
     this.world = world;
-    this.changes = new MembershipHistory(config.groups);
+    this.membershipHistory = new MembershipHistory(config.groups);
     this.cluster = cluster;
     this.instances = new Set([INITIAL_WRITER_ID, ...cluster.replicas]);
-    this.#first = new VolumeLine(cluster, 1, [firstLsn]);
-    this.#lines = [this.#first];
-    this.#incarnations = [new Incarnation(INITIAL_WRITER_ID, this.#first, firstLsn)];
-    this.reachedUs.set(firstLsn, 0);
-    this.acknowledged = firstLsn;
-    this.shown = firstLsn;
+    this.#firstTimeline = new VolumeTimeline(cluster, 1, [firstLsn]);
+    this.#timelines = [this.#firstTimeline];
+    this.#incarnations = [new WriterIncarnation(INITIAL_WRITER_ID, this.#firstTimeline, firstLsn)];
+    this.vdlReachedUs.set(firstLsn, 0);
+    this.maxAckedLsn = firstLsn;
+    this.maxReadLsn = firstLsn;
   }
 
-  get incarnations(): readonly Incarnation[] {
+  get incarnations(): readonly WriterIncarnation[] {
     return this.#incarnations;
   }
   /** The writer since the last recovery. */
-  get incarnation(): Incarnation {
-    return this.#incarnations[this.#incarnations.length - 1] as Incarnation;
+  get latestIncarnation(): WriterIncarnation {
+    return this.#incarnations[this.#incarnations.length - 1] as WriterIncarnation;
   }
   /** What counts now: the line of the last recovery. */
-  get line(): VolumeLine {
-    return this.#lines[this.#lines.length - 1] as VolumeLine;
+  get timeline(): VolumeTimeline {
+    return this.#timelines[this.#timelines.length - 1] as VolumeTimeline;
   }
   /** The line that a recovery of this epoch decided on. */
-  lineFrom(epoch: number): VolumeLine | undefined {
-    return this.#lines.findLast((line) => line.epoch === epoch);
+  timelineForEpoch(epoch: number): VolumeTimeline | undefined {
+    return this.#timelines.findLast((timeline) => timeline.epoch === epoch);
   }
 
   /** The writer that goes on with a line. */
-  writerOf(line: VolumeLine): Incarnation | undefined {
-    return this.#incarnations.find((each) => each.line === line);
+  incarnationOfTimeline(timeline: VolumeTimeline): WriterIncarnation | undefined {
+    return this.#incarnations.find((each) => each.timeline === timeline);
   }
 
   /** The life that an instance leads as a writer now; undefined when it is a reader, or not open yet. */
-  writing(instance: ActorId): Incarnation | undefined {
-    const writer = this.writerIn(instance);
+  activeIncarnation(instance: ActorId): WriterIncarnation | undefined {
+    const writer = this.writerState(instance);
     // One that is recovering has no life as a writer yet, or none any more.
     if (writer === null || writer.recovery !== null) return undefined;
     for (let i = this.#incarnations.length - 1; i >= 0; i--) {
@@ -139,7 +139,7 @@ export class Ledger {
   }
 
   /** The greatest PGCL that any writer has claimed for a group: annulled records may lie below it. */
-  durableIn(group: GroupId): Lsn {
+  maxPgcl(group: GroupId): Lsn {
     return this.#incarnations.reduce(
       (durable, { pgcl }) => Math.max(durable, pgcl.get(group) ?? 0),
       this.cluster.firstLsn,
@@ -157,63 +157,64 @@ export class Ledger {
   }
 
   /** An instance has the volume open in an epoch in which it had not. */
-  opened(writer: Writer): Incarnation {
+  addIncarnation(writer: Writer): WriterIncarnation {
     const { id, epoch, volume } = writer;
     // Without a range of its own it goes on with whatever it takes for the end of the log.
-    const line =
-      this.lineFrom(epoch) ?? this.truncated({ epoch, above: volume.vdl, upTo: volume.vdl });
-    const incarnation = new Incarnation(id, line, Math.max(...line.points));
+    const timeline =
+      this.timelineForEpoch(epoch) ??
+      this.forkTimeline({ epoch, above: volume.vdl, upTo: volume.vdl });
+    const incarnation = new WriterIncarnation(id, timeline, Math.max(...timeline.declaredPoints));
     this.#incarnations.push(incarnation);
     return incarnation;
   }
 
   /** A recovery has decided what counts from now on. */
-  truncated({ epoch, above, upTo }: TruncationRange): VolumeLine {
-    const line = this.line.forked(epoch, above, upTo);
-    this.#lines.push(line);
-    return line;
+  forkTimeline({ epoch, above, upTo }: TruncationRange): VolumeTimeline {
+    const timeline = this.timeline.fork(epoch, above, upTo);
+    this.#timelines.push(timeline);
+    return timeline;
   }
 
   /** The line that an instance reads: its own, or that of the writer it follows. */
-  lineOf(instance: ActorId): VolumeLine {
-    if (instance === RESTORED_INSTANCE_ID) return this.line;
-    const writer = this.writerIn(instance);
-    if (writer === null) return this.replica(instance).line;
-    return this.lineFrom(writer.epoch) ?? this.line;
+  timelineOf(instance: ActorId): VolumeTimeline {
+    if (instance === RESTORED_INSTANCE_ID) return this.timeline;
+    const writer = this.writerState(instance);
+    if (writer === null) return this.replicaProgress(instance).timeline;
+    return this.timelineForEpoch(writer.epoch) ?? this.timeline;
   }
 
-  disk(id: SegmentId): SegmentDisk {
+  disk(id: SegmentId): ShadowSegmentDisk {
     let disk = this.#disks.get(id);
     if (disk === undefined) {
       const { group, member } = parseSegmentId(id);
       // Members that are added later begin with nothing.
-      const isFirst = SLOTS.some((slot) => slot === member);
-      disk = new SegmentDisk(id, group, this.#first, isFirst);
+      const isInitialMember = SLOTS.some((slot) => slot === member);
+      disk = new ShadowSegmentDisk(id, group, this.#firstTimeline, isInitialMember);
       this.#disks.set(id, disk);
     }
     return disk;
   }
 
   /** Copies by turns, and how often that was; null when there are none yet. */
-  nextDisk(): { readonly disk: SegmentDisk | null; readonly turn: number } {
+  nextDisk(): { readonly disk: ShadowSegmentDisk | null; readonly round: number } {
     const all = [...this.#disks.values()];
-    this.#turn++;
-    const disk = all[this.#turn % all.length] ?? null;
-    return { disk, turn: Math.floor(this.#turn / Math.max(all.length, 1)) };
+    this.#diskCursor++;
+    const disk = all[this.#diskCursor % all.length] ?? null;
+    return { disk, round: Math.floor(this.#diskCursor / Math.max(all.length, 1)) };
   }
 
-  replica(id: ActorId): Following {
+  replicaProgress(id: ActorId): ReplicaProgress {
     let progress = this.#replicas.get(id);
     if (progress === undefined) {
       const { firstLsn } = this.cluster;
-      progress = { line: this.#first, vdl: firstLsn, at: firstLsn };
+      progress = { timeline: this.#firstTimeline, vdl: firstLsn, lastRecordLsn: firstLsn };
       this.#replicas.set(id, progress);
     }
     return progress;
   }
 
   /** SELECTs under way at an instance, by session. */
-  pendingSelects(instance: ActorId): Map<SessionId, OpenSelect> {
+  pendingSelects(instance: ActorId): Map<SessionId, PendingSelect> {
     let selects = this.#pendingSelects.get(instance);
     if (selects === undefined) {
       selects = new Map();
@@ -223,35 +224,35 @@ export class Ledger {
   }
 
   /** Memberships that writers have come to know since this was asked last. */
-  newMemberships(): readonly Configuration[] {
-    const found: Configuration[] = [];
+  takeMembershipChanges(): readonly ObservedMembershipChange[] {
+    const changes: ObservedMembershipChange[] = [];
     for (const id of this.instances)
-      for (const { membership: after } of this.writerIn(id)?.groups ?? []) {
+      for (const { membership: after } of this.writerState(id)?.groups ?? []) {
         const before = this.#memberships.get(after.group) ?? null;
         if (after === before || (before !== null && after.epoch <= before.epoch)) continue;
-        found.push({ before, after });
+        changes.push({ before, after });
         this.#memberships.set(after.group, after);
       }
-    return found;
+    return changes;
   }
 
-  segmentIn(id: SegmentId): Segment | null {
+  segmentState(id: SegmentId): Segment | null {
     return (this.world.actor(id)?.context as Segment | undefined) ?? null;
   }
-  writerIn(id: ActorId): Writer | null {
+  writerState(id: ActorId): Writer | null {
     const instance = this.#instance(id);
     return instance?.role === 'writer' ? instance : null;
   }
-  replicaIn(id: ActorId): Replica | null {
+  replicaState(id: ActorId): Replica | null {
     const instance = this.#instance(id);
     return instance?.role === 'replica' ? instance : null;
   }
 
   #instance(id: ActorId): Instance | null {
-    return id === this.#here ? this.#instanceHere : this.#lookUp(id);
+    return id === this.#currentActor ? this.#currentInstance : this.#lookUpInstance(id);
   }
 
-  #lookUp(id: ActorId): Instance | null {
+  #lookUpInstance(id: ActorId): Instance | null {
     if (!this.instances.has(id)) {
       if (!isInstanceId(id) || !instanceIds(this.world).includes(id)) return null;
       // Started in the place of one that was lost.
@@ -261,31 +262,31 @@ export class Ledger {
   }
 
   /** Turns to the next event, and to the actor it happened to. */
-  turnTo(event: AuroraEvent, world: World): void {
+  beginEvent(event: AuroraEvent, world: World): void {
     this.event = event;
     this.world = world;
     const { to } = event.envelope;
-    this.#here = to;
+    this.#currentActor = to;
     this.currentDisk = isSegment(to) ? this.disk(to) : null;
-    this.#instanceHere = this.currentDisk === null ? this.#lookUp(to) : null;
+    this.#currentInstance = this.currentDisk === null ? this.#lookUpInstance(to) : null;
   }
 
   cacheOf(instance: ActorId): PageCache | null {
-    const writer = this.writerIn(instance);
+    const writer = this.writerState(instance);
     // Until its recovery knows where the log ends, nobody reads what is cached.
     if (writer?.recovery && writer.recovery.neededPages.length === 0) return null;
-    return writer?.db.cache ?? this.replicaIn(instance)?.cache ?? null;
+    return writer?.db.cache ?? this.replicaState(instance)?.cache ?? null;
   }
 
   /** What is wrong with an image of a page as of an LSN; null when it is what the log makes of it. */
-  wrongPage(line: VolumeLine, page: Page, lsn: Lsn): string | null {
-    const expectedLsn = line.pageLsn(page.no, lsn);
+  describePageMismatch(timeline: VolumeTimeline, page: Page, lsn: Lsn): string | null {
+    const expectedLsn = timeline.pageLsn(page.no, lsn);
     if (page.lsn !== expectedLsn)
       return `page ${page.no} at LSN ${page.lsn} instead of LSN ${expectedLsn}`;
-    if (this.#verified.has(page)) return null;
-    if (!isSameBody(page.body, line.page(page.no, lsn).body))
+    if (this.#verifiedPages.has(page)) return null;
+    if (!isPageBodyEqual(page.body, timeline.page(page.no, lsn).body))
       return `page ${page.no} at LSN ${page.lsn} with the wrong content`;
-    this.#verified.add(page);
+    this.#verifiedPages.add(page);
     return null;
   }
 }

@@ -5,60 +5,66 @@ import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Envelope } from '../../sim/engine/happening.ts';
 
 /** What a replica has promised a session, by what its client asked and was told. */
-interface Promised {
+interface TrackedSession {
   level: ReadConsistency | '';
   /** What it asked last. */
   query: QueryMessage;
   /** Its last commit through this replica. */
-  own: Lsn;
+  ownCommitLsn: Lsn;
   /** The last commit that anybody had been told of when it asked for its present read view. */
-  anybodys: Lsn;
+  globalCommitLsn: Lsn;
   /** `viewing` once its transaction has a read view, which it keeps. */
   transaction: 'none' | 'begun' | 'viewing';
 }
 
 /** Sessions that have asked a replica for a read consistency. */
 export class SessionConsistencyTracker {
-  readonly #promised = new Map<ActorId, Map<SessionId, Promised>>();
+  readonly #sessions = new Map<ActorId, Map<SessionId, TrackedSession>>();
 
-  at(replica: ActorId, session: SessionId | null): Promised | undefined {
-    return session === null ? undefined : this.#promised.get(replica)?.get(session);
+  get(replica: ActorId, session: SessionId | null): TrackedSession | undefined {
+    return session === null ? undefined : this.#sessions.get(replica)?.get(session);
   }
 
-  onQuery({ to, message: query }: Envelope<QueryMessage>, acknowledged: Lsn): void {
+  onQuery({ to, message: query }: Envelope<QueryMessage>, maxAckedLsn: Lsn): void {
     const { session, statement } = query;
-    const tracked = this.at(to, session);
+    const tracked = this.get(to, session);
     if (tracked) {
       tracked.query = query;
-      if (tracked.transaction !== 'viewing') tracked.anybodys = acknowledged;
+      if (tracked.transaction !== 'viewing') tracked.globalCommitLsn = maxAckedLsn;
     } else if (statement.kind === 'set-consistency') {
-      const fresh: Promised = { level: '', query, own: 0, anybodys: 0, transaction: 'none' };
-      this.#promised.set(to, new Map(this.#promised.get(to)).set(session, fresh));
+      const fresh: TrackedSession = {
+        level: '',
+        query,
+        ownCommitLsn: 0,
+        globalCommitLsn: 0,
+        transaction: 'none',
+      };
+      this.#sessions.set(to, new Map(this.#sessions.get(to)).set(session, fresh));
     }
   }
 
   onReply({ from, message: { session, commit, result } }: Envelope<QueryReply>): void {
-    const tracked = this.at(from, session);
+    const tracked = this.get(from, session);
     if (!tracked) return;
     const { statement } = tracked.query;
-    if (commit !== null) tracked.own = commit.lsn;
+    if (commit !== null) tracked.ownCommitLsn = commit.lsn;
     // One that fails may have taken the view nevertheless.
     if (statement.kind === 'select' && !statement.lock && tracked.transaction === 'begun')
       tracked.transaction = 'viewing';
-    if (result !== null) succeeded(tracked);
+    if (result !== null) applySuccessfulQuery(tracked);
   }
 
   /** A replica that becomes the writer ends its connections. */
-  promoted(replica: ActorId): void {
-    this.#promised.delete(replica);
+  onPromoted(replica: ActorId): void {
+    this.#sessions.delete(replica);
   }
 }
 
-function succeeded(tracked: Promised): void {
+function applySuccessfulQuery(tracked: TrackedSession): void {
   const { statement } = tracked.query;
   if (statement.kind === 'begin') tracked.transaction = statement.snapshot ? 'viewing' : 'begun';
   if (statement.kind === 'commit' || statement.kind === 'rollback') tracked.transaction = 'none';
   if (statement.kind !== 'set-consistency') return;
   tracked.level = statement.level;
-  if (statement.level === '') tracked.own = 0;
+  if (statement.level === '') tracked.ownCommitLsn = 0;
 }

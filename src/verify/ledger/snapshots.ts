@@ -5,10 +5,10 @@ import { RESTORED_INSTANCE_ID } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import { get } from '../../sim/database/sorted-map.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import type { Ledger, OpenSelect } from './books.ts';
+import type { Ledger, PendingSelect } from './books.ts';
 
 /** Remembers at which snapshot a statement reads, as soon as its instance has chosen one. */
-export function remember(
+export function recordSelectSnapshot(
   ledger: Ledger,
   to: ActorId,
   { session, statement }: Pick<QueryMessage, 'session' | 'statement'>,
@@ -16,56 +16,60 @@ export function remember(
   // What locks rows reads the newest versions, which no snapshot has.
   if (statement.kind !== 'select' || statement.lock) return;
   const snapshot =
-    ofWriter(ledger, to, session) ??
-    ofReplica(ledger, to, session) ??
-    ofRestored(ledger, to, session);
+    writerSnapshot(ledger, to, session) ??
+    replicaSnapshot(ledger, to, session) ??
+    restoredVolumeSnapshot(ledger, to, session);
   if (snapshot !== null) ledger.pendingSelects(to).set(session, { statement, ...snapshot });
 }
 
 /** A statement that had to wait for a vCPU gets its snapshot with its turn. */
-export function rememberTurn(ledger: Ledger, to: ActorId, session: SessionId): void {
+export function recordSnapshotAfterCpuWait(ledger: Ledger, to: ActorId, session: SessionId): void {
   const select = ledger.pendingSelects(to).get(session);
-  if (select?.waits) remember(ledger, to, { session, statement: select.statement });
+  if (select?.awaitsCpu) recordSelectSnapshot(ledger, to, { session, statement: select.statement });
 }
 
 /** A session that forwards gets its snapshot when its wait is over. */
-export function rememberAdmitted(
+export function recordSnapshotOnReadAdmitted(
   ledger: Ledger,
   { replica, session, vdl, written }: NoteOf<'read-admitted'>,
 ): void {
-  const promised = ledger.sessions.at(replica, session);
-  if (promised === undefined) return;
-  remember(ledger, replica, promised.query);
+  const tracked = ledger.sessions.get(replica, session);
+  if (tracked === undefined) return;
+  recordSelectSnapshot(ledger, replica, tracked.query);
   const selects = ledger.pendingSelects(replica);
   // Of its open transaction, an eventual read may see any part.
-  if (promised.level === 'eventual' && written > vdl && selects.get(session)?.own)
+  if (tracked.level === 'eventual' && written > vdl && selects.get(session)?.ownTxn)
     selects.delete(session);
 }
 
 /** A restored volume shows one point for ever. */
-function ofRestored({ world }: Ledger, instance: string, id: SessionId): Snapshot | null {
+function restoredVolumeSnapshot(
+  { world }: Ledger,
+  instance: string,
+  id: SessionId,
+): Snapshot | null {
   if (instance !== RESTORED_INSTANCE_ID) return null;
   const volume = world.actor(instance)?.context as RestoredVolume | undefined;
   if (!volume?.mark) return null;
   const database = volume.sessions.find((each) => each.id === id)?.database;
-  return { lsn: volume.mark.vdl, own: null, database: database ?? volume.firstDatabase };
+  return { lsn: volume.mark.vdl, ownTxn: null, database: database ?? volume.firstDatabase };
 }
 
-type Snapshot = Omit<OpenSelect, 'statement'>;
+type Snapshot = Omit<PendingSelect, 'statement'>;
 
 /** A transaction keeps the view of its first SELECT; a statement alone reads at VDL. */
-function ofWriter(ledger: Ledger, instance: string, id: SessionId): Snapshot | null {
-  const writer = ledger.writerIn(instance);
+function writerSnapshot(ledger: Ledger, instance: string, id: SessionId): Snapshot | null {
+  const writer = ledger.writerState(instance);
   const session = writer && get(writer.db.sessions, id);
   if (!writer || !session) return null;
   const { txn, database, work } = session;
-  const waits = work?.phase.kind === 'start';
-  return { lsn: txn?.view ?? writer.volume.vdl, own: txn?.id ?? null, database, waits };
+  const awaitsCpu = work?.phase.kind === 'start';
+  return { lsn: txn?.view ?? writer.volume.vdl, ownTxn: txn?.id ?? null, database, awaitsCpu };
 }
 
-function ofReplica(ledger: Ledger, instance: string, id: SessionId): Snapshot | null {
-  const replica = ledger.replicaIn(instance);
+function replicaSnapshot(ledger: Ledger, instance: string, id: SessionId): Snapshot | null {
+  const replica = ledger.replicaState(instance);
   const session = replica?.sessions.find((each) => each.id === id);
-  const own = replica?.forwardingSessions.find((each) => each.id === id)?.openTxn?.txn ?? null;
-  return session ? { lsn: session.view, own, database: session.database } : null;
+  const ownTxn = replica?.forwardingSessions.find((each) => each.id === id)?.openTxn?.txn ?? null;
+  return session ? { lsn: session.view, ownTxn, database: session.database } : null;
 }

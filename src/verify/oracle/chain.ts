@@ -5,10 +5,10 @@ import type { Lsn } from '../../sim/database/ids.ts';
 export class RecordChain {
   readonly #records: LogRecord[] = [];
   /** Where the volume starts: what stands before the first record. */
-  readonly #first: Lsn;
+  readonly #firstLsn: Lsn;
 
-  constructor(first: Lsn) {
-    this.#first = first;
+  constructor(firstLsn: Lsn) {
+    this.#firstLsn = firstLsn;
   }
 
   get length(): number {
@@ -23,15 +23,15 @@ export class RecordChain {
     return this.#records[index];
   }
 
-  get last(): Lsn {
-    return this.#records[this.#records.length - 1]?.lsn ?? this.#first;
+  get lastLsn(): Lsn {
+    return this.#records[this.#records.length - 1]?.lsn ?? this.#firstLsn;
   }
 
   /** Index of the first record above an LSN; the ends are asked about most. */
   indexAbove(lsn: Lsn): number {
     const records = this.#records;
     let high = records.length;
-    if (this.last <= lsn) return high;
+    if (this.lastLsn <= lsn) return high;
     let low = 0;
     while (low < high) {
       const middle = (low + high) >> 1;
@@ -42,11 +42,11 @@ export class RecordChain {
   }
 
   /** The last LSN at or below another. */
-  upTo(lsn: Lsn): Lsn {
-    return this.#records[this.indexAbove(lsn) - 1]?.lsn ?? this.#first;
+  lastLsnUpTo(lsn: Lsn): Lsn {
+    return this.#records[this.indexAbove(lsn) - 1]?.lsn ?? this.#firstLsn;
   }
 
-  upToLsn(lsn: Lsn): readonly LogRecord[] {
+  recordsUpTo(lsn: Lsn): readonly LogRecord[] {
     return this.#records.slice(0, this.indexAbove(lsn));
   }
 }

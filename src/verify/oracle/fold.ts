@@ -3,26 +3,31 @@ import type { PageDelta } from '../../sim/database/pages/delta.ts';
 import type { CatalogBody, ChildPointer, Page, PageBody } from '../../sim/database/pages/page.ts';
 import type { TableSchema } from '../../sim/database/statements/schema.ts';
 import type { Table } from '../../sim/database/statements/table.ts';
-import { undoPage } from './undo.ts';
+import { applyUndoDelta } from './undo.ts';
 
 /**
  * A page after one redo record, written a second time from the meaning of the records alone, so that a
  * mistake in the storage engine's own version shows (SIGMOD'17 §3.2: the log is the database).
  */
-export const folded = (page: Page | undefined, no: PageNo, lsn: Lsn, delta: PageDelta): Page => ({
-  no,
+export const applyRedo = (
+  page: Page | undefined,
+  pageNo: PageNo,
+  lsn: Lsn,
+  delta: PageDelta,
+): Page => ({
+  no: pageNo,
   lsn,
-  body: bodyOf(page?.body ?? FREE, lsn, delta),
+  body: applyDelta(page?.body ?? FREE_BODY, lsn, delta),
 });
 
-const FREE: PageBody = { kind: 'free' };
+const FREE_BODY: PageBody = { kind: 'free' };
 
-function bodyOf(body: PageBody, lsn: Lsn, delta: PageDelta): PageBody {
+function applyDelta(body: PageBody, lsn: Lsn, delta: PageDelta): PageBody {
   switch (delta.kind) {
     case 'format-leaf':
-      return leaf(delta.rows, delta.schema);
+      return leafBody(delta.rows, delta.schema);
     case 'upgrade-leaf':
-      return leaf(body.kind === 'leaf' ? body.rows : [], delta.schema);
+      return leafBody(body.kind === 'leaf' ? body.rows : [], delta.schema);
     case 'format-branch':
       return { kind: 'branch', level: delta.level, children: delta.children };
     case 'format-space':
@@ -37,82 +42,85 @@ function bodyOf(body: PageBody, lsn: Lsn, delta: PageDelta): PageBody {
     case 'remove-row':
     case 'cut-from':
     case 'add-child':
-      return treePage(body, delta);
+      return applyTreeDelta(body, delta);
     case 'append-undo':
     case 'end':
     case 'reset-undo':
-      return undoPage(body, lsn, delta);
+      return applyUndoDelta(body, lsn, delta);
     default:
       return applyCatalogDelta(body, delta);
   }
 }
 
-type Of<K extends PageDelta['kind']> = Extract<PageDelta, { readonly kind: K }>;
+type DeltaOf<K extends PageDelta['kind']> = Extract<PageDelta, { readonly kind: K }>;
 
 /** Numbers by size, text by code unit. */
-export const precedes = (a: Key, b: Key): boolean =>
+export const isKeyLess = (a: Key, b: Key): boolean =>
   typeof a === typeof b ? a < b : String(a) < String(b);
 
-function treePage(
+function applyTreeDelta(
   body: PageBody,
-  delta: Of<'put-row' | 'remove-row' | 'cut-from' | 'add-child'>,
+  delta: DeltaOf<'put-row' | 'remove-row' | 'cut-from' | 'add-child'>,
 ): PageBody {
   if (delta.kind === 'add-child') {
     const { level, children } = body.kind === 'branch' ? body : { level: 1, children: [] };
-    return { kind: 'branch', level, children: inKeyOrder([...children, delta.child]) };
+    return { kind: 'branch', level, children: sortChildren([...children, delta.child]) };
   }
   if (delta.kind === 'cut-from' && body.kind === 'branch') {
-    const left = body.children.filter(({ from }) => from === null || precedes(from, delta.key));
-    return { kind: 'branch', level: body.level, children: left };
+    const remaining = body.children.filter(
+      ({ from }) => from === null || isKeyLess(from, delta.key),
+    );
+    return { kind: 'branch', level: body.level, children: remaining };
   }
   const { rows, schema } = body.kind === 'leaf' ? body : { rows: [], schema: undefined };
-  if (delta.kind === 'put-row') return leaf(withRow(rows, delta.row), schema);
+  if (delta.kind === 'put-row') return leafBody(withRow(rows, delta.row), schema);
   const { key } = delta;
-  const left =
+  const remaining =
     delta.kind === 'cut-from'
-      ? rows.filter((row) => precedes(row.key, key))
+      ? rows.filter((row) => isKeyLess(row.key, key))
       : rows.filter((row) => row.key !== key);
-  return leaf(left, schema);
+  return leafBody(remaining, schema);
 }
 
 /** Exactly the columns of a schema version: a row that is ahead of its page would differ from this. */
-export const inSchema = (
+export const padToSchema = (
   values: readonly Value[],
   schema: TableSchema | undefined,
 ): readonly Value[] =>
-  schema?.fill.map((older, at) => (at in values ? (values[at] ?? null) : older)) ?? values;
+  schema?.fill.map((fallback, index) => (index in values ? (values[index] ?? null) : fallback)) ??
+  values;
 
-function leaf(rows: readonly Row[], schema: TableSchema | undefined): PageBody {
+function leafBody(rows: readonly Row[], schema: TableSchema | undefined): PageBody {
   if (schema === undefined) return { kind: 'leaf', rows };
   return {
     kind: 'leaf',
     schema,
-    rows: rows.map((row) => ({ ...row, values: inSchema(row.values, schema) })),
+    rows: rows.map((row) => ({ ...row, values: padToSchema(row.values, schema) })),
   };
 }
 
 function withRow(rows: readonly Row[], row: Row): readonly Row[] {
-  const before = rows.filter(({ key }) => precedes(key, row.key));
-  const after = rows.filter(({ key }) => precedes(row.key, key));
+  const before = rows.filter(({ key }) => isKeyLess(key, row.key));
+  const after = rows.filter(({ key }) => isKeyLess(row.key, key));
   return [...before, row, ...after];
 }
 
-const inKeyOrder = (children: readonly ChildPointer[]): readonly ChildPointer[] =>
-  children.toSorted((a, b) => rank(a, b) - rank(b, a));
+const sortChildren = (children: readonly ChildPointer[]): readonly ChildPointer[] =>
+  children.toSorted((a, b) => childRank(a, b) - childRank(b, a));
 
 /** The first child, which has no key, comes before all others. */
-function rank(a: ChildPointer, b: ChildPointer): number {
+function childRank(a: ChildPointer, b: ChildPointer): number {
   if (b.from === null) return a.from === null ? 0 : 1;
-  return a.from !== null && precedes(b.from, a.from) ? 1 : 0;
+  return a.from !== null && isKeyLess(b.from, a.from) ? 1 : 0;
 }
 
 /** Changes of one table that is there. */
-type TableDelta = Of<'add-columns' | 'count-to' | 'drop-table' | 'truncate-table'>;
+type TableDelta = DeltaOf<'add-columns' | 'count-to' | 'drop-table' | 'truncate-table'>;
 
 function applyCatalogDelta(
   body: PageBody,
   delta:
-    | Of<'open-group' | 'add-database' | 'add-table' | 'drop-database' | 'forget-tree'>
+    | DeltaOf<'open-group' | 'add-database' | 'add-table' | 'drop-database' | 'forget-tree'>
     | TableDelta,
 ): CatalogBody {
   const old: CatalogBody =
@@ -130,7 +138,7 @@ function applyCatalogDelta(
     return { ...old, openGroups: Math.max(old.openGroups, delta.group + 1) };
   if (delta.kind === 'add-database')
     return { ...old, databases: [...old.databases, { name: delta.name, tables: [] }] };
-  if ('root' in delta) return withTable(old, delta);
+  if ('root' in delta) return applyTableDelta(old, delta);
   const name = delta.database.toLowerCase();
   return {
     ...old,
@@ -140,10 +148,12 @@ function applyCatalogDelta(
   };
 }
 
-function withTable(old: CatalogBody, delta: TableDelta): CatalogBody {
+function applyTableDelta(old: CatalogBody, delta: TableDelta): CatalogBody {
   const databases = old.databases.map(({ name, tables }) => ({
     name,
-    tables: tables.flatMap((table) => (table.root === delta.root ? changed(table, delta) : table)),
+    tables: tables.flatMap((table) =>
+      table.root === delta.root ? updateTable(table, delta) : table,
+    ),
   }));
   if (delta.kind === 'count-to' || delta.kind === 'add-columns') return { ...old, databases };
   const { root, txn } = delta;
@@ -151,7 +161,7 @@ function withTable(old: CatalogBody, delta: TableDelta): CatalogBody {
 }
 
 /** None is left when the table is dropped. */
-function changed(table: Table, delta: TableDelta): readonly Table[] {
+function updateTable(table: Table, delta: TableDelta): readonly Table[] {
   if (delta.kind === 'drop-table') return [];
   if (delta.kind === 'count-to') return [{ ...table, next: delta.next }];
   if (delta.kind === 'add-columns')
@@ -161,27 +171,28 @@ function changed(table: Table, delta: TableDelta): readonly Table[] {
 }
 
 /** Whether two plain values say the same. */
-export function isSame(a: unknown, b: unknown): boolean {
+export function isDeepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   if (Array.isArray(a) !== Array.isArray(b)) return false;
   if (Array.isArray(a) && Array.isArray(b))
-    return a.length === b.length && a.every((value, i) => isSame(value, b[i]));
+    return a.length === b.length && a.every((value, i) => isDeepEqual(value, b[i]));
   const names = Object.keys(a);
   const left = a as Readonly<Record<string, unknown>>;
   const right = b as Readonly<Record<string, unknown>>;
   return (
     names.length === Object.keys(b).length &&
-    names.every((name) => name in right && isSame(left[name], right[name]))
+    names.every((name) => name in right && isDeepEqual(left[name], right[name]))
   );
 }
 
 /** Whether two pages have the same content. The cost does not grow with the length of an undo chain. */
-export function isSameBody(a: PageBody, b: PageBody): boolean {
-  if (a.kind !== 'undo' || b.kind !== 'undo' || !a.overflow || !b.overflow) return isSame(a, b);
+export function isPageBodyEqual(a: PageBody, b: PageBody): boolean {
+  if (a.kind !== 'undo' || b.kind !== 'undo' || !a.overflow || !b.overflow)
+    return isDeepEqual(a, b);
   return (
-    isSameShared(a.overflow.chunks, b.overflow.chunks) &&
-    isSame(
+    isDeepEqualCached(a.overflow.chunks, b.overflow.chunks) &&
+    isDeepEqual(
       { ...a, overflow: { ...a.overflow, chunks: null } },
       { ...b, overflow: { ...b.overflow, chunks: null } },
     )
@@ -189,14 +200,14 @@ export function isSameBody(a: PageBody, b: PageBody): boolean {
 }
 
 /** Parts of undo chains that were found equal: successive images share nearly all of them. */
-const equalParts = new WeakMap<object, object>();
+const equalityCache = new WeakMap<object, object>();
 
-function isSameShared(a: object, b: object): boolean {
-  if (equalParts.get(a) === b) return true;
+function isDeepEqualCached(a: object, b: object): boolean {
+  if (equalityCache.get(a) === b) return true;
   const isEqual =
     Array.isArray(a) && Array.isArray(b)
-      ? a.length === b.length && a.every((part, i) => isSameShared(part, b[i]))
-      : isSame(a, b);
-  if (isEqual) equalParts.set(a, b);
+      ? a.length === b.length && a.every((part, i) => isDeepEqualCached(part, b[i]))
+      : isDeepEqual(a, b);
+  if (isEqual) equalityCache.set(a, b);
   return isEqual;
 }

@@ -2,7 +2,7 @@ import type { Key, Value } from '../../sim/database/ids.ts';
 import type { Column } from '../../sim/database/statements/table.ts';
 
 /** What people see of a value that a row keeps: of a decimal it keeps the digits alone. */
-export function shownValue(type: Column['type'] | undefined, value: Value): Value {
+export function toDisplayValue(type: Column['type'] | undefined, value: Value): Value {
   if (type?.kind !== 'decimal' || type.scale === 0 || value === null) return value;
   const [digits = '', rest = ''] = `${value}`.replace('-', '').split('.');
   const all = digits.padStart(type.scale + 1, '0');
@@ -21,7 +21,7 @@ export function toStoredValue(type: Column['type'] | undefined, value: Key): Key
     case 'date':
     case 'datetime':
     case 'timestamp':
-      return moment(`${value}`, type.kind === 'date' ? null : (type.fraction ?? 0));
+      return normalizeDateTime(`${value}`, type.kind === 'date' ? null : (type.fraction ?? 0));
     case 'decimal':
       return Number(`${value}e${type.scale}`);
     default:
@@ -30,11 +30,11 @@ export function toStoredValue(type: Column['type'] | undefined, value: Key): Key
 }
 
 /** Each part of a date with all its digits; `fraction` is null where a day alone is kept. */
-export function moment(text: string, fraction: number | null): string {
+export function normalizeDateTime(text: string, fraction: number | null): string {
   const [year = '', month, day, hour, minute, second, rest = ''] = text.match(/\d+/g) ?? [];
-  const two = (part = '0'): string => part.padStart(2, '0');
-  const date = `${year}-${two(month)}-${two(day)}`;
+  const padTwo = (part = '0'): string => part.padStart(2, '0');
+  const date = `${year}-${padTwo(month)}-${padTwo(day)}`;
   if (fraction === null && hour === undefined) return date;
-  const time = `${date} ${two(hour)}:${two(minute)}:${two(second)}`;
+  const time = `${date} ${padTwo(hour)}:${padTwo(minute)}:${padTwo(second)}`;
   return fraction ? `${time}.${rest.padEnd(fraction, '0').slice(0, fraction)}` : time;
 }

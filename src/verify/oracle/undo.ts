@@ -4,38 +4,42 @@ import type { PageBody, UndoBody } from '../../sim/database/pages/page.ts';
 
 type UndoDelta = Extract<PageDelta, { readonly kind: 'append-undo' | 'end' | 'reset-undo' }>;
 
-const EMPTY: UndoBody = { kind: 'undo', entries: [], ends: [] };
+const EMPTY_UNDO_BODY: UndoBody = { kind: 'undo', entries: [], ends: [] };
 
 /** Part of the page format: overflow pages are stored in chunks of at most this many. */
 const CHUNK_PAGES = 128;
 
 /** An undo chain after one redo record, computed independently of the storage engine. */
-export function undoPage(body: PageBody, lsn: Lsn, delta: UndoDelta): UndoBody {
-  const old = body.kind === 'undo' ? body : EMPTY;
+export function applyUndoDelta(body: PageBody, lsn: Lsn, delta: UndoDelta): UndoBody {
+  const old = body.kind === 'undo' ? body : EMPTY_UNDO_BODY;
   switch (delta.kind) {
     case 'reset-undo':
-      return shortened(old);
+      return dropOldestUndoPage(old);
     case 'append-undo': {
-      const roomy = delta.newPage ? lengthened(old) : old;
-      return { ...roomy, entries: [...roomy.entries, delta.entry] };
+      const extended = delta.newPage ? appendUndoPage(old) : old;
+      return { ...extended, entries: [...extended.entries, delta.entry] };
     }
     case 'end':
       return { ...old, ends: [...old.ends, { txn: delta.txn, lsn, outcome: delta.outcome }] };
   }
 }
 
-function lengthened({ entries, ends, overflow }: UndoBody): UndoBody {
+function appendUndoPage({ entries, ends, overflow }: UndoBody): UndoBody {
   const { chunks, firstSlot, endSlot } = overflow ?? { chunks: [], firstSlot: 0, endSlot: 0 };
   const longer = [...chunks];
-  const open = (chunks.at(-1)?.length ?? CHUNK_PAGES) < CHUNK_PAGES ? longer.pop() : undefined;
-  longer.push([...(open ?? []), { entries, ends }]);
-  return { ...EMPTY, overflow: { chunks: longer, firstSlot, endSlot: endSlot + entries.length } };
+  const partialChunk =
+    (chunks.at(-1)?.length ?? CHUNK_PAGES) < CHUNK_PAGES ? longer.pop() : undefined;
+  longer.push([...(partialChunk ?? []), { entries, ends }]);
+  return {
+    ...EMPTY_UNDO_BODY,
+    overflow: { chunks: longer, firstSlot, endSlot: endSlot + entries.length },
+  };
 }
 
-function shortened(body: UndoBody): UndoBody {
+function dropOldestUndoPage(body: UndoBody): UndoBody {
   const { overflow } = body;
   const [first = [], ...later] = overflow?.chunks ?? [];
-  if (overflow === undefined || first[0] === undefined) return EMPTY;
+  if (overflow === undefined || first[0] === undefined) return EMPTY_UNDO_BODY;
   const chunks = first.length > 1 ? [first.slice(1), ...later] : later;
   const firstSlot = overflow.firstSlot + first[0].entries.length;
   return { ...body, overflow: { ...overflow, chunks, firstSlot } };

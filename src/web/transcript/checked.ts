@@ -5,7 +5,7 @@ import { Checker } from '../../verify/checker.ts';
 export const withChecker: Onlooking = (world) => {
   const checker = new Checker(world);
   return {
-    see: (event, now) => checker.see(event, now),
+    see: (event, now) => checker.observe(event, now),
     get violated() {
       return checker.violations.map(({ invariant }) => invariant);
     },

@@ -1,16 +1,17 @@
 import { encodeLink } from '../../../scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
-import type { Failure } from '../../../verify/fuzz/shrink.ts';
+import type { FuzzFailure } from '../../../verify/fuzz/shrink.ts';
 
 /** A link keeps no more of what a run says of itself; whole rows may stand in a violation. */
 const MAX_DESCRIPTION_LENGTH = 160;
 const MAX_TITLE_LENGTH = 60;
 
-const titleOf = ({ violation: { invariant, title } }: Failure): string => `${invariant}: ${title}`;
+const titleOf = ({ violation: { invariant, title } }: FuzzFailure): string =>
+  `${invariant}: ${title}`;
 
 /** The run that a failure is, as something that can be opened. */
-export function runOf(failure: Failure): Run {
+export function runOf(failure: FuzzFailure): Run {
   const { config, seed, interventions, endUs } = failure.schedule;
   const { id } = DEFAULT_RUN.scenario;
   const title = titleOf(failure);
@@ -19,7 +20,7 @@ export function runOf(failure: Failure): Run {
 }
 
 /** The link of a failure, at the moment that shows it. */
-export function linkOf(failure: Failure): string {
+export function linkOf(failure: FuzzFailure): string {
   const title = titleOf(failure).slice(0, MAX_TITLE_LENGTH);
   const { at } = failure.violation;
   return encodeLink({ run: runOf(failure), at, play: false, title, ui: {} });

@@ -2,8 +2,8 @@ import { actDescription, flagText, isFault } from '../../../scenario/acts/acts.t
 import type { Run } from '../../../scenario/run.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
-import { carryOutSchedule, type ScheduleOutcome } from '../../../verify/fuzz/carry-out.ts';
-import type { Failure } from '../../../verify/fuzz/shrink.ts';
+import { runSchedule, type ScheduleOutcome } from '../../../verify/fuzz/carry-out.ts';
+import type { FuzzFailure } from '../../../verify/fuzz/shrink.ts';
 import type { Evidence, Violation } from '../../../verify/invariants/invariant.ts';
 import { linkOf, runOf } from './broken-run.ts';
 import { type Beat, type NarratedRun, narrateRun, partedUs } from './telling.ts';
@@ -38,7 +38,7 @@ export interface BrokenStory {
 /** Events that are told of each run beside its acts. */
 const MAX_KEY_EVENTS = 3;
 
-export function storyOf(failure: Failure): BrokenStory {
+export function storyOf(failure: FuzzFailure): BrokenStory {
   const { schedule, violation } = failure;
   const { config } = schedule;
   const endUs = violation.at.timeUs;
@@ -50,7 +50,7 @@ export function storyOf(failure: Failure): BrokenStory {
     ...actsOf(broken, a),
     ...eventsOf(a, b, violation.evidence),
     endOf('broken', violation, violation.says),
-    endOf('whole', violation, describeControlOutcome(carryOutSchedule(sound))),
+    endOf('whole', violation, describeControlOutcome(runSchedule(sound))),
   ];
   return {
     broken,

@@ -5,7 +5,7 @@ import {
   type MutationName,
   PROTOCOL_MUTATIONS,
 } from '../../../sim/aurora/settings/mutation-list.ts';
-import { carryOutSchedule } from '../../../verify/fuzz/carry-out.ts';
+import { runSchedule } from '../../../verify/fuzz/carry-out.ts';
 import { brokenSchedule, FIND_BROKEN, type Search } from './find-broken.ts';
 import { RULES_BY_HARM } from './harm.ts';
 import { SHORTEN_BROKEN } from './shorten-broken.ts';
@@ -56,8 +56,12 @@ describe('a broken rule', () => {
   it.each(PROTOCOL_MUTATIONS)('is to blame alone for what goes wrong: $id', ({ id }) => {
     for (let seed = 1; seed <= 5; seed++) {
       const schedule = brokenSchedule(id, seed);
-      const whole = { ...schedule, config: { ...schedule.config, mutations: [] }, excused: [] };
-      expect(carryOutSchedule(whole).violations).toEqual([]);
+      const whole = {
+        ...schedule,
+        config: { ...schedule.config, mutations: [] },
+        ignoredInvariants: [],
+      };
+      expect(runSchedule(whole).violations).toEqual([]);
     }
   });
 

@@ -5,12 +5,12 @@ import {
   supportedEngineVersion,
 } from '../../../sim/aurora/settings/engine-version.ts';
 import type { MutationName } from '../../../sim/aurora/settings/mutations.ts';
-import { aimAt } from '../../../verify/fuzz/aims.ts';
-import { scheduleFor } from '../../../verify/fuzz/batch.ts';
-import { carryOutSchedule } from '../../../verify/fuzz/carry-out.ts';
-import { USER_PROFILES } from '../../../verify/fuzz/profiles/users/user-profiles.ts';
-import type { Schedule } from '../../../verify/fuzz/schedule.ts';
-import { STALL } from '../../../verify/stall-violation.ts';
+import { fuzzTargetForMutation } from '../../../verify/fuzz/aims.ts';
+import { scheduleForSeed } from '../../../verify/fuzz/batch.ts';
+import { runSchedule } from '../../../verify/fuzz/carry-out.ts';
+import { USER_SESSION_PROFILES } from '../../../verify/fuzz/profiles/users/user-profiles.ts';
+import type { FuzzSchedule } from '../../../verify/fuzz/schedule.ts';
+import { STALL_VIOLATION_ID } from '../../../verify/stall-violation.ts';
 import type { Experiment } from '../experiment.ts';
 import { linkOf } from './broken-run.ts';
 
@@ -51,11 +51,11 @@ export function brokenSchedule(
   rule: MutationName,
   seed: number,
   engine = ENGINE_VERSION,
-): Schedule {
-  const aim = aimAt(rule);
+): FuzzSchedule {
+  const aim = fuzzTargetForMutation(rule);
   // Earlier engines fail with every rule in place: those before 4 in storage, those before 7 in typed sessions.
-  const oldest = USER_PROFILES.some(({ id }) => id === aim.faults) ? 7 : 4;
-  return scheduleFor(
+  const oldest = USER_SESSION_PROFILES.some(({ id }) => id === aim.faults) ? 7 : 4;
+  return scheduleForSeed(
     { ...aim, mutations: [rule], engine: supportedEngineVersion(Math.max(oldest, engine)) },
     seed,
   );
@@ -75,9 +75,9 @@ export const FIND_BROKEN: Experiment<BrokenSetup, readonly Tried[], Search> = {
     let failed = 0;
     for (let seed = from; seed <= to && failed < TARGET_FAILURE_COUNT; seed++) {
       const schedule = brokenSchedule(rule, seed, engine);
-      const { events, violations } = carryOutSchedule(schedule);
+      const { events, violations } = runSchedule(schedule);
       // A stall is a bug in the simulator, not a lesson about the rule: report it and keep searching.
-      const violation = violations.find(({ invariant }) => invariant === STALL);
+      const violation = violations.find(({ invariant }) => invariant === STALL_VIOLATION_ID);
       const stall = violation && { message: violation.says, link: linkOf({ schedule, violation }) };
       const isFailed = violations.length > 0 && !stall;
       tried.push({ seed, events, isFailed, ...(stall && { stall }) });

@@ -2,7 +2,7 @@ import {
   PROTOCOL_MUTATIONS,
   type ProtocolMutation,
 } from '../../../sim/aurora/settings/mutation-list.ts';
-import { aimAt } from '../../../verify/fuzz/aims.ts';
+import { fuzzTargetForMutation } from '../../../verify/fuzz/aims.ts';
 
 /** What comes of a broken invariant, by what a client has of it. */
 interface Harm {
@@ -64,6 +64,6 @@ export const RULES_BY_HARM: readonly {
 }[] = HARMS.map(({ title, descriptions }) => ({
   title,
   rules: PROTOCOL_MUTATIONS.filter(({ id }) =>
-    aimAt(id).shows.some((invariant) => invariant in descriptions),
+    fuzzTargetForMutation(id).shows.some((invariant) => invariant in descriptions),
   ),
 }));

@@ -1,5 +1,5 @@
-import { carryOutSchedule } from '../../../verify/fuzz/carry-out.ts';
-import { shrunk } from '../../../verify/fuzz/shrink.ts';
+import { runSchedule } from '../../../verify/fuzz/carry-out.ts';
+import { shrinkFailure } from '../../../verify/fuzz/shrink.ts';
 import type { Experiment } from '../experiment.ts';
 import { type BrokenStory, storyOf } from './broken-story.ts';
 import { type BrokenSetup, brokenSchedule } from './find-broken.ts';
@@ -17,8 +17,8 @@ export const SHORTEN_BROKEN: Experiment<ShortenSetup, readonly BrokenStory[], Br
     carryOut: ({ rule, seeds, engine }, from, to) =>
       seeds.slice(from - 1, to).flatMap((seed) => {
         const schedule = brokenSchedule(rule, seed, engine);
-        const [violation] = carryOutSchedule(schedule).violations;
-        return violation ? [storyOf(shrunk({ schedule, violation }))] : [];
+        const [violation] = runSchedule(schedule).violations;
+        return violation ? [storyOf(shrinkFailure({ schedule, violation }))] : [];
       }),
     begin: () => null,
     add: (best, batch) =>

@@ -2,7 +2,7 @@ import { fork } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import type { PartsOrder, Thread, Threads } from '../../../analysis/experiments/experiment.ts';
 import { carryOutParts } from '../../../analysis/experiments/experiments.ts';
-import type { Task } from '../../../verify/fuzz/batch.ts';
+import type { FuzzTask } from '../../../verify/fuzz/batch.ts';
 import { FUZZ } from '../fuzz-report.ts';
 
 /** The word that makes this program one of several that work for another. */
@@ -27,7 +27,7 @@ export function doneHere(order: PartsOrder): Done {
   const { experiment, setup, from, to } = order;
   const before = process.cpuUsage();
   const data =
-    experiment === FUZZ.id ? FUZZ.carryOut(setup as Task, from, to) : carryOutParts(order);
+    experiment === FUZZ.id ? FUZZ.carryOut(setup as FuzzTask, from, to) : carryOutParts(order);
   const { user, system } = process.cpuUsage(before);
   return { data, cpuMs: Math.round((user + system) / 1_000) };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checked } from '../../../verify/checked.testkit.ts';
+import { attachChecker } from '../../../verify/checked.testkit.ts';
 import { sessionOf } from '../../database/database.ts';
 import type { Statement } from '../../database/statements/statement.ts';
 import {
@@ -35,7 +35,7 @@ const typed = (
 /** Plays the interventions and returns the last reply that session 101 received before each of the given times. */
 function repliesAt(times: readonly number[], interventions: readonly Intervention[]) {
   const trial = new TestCluster(idleConfig({ detection: FAST_DETECTION }), interventions);
-  checked(trial);
+  attachChecker(trial);
   let last: (QueryReply & { from: string }) | undefined;
   trial.watch(({ envelope }) => {
     if (envelope.type === 'REPLY' && envelope.to === 'you1')

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checked } from '../../../verify/checked.testkit.ts';
+import { attachChecker } from '../../../verify/checked.testkit.ts';
 import { seconds } from '../../engine/time.ts';
 import {
   actAt,
@@ -15,7 +15,7 @@ import { instanceIds } from '../view/view-actors.ts';
 function idle(interventions: readonly Intervention[], changes: ConfigOverrides = {}): TestCluster {
   const cluster = idleConfig({ detection: DEFAULT_CLUSTER_TUNING.detection, ...changes });
   const trial = new TestCluster(cluster, interventions);
-  checked(trial);
+  attachChecker(trial);
   return trial;
 }
 

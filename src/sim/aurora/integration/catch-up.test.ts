@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { checked } from '../../../verify/checked.testkit.ts';
+import { attachChecker } from '../../../verify/checked.testkit.ts';
 import { SLOTS } from '../volume/topology.ts';
 import { actAt, rawLogConfig, TestCluster, testConfig } from './trial.testkit.ts';
 
@@ -13,7 +13,7 @@ describe('gossip', () => {
       actAt(300, { op: 'loss', ppm: 0 }),
       actAt(300, off),
     ]);
-    checked(trial);
+    attachChecker(trial);
     trial.runTo(300);
     expect(trial.notesOf('gap-found').length).toBeGreaterThan(3);
     expect(new Set(SLOTS.map((slot) => trial.segment(`0/${slot}`).scl)).size).toBeGreaterThan(1);
@@ -69,7 +69,7 @@ describe('a storage node that comes back', () => {
       actAt(70_000, { op: 'restore', target: 'C1' }),
       actAt(71_000, off),
     ]);
-    checked(trial);
+    attachChecker(trial);
     trial.runTo(59_000);
     expect(trial.segment('0/a').floor).toBeLessThanOrEqual(trial.segment('0/e').scl);
     trial.runTo(69_900);

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { checked } from '../../../verify/checked.testkit.ts';
+import { attachChecker } from '../../../verify/checked.testkit.ts';
 import type { Statement } from '../../database/statements/statement.ts';
 import { DEFAULT_VOLUME, type VolumeSpec } from '../../database/volume.ts';
 import { currentMembership } from '../control/control-work.ts';
@@ -154,7 +154,7 @@ describe('growth', () => {
         actAt(2_000, { op: 'restore-zone', az: 'C' }),
       ];
       const { trial, replies } = filling(30, { hostsPerZone }, outage);
-      checked(trial);
+      attachChecker(trial);
       trial.runTo(1_999);
       expect(replies.filter(({ problem }) => problem === null)).toHaveLength(90);
       expect(trial.notesOf('group-founded')[0]).toMatchObject({ segments: 4 });

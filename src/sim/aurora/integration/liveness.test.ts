@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { checked } from '../../../verify/checked.testkit.ts';
+import { attachChecker } from '../../../verify/checked.testkit.ts';
 import type { Intervention } from '../intervention.ts';
 import { arbitraryFault, arbitraryUserRequest, replicaIdsOf } from './faults.testkit.ts';
 import {
@@ -77,7 +77,7 @@ describe('once everything is back and the load has stopped', () => {
         const trial = new TestCluster(whole, [...faults, ...requests, ...healAllAt(160, whole)], {
           seed,
         });
-        checked(trial);
+        attachChecker(trial);
         trial.runTo(160);
         trial.runUntil(() => open(trial).length === 0, 20);
         expect(open(trial)).toEqual([]);

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { checked } from '../../../verify/checked.testkit.ts';
+import { attachChecker } from '../../../verify/checked.testkit.ts';
 import { cachedPages } from '../../database/pages/page-cache.ts';
 import { millis, seconds } from '../../engine/time.ts';
 import type { Intervention } from '../intervention.ts';
@@ -37,7 +37,7 @@ const isCurrent = (trial: TestCluster): boolean =>
 describe('a replica that missed part of the stream', () => {
   it.each([20, 1_000, 10_000])('for %i ms is given it, and keeps its cache', (ms) => {
     const trial = cutOff(200, 200 + ms);
-    checked(trial);
+    attachChecker(trial);
     trial.runTo(199);
     const pages = cachedIn(trial);
     expect(pages).toBeGreaterThan(10);
@@ -51,7 +51,7 @@ describe('a replica that missed part of the stream', () => {
 
   it('for longer than the limit restarts, drops its outdated pages, and says so', () => {
     const trial = cutOff(200, 3_000, [], { replicaBehindUs: seconds(2) });
-    checked(trial);
+    attachChecker(trial);
     expect(trial.runUntil(() => trial.notesOf('fallen-behind').length > 0)).toBe(true);
     expect(trial.stateOf('R1')).toBe('restarting');
     const survived = cachedIn(trial);
@@ -121,7 +121,7 @@ it('a replica that storage refuses an old page asks the writer where to go on', 
     actAt(3_000 + i * 20, { op: 'read', target: 'R1' }),
   );
   const trial = cutOff(200, 9_000, reads, { cachePages: 16, backupEveryUs: 200_000 });
-  checked(trial);
+  attachChecker(trial);
   const refused = (): boolean =>
     trial.notesOf('page-refused').some(({ reason }) => reason === 'below-floor');
   expect(trial.runUntil(refused, 8)).toBe(true);
@@ -162,7 +162,7 @@ it('replicas keep their caches when the writer restarts, as the recovered volume
     actAt(100, { op: 'crash', target: 'W' }),
     actAt(200, { op: 'restore', target: 'W' }),
   ]);
-  checked(trial);
+  attachChecker(trial);
   trial.runTo(199);
   const pages = cachedIn(trial);
   expect(pages).toBeGreaterThan(10);

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { checked } from '../../../verify/checked.testkit.ts';
+import { attachChecker } from '../../../verify/checked.testkit.ts';
 import { emptyPage } from '../../database/pages/page.ts';
 import { cachedPages } from '../../database/pages/page-cache.ts';
 import { EMPTY_COMMIT_HISTORY } from '../../database/reads/commit-history.ts';
@@ -148,7 +148,7 @@ describe('a replica that was cut off', () => {
       actAt(100, { op: 'isolate', target: 'R1', on: true }),
       actAt(100 + ms, { op: 'isolate', target: 'R1', on: false }),
     ]);
-    checked(trial);
+    attachChecker(trial);
     trial.runTo(100 + ms);
     expect(trial.writer.volume.vdl).toBeGreaterThan(trial.replica('R1').vdl);
     trial.runTo(1_600 + ms);
@@ -170,7 +170,7 @@ describe('a replica that was cut off', () => {
     const trial = new TestCluster(testConfig({ replicas: 2, workload: { perSecond: 40 } }), [
       actAt(100, { op: 'isolate', target: 'R1', on: true }),
     ]);
-    checked(trial);
+    attachChecker(trial);
     trial.runTo(1_500);
     const held = minReadPoint(trial.writer);
     expect(held).toBeLessThanOrEqual(trial.replica('R1').vdl);

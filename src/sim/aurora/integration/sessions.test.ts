@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { checked } from '../../../verify/checked.testkit.ts';
+import { attachChecker } from '../../../verify/checked.testkit.ts';
 import type { Value } from '../../database/ids.ts';
 import type { Statement } from '../../database/statements/statement.ts';
 import type { Intervention } from '../intervention.ts';
@@ -38,7 +38,7 @@ class Told {
       actAt(ms, sqlAct(session, statements, endpoint)),
     );
     this.trial = new TestCluster(idleConfig(changes), [...requests, ...acts]);
-    checked(this.trial);
+    attachChecker(this.trial);
     this.trial.watch(({ envelope, accepted }) => {
       if (envelope.type !== 'REPLY' || !accepted) return;
       const { session, result, problem } = envelope.message;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { checked } from '../../../verify/checked.testkit.ts';
+import { attachChecker } from '../../../verify/checked.testkit.ts';
 import type { IsolationLevel, Statement } from '../../database/statements/statement.ts';
 import {
   arbitraryUserRequest,
@@ -121,7 +121,7 @@ describe('an idle transaction on a replica', () => {
       actAt(100, sqlAct(101, [begin, selectOrders(1_000)], 'R1')),
       actAt(2_000, sqlAct(101, [selectOrders(1_000), commit], 'R1')),
     ]);
-    checked(trial);
+    attachChecker(trial);
     trial.runTo(150);
     const view = trial.replica('R1').sessions.find(({ id }) => id === 101)?.txn?.view ?? 0;
     expect(view).toBeGreaterThan(0);

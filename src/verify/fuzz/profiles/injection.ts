@@ -5,7 +5,7 @@ import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { DiskFaultTarget, FaultInjection } from '../../../sim/database/statements/system.ts';
 import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
-import type { Profile } from './profile.ts';
+import type { FaultProfile } from './profile.ts';
 
 /** Sessions of their own: others may be waiting for a row. */
 const statementActs = (
@@ -16,47 +16,57 @@ const statementActs = (
   {
     op: 'sql',
     session: rng.between(130, 139),
-    endpoint: rng.pick([INITIAL_WRITER_ID, ...f.instancesOf(cluster)]) ?? INITIAL_WRITER_ID,
+    endpoint: rng.pick([INITIAL_WRITER_ID, ...f.allInstanceIds(cluster)]) ?? INITIAL_WRITER_ID,
     statements: [statement],
     text: '',
   },
 ];
 
-function disks(rng: SeededRng, cluster: ClusterConfig): DiskFaultTarget {
-  if (rng.permille(400)) return null;
-  return rng.permille(500)
+function randomDisks(rng: SeededRng, cluster: ClusterConfig): DiskFaultTarget {
+  if (rng.chancePermille(400)) return null;
+  return rng.chancePermille(500)
     ? { of: 'disk', index: rng.below(cluster.groups) }
-    : { of: 'node', index: rng.below(f.hostsOf(cluster).length) };
+    : { of: 'node', index: rng.below(f.storageHostIds(cluster).length) };
 }
 
-const simulate: f.Fault = (rng, cluster) => {
+const simulateFailureQuery: f.FaultGenerator = (rng, cluster) => {
   const fromMs = rng.below(10);
   const fault = rng.pick<FaultInjection>([
-    { is: 'replica-failure', replica: rng.pick([null, ...f.replicasOf(cluster)]) },
-    { is: 'disk-failure', in: disks(rng, cluster) },
-    { is: 'disk-congestion', in: disks(rng, cluster), fromMs, toMs: fromMs + rng.below(60) },
+    { is: 'replica-failure', replica: rng.pick([null, ...f.replicaIds(cluster)]) },
+    { is: 'disk-failure', in: randomDisks(rng, cluster) },
+    { is: 'disk-congestion', in: randomDisks(rng, cluster), fromMs, toMs: fromMs + rng.below(60) },
   ]);
   const ppm = rng.pick([100_000, 340_000, 500_000, 1_000_000]);
   return statementActs(rng, cluster, { kind: 'system', does: 'simulate', fault, ppm, seconds: 1 });
 };
 
-const crash: f.Fault = (rng, cluster) => {
+const crashQuery: f.FaultGenerator = (rng, cluster) => {
   const what = rng.pick(['instance', 'dispatcher', 'node'] as const);
   return statementActs(rng, cluster, { kind: 'system', does: 'crash', what });
 };
 
-const status: f.Fault = (rng, cluster) => {
+const replicaStatusQuery: f.FaultGenerator = (rng, cluster) => {
   const table = { database: 'information_schema', table: 'replica_host_status' };
   const select = { kind: 'select', table, columns: 'all', where: [], limit: null } as const;
   return statementActs(rng, cluster, { kind: 'system', does: 'select-replicas', select });
 };
 
-export const INJECTION: Profile = {
+export const FAULT_INJECTION_PROFILE: FaultProfile = {
   id: 'injection',
   title: 'Fault injection queries',
   says: 'ALTER SYSTEM queries crash instances and fail disks and read replicas for a second, during segment repairs and failovers.',
-  rows: [],
-  changes: (rng) => ({ source: 'sql', detects: rng.permille(700) }),
-  faults: [simulate, simulate, simulate, crash, crash, status, f.crashHost, f.replace, f.promote],
-  count: [1, 6],
+  matrixRows: [],
+  overrides: (rng) => ({ source: 'sql', detectsFailures: rng.chancePermille(700) }),
+  faults: [
+    simulateFailureQuery,
+    simulateFailureQuery,
+    simulateFailureQuery,
+    crashQuery,
+    crashQuery,
+    replicaStatusQuery,
+    f.crashHost,
+    f.replaceSegment,
+    f.promoteReplica,
+  ],
+  faultCount: [1, 6],
 };

@@ -1,13 +1,13 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { AZS } from '../../../sim/aurora/volume/topology.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import type { ClusterChanges } from '../cluster.ts';
+import type { ClusterOverrides } from '../cluster.ts';
 import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
-import type { Profile } from './profile.ts';
+import type { FaultProfile } from './profile.ts';
 
 /** Short repair rounds keep these runs short, since most of them end with a repair. */
-const repairable = (rng: SeededRng): ClusterChanges => ({
+const fastRepairOverrides = (rng: SeededRng): ClusterOverrides => ({
   source: 'sql',
   hostsPerZone: rng.pick([2, 3, 4, 4]),
   repairRoundUs: millis(rng.pick([5, 20])),
@@ -15,8 +15,8 @@ const repairable = (rng: SeededRng): ClusterChanges => ({
 });
 
 /** Crashes, destroys or partitions one storage node. */
-const failNode: f.Fault = (rng, cluster) => {
-  const target = rng.pick(f.hostsOf(cluster)) ?? 'A1';
+const failNode: f.FaultGenerator = (rng, cluster) => {
+  const target = rng.pick(f.storageHostIds(cluster)) ?? 'A1';
   return [
     rng.pick<Act>([
       { op: 'crash', target },
@@ -26,53 +26,69 @@ const failNode: f.Fault = (rng, cluster) => {
   ];
 };
 
-const failInstance: f.Fault = (rng, cluster) => {
-  const target = rng.pick(f.instancesOf(cluster)) ?? 'W';
-  return [rng.permille(700) ? { op: 'crash', target } : { op: 'isolate', target, on: true }];
+const failInstance: f.FaultGenerator = (rng, cluster) => {
+  const target = rng.pick(f.allInstanceIds(cluster)) ?? 'W';
+  return [rng.chancePermille(700) ? { op: 'crash', target } : { op: 'isolate', target, on: true }];
 };
 
 /** The writer's zone fails as often as the other two together. */
-const failZone: f.Fault = (rng) => {
-  const az = rng.permille(250) ? 'A' : (rng.pick(AZS) ?? 'A');
-  return [rng.permille(800) ? { op: 'crash-zone', az } : { op: 'isolate-zone', az, on: true }];
+const failZone: f.FaultGenerator = (rng) => {
+  const az = rng.chancePermille(250) ? 'A' : (rng.pick(AZS) ?? 'A');
+  return [
+    rng.chancePermille(800) ? { op: 'crash-zone', az } : { op: 'isolate-zone', az, on: true },
+  ];
 };
 
-const addInstance: f.Fault = (rng) => [{ op: 'add-instance', az: rng.pick(AZS) ?? 'B' }];
+const addInstance: f.FaultGenerator = (rng) => [{ op: 'add-instance', az: rng.pick(AZS) ?? 'B' }];
 
-const TRANSIENT: readonly f.Fault[] = [
-  ...[f.crashHost, f.crashInstance, f.promote, f.replace, f.control, f.grow],
-  ...[f.loss, f.duplicates, f.dropNext, f.slow, f.partition, addInstance],
+const TRANSIENT_FAULTS: readonly f.FaultGenerator[] = [
+  ...[
+    f.crashHost,
+    f.crashInstance,
+    f.promoteReplica,
+    f.replaceSegment,
+    f.toggleControlPlane,
+    f.growVolume,
+  ],
+  ...[
+    f.setMessageLoss,
+    f.setMessageDuplication,
+    f.dropNextMessage,
+    f.toggleSlowNode,
+    f.partitionNetwork,
+    addInstance,
+  ],
 ];
 
 /** Liveness without healing, as in TigerBeetle's simulator: some faults stay for good, and L6 demands progress. */
-export const PERMANENT_PROFILES: readonly Profile[] = [
+export const PERMANENT_FAULT_PROFILES: readonly FaultProfile[] = [
   {
     id: 'az-plus-one',
     title: 'Permanent AZ+1 failure',
     says: 'An Availability Zone and one more storage node fail and never return. Repair has to restore the write quorum.',
-    rows: ['F4', 'F5'],
-    changes: repairable,
-    permanent: (rng, cluster) => [failZone, failNode].flatMap((fail) => fail(rng, cluster)),
-    faults: TRANSIENT,
-    count: [0, 3],
+    matrixRows: ['F4', 'F5'],
+    overrides: fastRepairOverrides,
+    permanentFaults: (rng, cluster) => [failZone, failNode].flatMap((fail) => fail(rng, cluster)),
+    faults: TRANSIENT_FAULTS,
+    faultCount: [0, 3],
   },
   {
     id: 'no-healing',
     title: 'Faults that never heal',
     says: 'Up to four failures of storage nodes, instances, or Availability Zones are permanent, while others heal. Writes must resume whenever enough of the cluster survives.',
-    rows: ['F3', 'F5', 'F9'],
-    changes: (rng) => ({
-      ...repairable(rng),
+    matrixRows: ['F3', 'F5', 'F9'],
+    overrides: (rng) => ({
+      ...fastRepairOverrides(rng),
       quorumModel: rng.pick(['4/6', '4/6', '4/6', 'full-tail']),
     }),
-    permanent: (rng, cluster) =>
+    permanentFaults: (rng, cluster) =>
       Array.from({ length: rng.between(1, 4) }, () =>
         rng.pick([failNode, failNode, failNode, failInstance, failInstance, failZone])(
           rng,
           cluster,
         ),
       ).flat(),
-    faults: TRANSIENT,
-    count: [0, 6],
+    faults: TRANSIENT_FAULTS,
+    faultCount: [0, 6],
   },
 ];

@@ -4,7 +4,7 @@ import { AZS, initialHostOf, SLOTS, type Slot } from '../../../sim/aurora/volume
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
-import type { Profile } from './profile.ts';
+import type { FaultProfile } from './profile.ts';
 
 export type TimedActs = readonly { readonly atPermille: number; readonly act: Act }[];
 
@@ -18,35 +18,38 @@ function hostsOfSlots(
   return slots.map((slot) => initialHostOf(cluster.hostsPerZone, group, slot));
 }
 
-export const allAt = (atPermille: number, acts: readonly Act[]): TimedActs =>
+export const actsAtPermille = (atPermille: number, acts: readonly Act[]): TimedActs =>
   acts.map((act) => ({ atPermille, act }));
 
-export const crashes = (targets: readonly ActorId[]): readonly Act[] =>
+export const crashActs = (targets: readonly ActorId[]): readonly Act[] =>
   targets.map((target) => ({ op: 'crash', target }));
 
 /** A whole zone goes, and perhaps some copies more. */
-export function zoneAnd(more: number): NonNullable<Profile['always']> {
+export function crashZonePlusHosts(extraHosts: number): NonNullable<FaultProfile['script']> {
   return (rng, cluster) => {
     const az = rng.pick(AZS) ?? 'C';
-    const others = f.hostsOf(cluster).filter((host) => !host.startsWith(az));
+    const others = f.storageHostIds(cluster).filter((host) => !host.startsWith(az));
     const atPermille = rng.between(200, 600);
-    return allAt(atPermille, [{ op: 'crash-zone', az }, ...crashes(rng.some(others, more))]);
+    return actsAtPermille(atPermille, [
+      { op: 'crash-zone', az },
+      ...crashActs(rng.sample(others, extraHosts)),
+    ]);
   };
 }
 
 /** So many places of one group go at once. */
-export function slotsDown(
+export function failSegmentHosts(
   count: number,
   op: 'crash' | 'lose' | 'isolate',
-): NonNullable<Profile['always']> {
+): NonNullable<FaultProfile['script']> {
   return (rng, cluster) => {
-    const targets = hostsOfSlots(rng, cluster, rng.some(SLOTS, count));
+    const targets = hostsOfSlots(rng, cluster, rng.sample(SLOTS, count));
     const atPermille = op === 'lose' ? rng.between(500, 800) : rng.between(200, 600);
-    return allAt(
+    return actsAtPermille(
       atPermille,
       targets.map((target): Act => (op === 'isolate' ? { op, target, on: true } : { op, target })),
     );
   };
 }
 
-export const NONE = (): object => ({});
+export const NO_OVERRIDES = (): object => ({});

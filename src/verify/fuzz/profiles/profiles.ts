@@ -1,80 +1,92 @@
 import * as f from '../faults.ts';
-import { AIMED_PROFILES } from './aimed.ts';
-import { FORWARDING } from './forwarding.ts';
-import { INJECTION } from './injection.ts';
+import { TARGETED_PROFILES } from './aimed.ts';
+import { FORWARDING_PROFILE } from './forwarding.ts';
+import { FAULT_INJECTION_PROFILE } from './injection.ts';
 import { INSTANCE_PROFILES } from './instances.ts';
-import { WRITER_PATCH } from './patch.ts';
-import { PERMANENT_PROFILES } from './permanent.ts';
-import type { Profile } from './profile.ts';
-import { RARE_PROFILES } from './rare.ts';
-import { REPLICA_SESSIONS } from './replica-sessions.ts';
-import { ENGINE_RESTARTS } from './restarts.ts';
-import { SCHEMAS } from './schemas.ts';
-import { SINGLE_FAULT } from './single-fault.ts';
+import { WRITER_PATCH_PROFILE } from './patch.ts';
+import { PERMANENT_FAULT_PROFILES } from './permanent.ts';
+import type { FaultProfile } from './profile.ts';
+import { RARE_FAULT_PROFILES } from './rare.ts';
+import { REPLICA_SESSIONS_PROFILE } from './replica-sessions.ts';
+import { ENGINE_RESTARTS_PROFILE } from './restarts.ts';
+import { SCHEMA_CHANGE_PROFILE } from './schemas.ts';
+import { SINGLE_FAULT_PROFILE } from './single-fault.ts';
 import { STORAGE_PROFILES } from './storage.ts';
-import { TABLES } from './tables.ts';
-import { UPKEEP_PROFILES } from './upkeep.ts';
-import { USER_PROFILES } from './users/user-profiles.ts';
+import { TABLE_DDL_PROFILE } from './tables.ts';
+import { MAINTENANCE_PROFILES } from './upkeep.ts';
+import { USER_SESSION_PROFILES } from './users/user-profiles.ts';
 
 /** Every kind of trouble by itself, in the order of the fault matrix. */
-const KINDS: readonly Profile[] = [...STORAGE_PROFILES, ...INSTANCE_PROFILES, ...UPKEEP_PROFILES];
+const FAULT_MATRIX_PROFILES: readonly FaultProfile[] = [
+  ...STORAGE_PROFILES,
+  ...INSTANCE_PROFILES,
+  ...MAINTENANCE_PROFILES,
+];
 
 /** All that can go wrong and come back. */
-const EVERYTHING = [
-  ...new Set(KINDS.filter(({ excused }) => excused === undefined).flatMap(({ faults }) => faults)),
-].filter((fault) => fault !== f.loseHost);
+const RECOVERABLE_FAULTS = [
+  ...new Set(
+    FAULT_MATRIX_PROFILES.filter(
+      ({ ignoredInvariants }) => ignoredInvariants === undefined,
+    ).flatMap(({ faults }) => faults),
+  ),
+].filter((fault) => fault !== f.destroyHost);
 
-const SWARM: Profile = {
+const SWARM_PROFILE: FaultProfile = {
   id: 'swarm',
   title: 'Swarm: a random mix of faults',
   says: 'Each seed picks a few kinds of recoverable faults at random, with random rates.',
-  rows: ['F1', 'F2', 'F4', 'F5', 'F8', 'F9', 'F10', 'F11', 'F12', 'F13', 'F15'],
-  changes: (rng) => ({
+  matrixRows: ['F1', 'F2', 'F4', 'F5', 'F8', 'F9', 'F10', 'F11', 'F12', 'F13', 'F15'],
+  overrides: (rng) => ({
     lossPpm: rng.pick([0, 0, 10_000, 100_000]),
     duplicatePpm: rng.pick([0, 0, 50_000]),
     quorumModel: rng.pick(['4/6', '4/6', '4/6', 'full-tail']),
     pgclRule: rng.pick(['scl', 'scl', 'scl', 'perRecord']),
     hostsPerZone: rng.pick([2, 3, 4]),
   }),
-  faults: EVERYTHING,
-  count: [3, 14],
+  faults: RECOVERABLE_FAULTS,
+  faultCount: [3, 14],
 };
 
-const OVERLOAD: Profile = {
-  ...FORWARDING,
+const OVERLOAD_PROFILE: FaultProfile = {
+  ...FORWARDING_PROFILE,
   id: 'overload',
   title: 'Overloaded instances',
   says: 'Statements queue for a single vCPU and redo batches queue to be sent, while instances fail and are patched.',
-  changes: (rng) => ({
-    ...FORWARDING.changes(rng),
+  overrides: (rng) => ({
+    ...FORWARDING_PROFILE.overrides(rng),
     vcpus: 1,
     undoEntries: rng.pick([32, 64]),
     connections: 16,
     perSecond: 5_000,
     readPermille: rng.pick([100, 700]),
   }),
-  faults: [...FORWARDING.faults, ...WRITER_PATCH.faults],
+  faults: [...FORWARDING_PROFILE.faults, ...WRITER_PATCH_PROFILE.faults],
 };
 
 /** Those that seeds play by turns: another one here would give every seed another schedule. */
-export const BY_TURNS: readonly Profile[] = [...KINDS, ...RARE_PROFILES, SWARM];
-
-/** Every profile that has a name. */
-export const PROFILES: readonly Profile[] = [
-  ...BY_TURNS,
-  TABLES,
-  SCHEMAS,
-  WRITER_PATCH,
-  ...AIMED_PROFILES,
-  FORWARDING,
-  OVERLOAD,
-  INJECTION,
-  ...PERMANENT_PROFILES,
-  ...USER_PROFILES,
-  ENGINE_RESTARTS,
-  REPLICA_SESSIONS,
-  SINGLE_FAULT,
+export const ROUND_ROBIN_PROFILES: readonly FaultProfile[] = [
+  ...FAULT_MATRIX_PROFILES,
+  ...RARE_FAULT_PROFILES,
+  SWARM_PROFILE,
 ];
 
-export const profileOf = (id: string): Profile | undefined =>
-  PROFILES.find((profile) => profile.id === id);
+/** Every profile that has a name. */
+export const FAULT_PROFILES: readonly FaultProfile[] = [
+  ...ROUND_ROBIN_PROFILES,
+  TABLE_DDL_PROFILE,
+  SCHEMA_CHANGE_PROFILE,
+  WRITER_PATCH_PROFILE,
+  ...TARGETED_PROFILES,
+  FORWARDING_PROFILE,
+  OVERLOAD_PROFILE,
+  FAULT_INJECTION_PROFILE,
+  ...PERMANENT_FAULT_PROFILES,
+  ...USER_SESSION_PROFILES,
+  ENGINE_RESTARTS_PROFILE,
+  REPLICA_SESSIONS_PROFILE,
+  SINGLE_FAULT_PROFILE,
+];
+
+export const findFaultProfile = (id: string): FaultProfile | undefined =>
+  FAULT_PROFILES.find((profile) => profile.id === id);

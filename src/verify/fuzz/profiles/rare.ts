@@ -14,15 +14,15 @@ import type { ActorId } from '../../../sim/engine/effect.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
-import type { Profile } from './profile.ts';
-import { allAt, type TimedActs } from './profile-parts.ts';
+import type { FaultProfile } from './profile.ts';
+import { actsAtPermille, type TimedActs } from './profile-parts.ts';
 
-const ODD_MOMENTS: Profile = {
+const RARE_TIMINGS_PROFILE: FaultProfile = {
   id: 'odd-moments',
   title: 'Rare timings',
   says: 'Forces rare cases: storage nodes destroyed while restarting or partitioned, pages corrupted during catch-up, and clients or replaced segments that cannot reach any peer.',
-  rows: ['F3', 'F13', 'F15'],
-  changes: (rng) => ({
+  matrixRows: ['F3', 'F13', 'F15'],
+  overrides: (rng) => ({
     hostsPerZone: 4,
     groups: 1,
     pagesPerGroup: 31,
@@ -32,47 +32,51 @@ const ODD_MOMENTS: Profile = {
   }),
   lengthMs: [250, 700],
   // Two copies may be lost for good, and no more: nobody promises progress after that.
-  always: (rng, cluster) => [
-    ...allAt(rng.between(10, 300), f.replace(rng, cluster)),
-    ...allAt(rng.between(200, 700), f.control(rng, cluster)),
-    ...allAt(rng.below(1_000), f.loseRestarting(rng, cluster)),
-    ...(rng.permille(500) ? allAt(rng.below(1_000), f.loseHost(rng, cluster)) : []),
+  script: (rng, cluster) => [
+    ...actsAtPermille(rng.between(10, 300), f.replaceSegment(rng, cluster)),
+    ...actsAtPermille(rng.between(200, 700), f.toggleControlPlane(rng, cluster)),
+    ...actsAtPermille(rng.below(1_000), f.destroyRestartingHost(rng, cluster)),
+    ...(rng.chancePermille(500)
+      ? actsAtPermille(rng.below(1_000), f.destroyHost(rng, cluster))
+      : []),
   ],
   faults: [
-    f.control,
-    f.replace,
-    f.corrupt,
-    f.corrupt,
+    f.toggleControlPlane,
+    f.replaceSegment,
+    f.corruptPage,
+    f.corruptPage,
     f.crashHost,
     f.restoreHost,
     f.crashInstance,
     f.restoreInstance,
   ],
-  count: [4, 10],
+  faultCount: [4, 10],
 };
 
-const cutBothWays = (from: readonly ActorId[], to: readonly ActorId[]): readonly Act[] => [
+const partitionBothWays = (from: readonly ActorId[], to: readonly ActorId[]): readonly Act[] => [
   { op: 'partition', from, to, on: true },
   { op: 'partition', from: to, to: from, on: true },
 ];
 
 /** A member is replaced that the control plane cannot tell: it stays, asks, goes down and comes back. */
-function leftBehind(rng: SeededRng, { hostsPerZone }: ClusterConfig): TimedActs {
+function staleMemberScript(rng: SeededRng, { hostsPerZone }: ClusterConfig): TimedActs {
   const slot = rng.pick(SLOTS) ?? 'a';
   const host = initialHostOf(hostsPerZone, 0, slot);
   const target = segmentId(0, slot);
   return [
-    ...allAt(50, [
+    ...actsAtPermille(50, [
       { op: 'replace', target, reason: 'hot' },
-      ...cutBothWays([CONTROL_PLANE_ID], [host]),
+      ...partitionBothWays([CONTROL_PLANE_ID], [host]),
     ]),
-    ...(rng.permille(500)
+    ...(rng.chancePermille(500)
       ? [
-          ...allAt(rng.between(300, 600), [{ op: 'crash', target: host }]),
-          ...allAt(rng.between(600, 800), [{ op: 'restore', target: host }]),
+          ...actsAtPermille(rng.between(300, 600), [{ op: 'crash', target: host }]),
+          ...actsAtPermille(rng.between(600, 800), [{ op: 'restore', target: host }]),
         ]
       : []),
-    ...(rng.permille(500) ? allAt(rng.between(400, 950), [{ op: 'lose', target: host }]) : []),
+    ...(rng.chancePermille(500)
+      ? actsAtPermille(rng.between(400, 950), [{ op: 'lose', target: host }])
+      : []),
   ];
 }
 
@@ -83,18 +87,21 @@ function oneWayPartitionScript(rng: SeededRng, { hostsPerZone }: ClusterConfig):
   const hosts = hostIds(hostsPerZone).filter((host) => zoneOfHost(host) === zone);
   const target = segmentId(0, slot);
   return [
-    ...allAt(100, [
+    ...actsAtPermille(100, [
       { op: 'partition', from: hosts, to: [CONTROL_PLANE_ID], on: true },
       { op: 'replace', target, reason: 'hot' },
     ]),
-    ...allAt(rng.between(700, 950), [
+    ...actsAtPermille(rng.between(700, 950), [
       { op: 'partition', from: hosts, to: [CONTROL_PLANE_ID], on: false },
     ]),
   ];
 }
 
 /** A host comes back that no peer can be heard from, and what it has is damaged. */
-function alone(rng: SeededRng, { hostsPerZone, pagesPerGroup }: ClusterConfig): TimedActs {
+function isolatedCorruptHostScript(
+  rng: SeededRng,
+  { hostsPerZone, pagesPerGroup }: ClusterConfig,
+): TimedActs {
   const slot = rng.pick(SLOTS) ?? 'a';
   const target = initialHostOf(hostsPerZone, 0, slot);
   const damage = Array.from(
@@ -106,35 +113,36 @@ function alone(rng: SeededRng, { hostsPerZone, pagesPerGroup }: ClusterConfig): 
     }),
   );
   return [
-    ...allAt(rng.between(50, 300), [{ op: 'crash', target }]),
-    ...allAt(rng.between(300, 500), [
+    ...actsAtPermille(rng.between(50, 300), [{ op: 'crash', target }]),
+    ...actsAtPermille(rng.between(300, 500), [
       { op: 'restore', target },
       { op: 'isolate', target, on: true },
     ]),
-    ...allAt(rng.between(500, 900), damage),
+    ...actsAtPermille(rng.between(500, 900), damage),
   ];
 }
 
 /** A replica that hears nothing reads on, until what it would need has been collected. */
-function outOfReach(rng: SeededRng, cluster: ClusterConfig): TimedActs {
+function isolatedReplicaScript(rng: SeededRng, cluster: ClusterConfig): TimedActs {
   const others = [
     INITIAL_WRITER_ID,
     CONTROL_PLANE_ID,
-    ...f.replicasOf(cluster).filter((id) => id !== replicaId(0)),
+    ...f.replicaIds(cluster).filter((id) => id !== replicaId(0)),
   ];
   const reads = Array.from(
     { length: 6 },
-    (): TimedActs => allAt(rng.between(700, 1_000), [{ op: 'read', target: replicaId(0) }]),
+    (): TimedActs =>
+      actsAtPermille(rng.between(700, 1_000), [{ op: 'read', target: replicaId(0) }]),
   );
-  return [...allAt(20, cutBothWays(others, [replicaId(0)])), ...reads.flat()];
+  return [...actsAtPermille(20, partitionBothWays(others, [replicaId(0)])), ...reads.flat()];
 }
 
-const LEFT_BEHIND: Profile = {
+const STALE_MEMBERS_PROFILE: FaultProfile = {
   id: 'left-behind',
   title: 'Stale segments and read replicas',
   says: 'For several seconds, replaced segments miss the membership change, storage nodes are partitioned in one direction, and a read replica serves reads without its writer.',
-  rows: ['F3', 'F12', 'F13'],
-  changes: (rng) => ({
+  matrixRows: ['F3', 'F12', 'F13'],
+  overrides: (rng) => ({
     hostsPerZone: 3,
     groups: 1,
     // Nobody replaces what was lost by itself here: a lost host may carry no other group's member.
@@ -145,23 +153,31 @@ const LEFT_BEHIND: Profile = {
     segmentBytes: rng.pick([100_000, 2_000_000_000]),
     perSecond: rng.pick([20, 40]),
     readPermille: 100,
-    detects: false,
+    detectsFailures: false,
   }),
   lengthMs: [2_600, 3_600],
-  always: (rng, cluster) =>
+  script: (rng, cluster) =>
     rng
-      .some([leftBehind, oneWayPartitionScript, alone, outOfReach], rng.between(1, 2))
-      .flatMap((story) => story(rng, cluster)),
-  faults: [f.crashHost, f.restoreHost, f.restoreWriter, f.dropNext],
-  count: [0, 3],
+      .sample(
+        [
+          staleMemberScript,
+          oneWayPartitionScript,
+          isolatedCorruptHostScript,
+          isolatedReplicaScript,
+        ],
+        rng.between(1, 2),
+      )
+      .flatMap((script) => script(rng, cluster)),
+  faults: [f.crashHost, f.restoreHost, f.restoreWriter, f.dropNextMessage],
+  faultCount: [0, 3],
 };
 
-const LONG_WRITER_OUTAGE_PROFILE: Profile = {
+const LONG_WRITER_OUTAGE_PROFILE: FaultProfile = {
   id: 'nobody-to-ask',
   title: 'A long writer outage',
   says: 'The writer is down for longer than the clients’ timeout.',
-  rows: ['F9'],
-  changes: () => ({
+  matrixRows: ['F9'],
+  overrides: () => ({
     groups: 1,
     pagesPerGroup: 31,
     replicas: 0,
@@ -169,21 +185,21 @@ const LONG_WRITER_OUTAGE_PROFILE: Profile = {
     perSecond: 20,
     backupEveryUs: 0,
     scrubEveryUs: millis(30_000),
-    detects: false,
+    detectsFailures: false,
     endpointUs: millis(1_000),
   }),
   lengthMs: [60_500, 62_000],
-  always: () => allAt(10, [{ op: 'crash', target: INITIAL_WRITER_ID }]),
-  faults: [f.crashHost, f.restoreHost, f.dropNext],
-  count: [0, 3],
+  script: () => actsAtPermille(10, [{ op: 'crash', target: INITIAL_WRITER_ID }]),
+  faults: [f.crashHost, f.restoreHost, f.dropNextMessage],
+  faultCount: [0, 3],
 };
 
 /**
  * What is rare by itself, done on purpose. Left out of the swarm: hosts are lost here, and every run takes
  * long.
  */
-export const RARE_PROFILES: readonly Profile[] = [
-  ODD_MOMENTS,
-  LEFT_BEHIND,
+export const RARE_FAULT_PROFILES: readonly FaultProfile[] = [
+  RARE_TIMINGS_PROFILE,
+  STALE_MEMBERS_PROFILE,
   LONG_WRITER_OUTAGE_PROFILE,
 ];

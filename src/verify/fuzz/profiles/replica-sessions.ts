@@ -5,39 +5,39 @@ import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
-import type { Profile } from './profile.ts';
+import type { FaultProfile } from './profile.ts';
 
 /** The table of the built-in workload. */
 const table = { database: 'shop', table: 'orders' };
 const SCAN: Statement = { kind: 'select', table, columns: 'all', where: [], limit: null };
-const STATUS: Statement = {
+const REPLICA_STATUS_QUERY: Statement = {
   kind: 'system',
   does: 'select-replicas',
   select: { ...SCAN, table: { database: 'information_schema', table: 'replica_host_status' } },
 };
 
 /** Each session stays on one replica, so that its transaction spans several faults. */
-function onReplica(
+function replicaSessionActs(
   rng: SeededRng,
   cluster: ClusterConfig,
   statements: readonly Statement[],
 ): Act[] {
-  const replicas = f.replicasOf(cluster);
+  const replicas = f.replicaIds(cluster);
   const index = rng.below(3);
   const endpoint = replicas[index % replicas.length] ?? CLUSTER_ENDPOINT;
   return [{ op: 'sql', session: 140 + index, endpoint, statements, text: '' }];
 }
 
-const beginReading: f.Fault = (rng, cluster) =>
-  onReplica(rng, cluster, [
-    { kind: 'set-read-committed', on: rng.permille(600) },
+const beginReading: f.FaultGenerator = (rng, cluster) =>
+  replicaSessionActs(rng, cluster, [
+    { kind: 'set-read-committed', on: rng.chancePermille(600) },
     { kind: 'set-isolation', level: rng.pick(['repeatable-read', 'read-committed'] as const) },
     { kind: 'begin' },
     SCAN,
   ]);
 
-const beginForwarding: f.Fault = (rng, cluster) =>
-  onReplica(rng, cluster, [
+const beginForwarding: f.FaultGenerator = (rng, cluster) =>
+  replicaSessionActs(rng, cluster, [
     { kind: 'set-consistency', level: 'session' },
     { kind: 'begin' },
     SCAN,
@@ -50,12 +50,14 @@ const beginForwarding: f.Fault = (rng, cluster) =>
     },
   ]);
 
-const proceed: f.Fault = (rng, cluster) =>
-  onReplica(rng, cluster, [rng.pick<Statement>([SCAN, SCAN, STATUS, { kind: 'commit' }])]);
+const continueTransaction: f.FaultGenerator = (rng, cluster) =>
+  replicaSessionActs(rng, cluster, [
+    rng.pick<Statement>([SCAN, SCAN, REPLICA_STATUS_QUERY, { kind: 'commit' }]),
+  ]);
 
-const ddl: f.Fault = (rng) => {
+const randomDdl: f.FaultGenerator = (rng) => {
   const column = { name: `c${rng.below(1_000)}`, type: { kind: 'int' }, notNull: false } as const;
-  const statement: Statement = rng.permille(800)
+  const statement: Statement = rng.chancePermille(800)
     ? { kind: 'alter-table', name: table, add: [column] }
     : { kind: 'truncate-table', name: table };
   return [
@@ -63,18 +65,26 @@ const ddl: f.Fault = (rng) => {
   ];
 };
 
-export const REPLICA_SESSIONS: Profile = {
+export const REPLICA_SESSIONS_PROFILE: FaultProfile = {
   id: 'replica-sessions',
   title: 'Transactions on replicas',
   says: 'Transactions on replicas read at both isolation levels and forward writes, while the writer runs DDL and instances fail.',
-  rows: [],
-  changes: (rng) => ({ source: 'sql', detects: rng.permille(300), perSecond: 100 }),
+  matrixRows: [],
+  overrides: (rng) => ({ source: 'sql', detectsFailures: rng.chancePermille(300), perSecond: 100 }),
   lengthMs: [100, 300],
   faults: [
-    ...[beginReading, beginReading, beginReading, beginForwarding, proceed, proceed, proceed],
-    ...[ddl, ddl, f.isolate(f.replicasOf), f.promote],
+    ...[
+      beginReading,
+      beginReading,
+      beginReading,
+      beginForwarding,
+      continueTransaction,
+      continueTransaction,
+      continueTransaction,
+    ],
+    ...[randomDdl, randomDdl, f.toggleIsolation(f.replicaIds), f.promoteReplica],
   ],
-  count: [8, 20],
+  faultCount: [8, 20],
   // The three sessions may leave forwarded transactions open, each of which times out after a minute.
   recoveryTimeoutUs: seconds(210),
 };

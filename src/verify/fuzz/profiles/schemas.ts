@@ -4,14 +4,14 @@ import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
-import type { Profile } from './profile.ts';
+import type { FaultProfile } from './profile.ts';
 
 /** The table of the built-in workload. */
 const table = { database: 'shop', table: 'orders' };
 /** Few, so that statements often name one that is there. */
 const COLUMNS = ['a', 'b', 'c', 'd'] as const;
 
-const sql = (session: number, endpoint: ActorId, statements: readonly Statement[]): Act => ({
+const sqlAct = (session: number, endpoint: ActorId, statements: readonly Statement[]): Act => ({
   op: 'sql',
   session,
   endpoint,
@@ -19,16 +19,16 @@ const sql = (session: number, endpoint: ActorId, statements: readonly Statement[
   text: '',
 });
 
-const alter: f.Fault = (rng) => {
+const addColumns: f.FaultGenerator = (rng) => {
   const add = Array.from({ length: rng.pick([1, 1, 2]) }, () => ({
     name: rng.pick(COLUMNS),
     type: { kind: 'int' } as const,
     ...rng.pick([{ notNull: false }, { notNull: true, default: rng.below(9) }]),
   }));
-  return [sql(108, CLUSTER_ENDPOINT, [{ kind: 'alter-table', name: table, add }])];
+  return [sqlAct(108, CLUSTER_ENDPOINT, [{ kind: 'alter-table', name: table, add }])];
 };
 
-function change(rng: SeededRng): Statement {
+function randomWrite(rng: SeededRng): Statement {
   const from = 1_000 + rng.below(1_200);
   const where = [
     { column: 'id', is: '>=', value: from },
@@ -45,46 +45,50 @@ function change(rng: SeededRng): Statement {
   ]);
 }
 
-const ALL: Statement = { kind: 'select', table, columns: 'all', where: [], limit: null };
+const SELECT_ALL: Statement = { kind: 'select', table, columns: 'all', where: [], limit: null };
 
 /** A transaction that is under way while the table is altered. */
-const write: f.Fault = (rng, cluster) => [
-  sql(rng.between(109, 110), CLUSTER_ENDPOINT, [
+const writeDuringAlter: f.FaultGenerator = (rng, cluster) => [
+  sqlAct(rng.between(109, 110), CLUSTER_ENDPOINT, [
     { kind: 'begin' },
-    change(rng),
-    ALL,
-    change(rng),
-    ALL,
+    randomWrite(rng),
+    SELECT_ALL,
+    randomWrite(rng),
+    SELECT_ALL,
     { kind: rng.pick(['commit', 'rollback']) },
   ]),
-  ...alter(rng, cluster),
+  ...addColumns(rng, cluster),
 ];
 
 /** Reads once more at the view that the session has had since its last turn, and takes a new one. */
-const read: f.Fault = (rng, cluster) =>
-  [CLUSTER_ENDPOINT, ...f.replicasOf(cluster)].map((endpoint, i) =>
-    sql(111 + i, endpoint, [ALL, { kind: rng.pick(['begin', 'begin', 'commit']) }, ALL]),
+const readOnEveryInstance: f.FaultGenerator = (rng, cluster) =>
+  [CLUSTER_ENDPOINT, ...f.replicaIds(cluster)].map((endpoint, i) =>
+    sqlAct(111 + i, endpoint, [
+      SELECT_ALL,
+      { kind: rng.pick(['begin', 'begin', 'commit']) },
+      SELECT_ALL,
+    ]),
   );
 
-export const SCHEMAS: Profile = {
+export const SCHEMA_CHANGE_PROFILE: FaultProfile = {
   id: 'schemas',
   title: 'Columns are added',
   says: 'ALTER TABLE adds columns to the workload’s table during open transactions, long reads, and crashes.',
-  rows: [],
-  changes: (rng) => ({ source: 'sql', cachePages: rng.between(16, 60) }),
+  matrixRows: [],
+  overrides: (rng) => ({ source: 'sql', cachePages: rng.between(16, 60) }),
   faults: [
-    alter,
-    alter,
-    write,
-    write,
-    read,
-    read,
+    addColumns,
+    addColumns,
+    writeDuringAlter,
+    writeDuringAlter,
+    readOnEveryInstance,
+    readOnEveryInstance,
     f.crashWriter,
     f.restoreWriter,
     f.crashHost,
-    f.dropNext,
-    f.promote,
-    f.corrupt,
+    f.dropNextMessage,
+    f.promoteReplica,
+    f.corruptPage,
   ],
-  count: [8, 18],
+  faultCount: [8, 18],
 };

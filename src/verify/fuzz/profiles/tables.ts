@@ -2,12 +2,12 @@ import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
-import type { Profile } from './profile.ts';
+import type { FaultProfile } from './profile.ts';
 
-const NAMES = ['orders', 'left', 'right'] as const;
+const TABLE_NAMES = ['orders', 'left', 'right'] as const;
 
 /** The workload goes on in a table that has come back. */
-const create = (table: string): Statement => ({
+const createTable = (table: string): Statement => ({
   kind: 'create-table',
   name: { database: 'shop', table },
   columns: [
@@ -18,8 +18,8 @@ const create = (table: string): Statement => ({
   ifMissing: true,
 });
 
-function statement(rng: SeededRng): Statement {
-  const name = { database: 'shop', table: rng.pick(NAMES) };
+function randomStatement(rng: SeededRng): Statement {
+  const name = { database: 'shop', table: rng.pick(TABLE_NAMES) };
   switch (rng.below(6)) {
     case 0:
       return { kind: 'drop-table', names: [name], ifThere: true };
@@ -28,7 +28,7 @@ function statement(rng: SeededRng): Statement {
     case 2:
       return { kind: 'select', table: name, columns: 'all', where: [], limit: null };
     case 3:
-      return create(name.table);
+      return createTable(name.table);
     default: {
       const from = 1_000 + rng.below(1_000);
       const rows = Array.from({ length: rng.between(1, 30) }, (_, i) => [from + i * 7, 'knot']);
@@ -38,35 +38,44 @@ function statement(rng: SeededRng): Statement {
 }
 
 /** Tables come, are filled, emptied and dropped, with readers and writers in between. */
-const tables: f.Fault = (rng, cluster) => {
-  const some = Array.from({ length: rng.between(2, 5) }, () => statement(rng));
-  const reader = rng.pick([INITIAL_WRITER_ID, ...f.replicasOf(cluster)]) ?? INITIAL_WRITER_ID;
-  const looks = some.filter(({ kind }) => kind === 'select');
+const churnTables: f.FaultGenerator = (rng, cluster) => {
+  const statements = Array.from({ length: rng.between(2, 5) }, () => randomStatement(rng));
+  const readEndpoint = rng.pick([INITIAL_WRITER_ID, ...f.replicaIds(cluster)]) ?? INITIAL_WRITER_ID;
+  const selects = statements.filter(({ kind }) => kind === 'select');
   const begin: Statement = { kind: 'begin' };
   return [
     {
       op: 'sql',
       session: rng.between(108, 110),
       endpoint: INITIAL_WRITER_ID,
-      statements: [...NAMES.map(create), ...some],
+      statements: [...TABLE_NAMES.map(createTable), ...statements],
       text: '',
     },
     {
       op: 'sql',
       session: rng.between(111, 112),
-      endpoint: reader,
-      statements: [begin, ...looks, ...looks],
+      endpoint: readEndpoint,
+      statements: [begin, ...selects, ...selects],
       text: '',
     },
   ];
 };
 
-export const TABLES: Profile = {
+export const TABLE_DDL_PROFILE: FaultProfile = {
   id: 'tables',
   title: 'Tables are dropped and recreated',
   says: 'Tables are dropped, truncated, and recreated under load, with writer crashes in between.',
-  rows: [],
-  changes: (rng) => ({ source: 'sql', cachePages: rng.between(16, 60) }),
-  faults: [tables, tables, tables, f.crashWriter, f.restoreWriter, f.crashHost, f.dropNext, f.slow],
-  count: [6, 16],
+  matrixRows: [],
+  overrides: (rng) => ({ source: 'sql', cachePages: rng.between(16, 60) }),
+  faults: [
+    churnTables,
+    churnTables,
+    churnTables,
+    f.crashWriter,
+    f.restoreWriter,
+    f.crashHost,
+    f.dropNextMessage,
+    f.toggleSlowNode,
+  ],
+  faultCount: [6, 16],
 };

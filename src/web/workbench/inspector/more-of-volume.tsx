@@ -9,17 +9,17 @@ import { QuorumMeter } from './quorum/quorum-meter.tsx';
 /** What experts look up: every point of the log by its name, the write quorum, and whether all rules hold. */
 export function MoreOfVolume({ view }: { readonly view: ClusterView }) {
   const focus = useApp((state) => state.focusGroup);
-  const { rules, violations } = useSummary((summary) => summary.checker);
+  const { invariantCount, violations } = useSummary((summary) => summary.checker);
   const group = meteredGroup(view, focus);
   return (
     <div className={styles['unfolded']}>
       <Pairs facts={moreVolumeFacts(view)} />
       {group ? <QuorumMeter view={view} group={group} /> : null}
-      {rules > 0 ? (
+      {invariantCount > 0 ? (
         <p>
           {violations.length === 0
-            ? `All ${rules} invariants hold`
-            : `${violations.length} of ${rules} invariants violated`}
+            ? `All ${invariantCount} invariants hold`
+            : `${violations.length} of ${invariantCount} invariants violated`}
         </p>
       ) : null}
     </div>

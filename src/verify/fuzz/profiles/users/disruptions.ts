@@ -14,41 +14,43 @@ export type Disruption = (
 /** No script uses this session, so it never waits for a row. */
 const ADMIN_SESSION = 110;
 
-const anyReplica = (rng: SeededRng, cluster: ClusterConfig): ActorId =>
-  rng.pick(f.replicasOf(cluster)) ?? INITIAL_WRITER_ID;
+const randomReplica = (rng: SeededRng, cluster: ClusterConfig): ActorId =>
+  rng.pick(f.replicaIds(cluster)) ?? INITIAL_WRITER_ID;
 
-const crashOf = (target: ActorId): ReturnType<Disruption> => ({
+const crashAndRestore = (target: ActorId): ReturnType<Disruption> => ({
   start: [{ op: 'crash', target }],
   end: [{ op: 'restore', target }],
 });
 
-const isolationOf = (target: ActorId): ReturnType<Disruption> => ({
+const isolateAndReconnect = (target: ActorId): ReturnType<Disruption> => ({
   start: [{ op: 'isolate', target, on: true }],
   end: [{ op: 'isolate', target, on: false }],
 });
 
-export const promote: Disruption = (rng, cluster) => ({
-  start: f.promote(rng, cluster),
+export const promoteReplica: Disruption = (rng, cluster) => ({
+  start: f.promoteReplica(rng, cluster),
   end: [],
 });
 
-export const crashWriter: Disruption = () => crashOf(INITIAL_WRITER_ID);
-export const crashReplica: Disruption = (rng, cluster) => crashOf(anyReplica(rng, cluster));
-export const isolateWriter: Disruption = () => isolationOf(INITIAL_WRITER_ID);
-export const isolateReplica: Disruption = (rng, cluster) => isolationOf(anyReplica(rng, cluster));
+export const crashWriter: Disruption = () => crashAndRestore(INITIAL_WRITER_ID);
+export const crashReplica: Disruption = (rng, cluster) =>
+  crashAndRestore(randomReplica(rng, cluster));
+export const isolateWriter: Disruption = () => isolateAndReconnect(INITIAL_WRITER_ID);
+export const isolateReplica: Disruption = (rng, cluster) =>
+  isolateAndReconnect(randomReplica(rng, cluster));
 
 export const restartWriter: Disruption = () => {
-  const { start, end } = crashOf(INITIAL_WRITER_ID);
+  const { start, end } = crashAndRestore(INITIAL_WRITER_ID);
   return { start: [...start, ...end], end: [] };
 };
 
 /** The old writer misses the failover, so it keeps serving the clients that still reach it. */
 export const promoteBehindPartition: Disruption = (rng, cluster) => {
-  const { start, end } = isolationOf(INITIAL_WRITER_ID);
-  return { start: [...start, ...f.promote(rng, cluster)], end };
+  const { start, end } = isolateAndReconnect(INITIAL_WRITER_ID);
+  return { start: [...start, ...f.promoteReplica(rng, cluster)], end };
 };
 
-export const loseWriterZone: Disruption = () => {
+export const crashWriterZone: Disruption = () => {
   const az = zoneOfInstance(INITIAL_WRITER_ID);
   return { start: [{ op: 'crash-zone', az }], end: [{ op: 'restore-zone', az }] };
 };
@@ -66,12 +68,12 @@ export const alterSystemCrash: Disruption = (rng) => {
 
 /** Only the writer accepts a patch, whichever instance that is by now. */
 export const patchWriter: Disruption = (_, cluster) => ({
-  start: f.instancesOf(cluster).map((target) => ({ op: 'patch', target })),
+  start: f.allInstanceIds(cluster).map((target) => ({ op: 'patch', target })),
   end: [],
 });
 
 /** Forwarded statements reach the writer, but their answers are lost. */
 export const dropForwardedReplies: Disruption = (_, cluster) => {
-  const link = { op: 'partition', from: [INITIAL_WRITER_ID], to: f.replicasOf(cluster) } as const;
+  const link = { op: 'partition', from: [INITIAL_WRITER_ID], to: f.replicaIds(cluster) } as const;
   return { start: [{ ...link, on: true }], end: [{ ...link, on: false }] };
 };

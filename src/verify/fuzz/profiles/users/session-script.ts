@@ -7,7 +7,7 @@ const table = { database: 'shop', table: 'orders' } as const;
 const MAX_KEY = 6;
 
 /** Reads every row that the sessions write. */
-export const READ_ALL: Statement = {
+export const SELECT_ALL_SESSION_ROWS: Statement = {
   kind: 'select',
   table,
   columns: 'all',
@@ -16,7 +16,7 @@ export const READ_ALL: Statement = {
 };
 
 /** Values hardly ever repeat, so a read shows which write it saw. */
-function write(rng: SeededRng): Statement {
+function randomWrite(rng: SeededRng): Statement {
   const key = rng.between(1, MAX_KEY);
   const value = `v${rng.below(100_000)}`;
   const where = [{ column: 'id', is: '=', value: key }] as const;
@@ -35,44 +35,56 @@ function write(rng: SeededRng): Statement {
 }
 
 /** Rarer statements inside a transaction. The DDL commits it. */
-const aside = (rng: SeededRng): readonly Statement[] =>
+const randomRareStatements = (rng: SeededRng): readonly Statement[] =>
   rng.pick<readonly Statement[]>([
-    [{ kind: 'savepoint', name: 's' }, write(rng), { kind: 'rollback-to', name: 's' }],
-    [{ ...READ_ALL, lock: 'update' }],
-    [{ kind: 'create-database', name: 'other', ifMissing: rng.permille(500) }],
+    [{ kind: 'savepoint', name: 's' }, randomWrite(rng), { kind: 'rollback-to', name: 's' }],
+    [{ ...SELECT_ALL_SESSION_ROWS, lock: 'update' }],
+    [{ kind: 'create-database', name: 'other', ifMissing: rng.chancePermille(500) }],
   ]);
 
-function work(rng: SeededRng): readonly Statement[] {
-  if (rng.permille(80)) return aside(rng);
-  return rng.permille(650) ? [write(rng)] : [READ_ALL];
+function randomTransactionStep(rng: SeededRng): readonly Statement[] {
+  if (rng.chancePermille(80)) return randomRareStatements(rng);
+  return rng.chancePermille(650) ? [randomWrite(rng)] : [SELECT_ALL_SESSION_ROWS];
 }
 
 /** What a user types before a fault, and after it. A transaction usually spans the two. */
 export interface SessionScript {
-  readonly before: readonly Statement[];
-  readonly after: readonly Statement[];
+  readonly beforeFault: readonly Statement[];
+  readonly afterFault: readonly Statement[];
 }
 
 export function writerScript(rng: SeededRng): SessionScript {
-  if (rng.permille(200)) return { before: [write(rng), READ_ALL], after: [write(rng), READ_ALL] };
-  const begin: Statement = { kind: 'begin', ...(rng.permille(150) && { snapshot: true }) };
+  if (rng.chancePermille(200))
+    return {
+      beforeFault: [randomWrite(rng), SELECT_ALL_SESSION_ROWS],
+      afterFault: [randomWrite(rng), SELECT_ALL_SESSION_ROWS],
+    };
+  const begin: Statement = { kind: 'begin', ...(rng.chancePermille(150) && { snapshot: true }) };
   const end: Statement = { kind: rng.pick(['commit', 'commit', 'commit', 'rollback', 'begin']) };
   return {
-    before: [begin, write(rng), ...(rng.permille(500) ? work(rng) : [])],
-    after: [...(rng.permille(500) ? work(rng) : []), end, READ_ALL],
+    beforeFault: [
+      begin,
+      randomWrite(rng),
+      ...(rng.chancePermille(500) ? randomTransactionStep(rng) : []),
+    ],
+    afterFault: [
+      ...(rng.chancePermille(500) ? randomTransactionStep(rng) : []),
+      end,
+      SELECT_ALL_SESSION_ROWS,
+    ],
   };
 }
 
 export function readerScript(rng: SeededRng): SessionScript {
   const level = rng.pick(['repeatable-read', 'repeatable-read', 'read-committed'] as const);
   return {
-    before: [{ kind: 'set-isolation', level }, { kind: 'begin' }, READ_ALL],
-    after: [READ_ALL, { kind: 'commit' }, READ_ALL],
+    beforeFault: [{ kind: 'set-isolation', level }, { kind: 'begin' }, SELECT_ALL_SESSION_ROWS],
+    afterFault: [SELECT_ALL_SESSION_ROWS, { kind: 'commit' }, SELECT_ALL_SESSION_ROWS],
   };
 }
 
 export function forwardingScript(rng: SeededRng): SessionScript {
   const level = rng.pick(['eventual', 'session', 'global'] as const);
-  const { before, after } = writerScript(rng);
-  return { before: [{ kind: 'set-consistency', level }, ...before], after };
+  const { beforeFault, afterFault } = writerScript(rng);
+  return { beforeFault: [{ kind: 'set-consistency', level }, ...beforeFault], afterFault };
 }

@@ -18,7 +18,7 @@ afterAll(() => {
 function offer(text: string): readonly PaletteLine[] {
   const view = app.player.view();
   const actions = findPaletteActions(view, text, { selection: null, commands: app.commands });
-  const summary = { view, branches: [], checker: { ...NOTHING_CHECKED, rules: 17 } };
+  const summary = { view, branches: [], checker: { ...NOTHING_CHECKED, invariantCount: 17 } };
   return offerOf(app, { actions, summary, perform: () => {} });
 }
 

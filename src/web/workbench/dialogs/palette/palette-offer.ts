@@ -171,15 +171,18 @@ function entityEntries(view: ClusterView): readonly EntityEntry[] {
 }
 
 /** How well the rules of the protocol hold in this run. */
-function rulesLines(page: Around, { rules, violations }: CheckerVerdict): readonly PaletteLine[] {
+function rulesLines(
+  page: Around,
+  { invariantCount, violations }: CheckerVerdict,
+): readonly PaletteLine[] {
   const [first] = violations;
-  if (rules === 0) return [];
+  if (invariantCount === 0) return [];
   return [
     {
       item: 'page rules',
       name: first
         ? formatCount(violations.length, 'invariant violation')
-        : `All ${rules} invariants hold`,
+        : `All ${invariantCount} invariants hold`,
       is: 'checker',
       others: ['rules', 'invariants', 'checker', 'is it correct'],
       choose: () => {

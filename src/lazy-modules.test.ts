@@ -6,8 +6,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { parseSync } from 'vite';
 import { describe, expect, it } from 'vitest';
-import { openTimeline } from './scenario/open.ts';
-import { SIX_COPIES } from './scenario/six-copies.ts';
+import { createTimeline } from './scenario/open.ts';
+import { SIX_COPIES_PRESET } from './scenario/six-copies.ts';
 import type { Intervention } from './sim/aurora/intervention.ts';
 import { buildClusterView } from './sim/aurora/view/cluster-view.ts';
 import { Lazy } from './sim/engine/lazy.ts';
@@ -157,7 +157,7 @@ it('the first picture runs, and can be broken, before the rest of the program ha
       { at: at(200), act: { op: 'restore-zone', az: 'A' } },
       { at: at(300), act: { op: 'crash', target: 'W' } },
     ];
-    const timeline = openTimeline({ scenario: SIX_COPIES, seed: 114, interventions });
+    const timeline = createTimeline({ scenario: SIX_COPIES_PRESET, seed: 114, interventions });
     const views = [10, 100, 250, 2_000, 11_000].map((ms) => {
       timeline.seek(at(ms));
       return buildClusterView(timeline.kernel);

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { encodeLink } from '../../src/scenario/links/link.ts';
-import { presetOf } from '../../src/scenario/presets.ts';
+import { findPreset } from '../../src/scenario/presets.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { openPage } from '../in-page.ts';
 import { begin, captionRegion, go } from '../journey.ts';
@@ -43,7 +43,7 @@ for (const [where, parameters] of [
   test(`${where} offers to replay an older engine’s fault with the current engine`, async ({
     page,
   }) => {
-    const preset = presetOf('quiet')!;
+    const preset = findPreset('quiet')!;
     const scenario = { ...preset, config: { ...preset.config, replicas: 0, engine: 6 as const } };
     const interventions = [
       { at: { timeUs: 1_000, n: 0 }, act: { op: 'crash-zone', az: 'A' } } as const,

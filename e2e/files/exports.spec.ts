@@ -4,7 +4,7 @@ import type { Download, Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { VIEWS } from '../../src/app/store/views.ts';
 import { decodeLink } from '../../src/scenario/links/link.ts';
-import { readTrace } from '../../src/scenario/tools/trace.testkit.ts';
+import { decodePerfettoTrace } from '../../src/scenario/tools/trace.testkit.ts';
 import { expect, expectAccessible, expectAccessibleInBothThemes, test } from '../fixtures.ts';
 import { withTimersHeld } from '../hold-timers.ts';
 import { atRest, momentOf, openPage, openRun, rest, seek } from '../in-page.ts';
@@ -268,7 +268,9 @@ test('a run is saved for Perfetto and for ShiViz', async ({ page }) => {
   await begin(page);
   await openTab(page, 'Data');
   const trace = await saved(page, 'Trace for Perfetto');
-  expect(readTrace(trace).tracks.map(({ name }) => name)).toContain('Availability Zone B');
+  expect(decodePerfettoTrace(trace).tracks.map(({ name }) => name)).toContain(
+    'Availability Zone B',
+  );
   await expect(page.getByText(/^Saved for Perfetto: all events from 0\.000 ms to /)).toBeVisible();
   const [pattern = '', , , link = '', first = ''] = (await saved(page, 'Log for ShiViz'))
     .toString('utf8')

@@ -1,12 +1,15 @@
 import { createRequire } from 'node:module';
 import type { Mermaid } from 'mermaid';
 import {
-  diagramOf,
-  hostileRun,
-  played,
+  buildDiagramOrThrow,
   RUN_IDS,
+  runPastOpeningPosition,
+  runWithInjectionStrings,
 } from '../../src/scenario/sequence/diagrams.testkit.ts';
-import { type Item, parsed } from '../../src/scenario/sequence/mermaid.testkit.ts';
+import {
+  type DiagramItem,
+  parseSequenceDiagram,
+} from '../../src/scenario/sequence/mermaid.testkit.ts';
 import { expect, test } from '../fixtures.ts';
 
 const MERMAID = createRequire(import.meta.url).resolve('mermaid/dist/mermaid.min.js');
@@ -28,20 +31,24 @@ declare global {
 const decoded = (message: string): string =>
   message.replace(/ﬂ°°(\d+)¶ß/g, (_, code: string) => String.fromCharCode(Number(code)));
 
-const textOf = (item: Item): string =>
+const textOf = (item: DiagramItem): string =>
   item.kind === 'note'
     ? `${item.over} note ${item.over}: ${item.text}`
     : `${item.from} ${item.head} ${item.to}: ${item.text}`;
 
-const HOSTILE = diagramOf(hostileRun(), { kind: 'range', fromUs: 0, toUs: 20_000 });
+const HOSTILE = buildDiagramOrThrow(runWithInjectionStrings(), {
+  kind: 'range',
+  fromUs: 0,
+  toUs: 20_000,
+});
 
 /** A diagram of every run, by turns of a transaction and of a stretch of time, and a hostile one. */
 function diagrams(): readonly string[] {
   const ordinary = RUN_IDS.map((id, i) => {
-    const { shown, fromUs, toUs } = played(id);
-    const last = shown.notesOfType('commit-returned').findLast(({ session }) => session !== null);
-    return diagramOf(
-      shown,
+    const { runner, fromUs, toUs } = runPastOpeningPosition(id);
+    const last = runner.notesOfType('commit-returned').findLast(({ session }) => session !== null);
+    return buildDiagramOrThrow(
+      runner,
       last && i % 2 === 0
         ? { kind: 'transaction', txn: last.txn }
         : { kind: 'range', fromUs, toUs },
@@ -83,13 +90,13 @@ test('Mermaid itself reads the diagram of every run as it is meant, and draws it
     return result;
   }, texts);
   for (const [i, text] of texts.entries()) {
-    const { participants, items } = parsed(text);
+    const { participants, items } = parseSequenceDiagram(text);
     expect(read[i]?.participants).toEqual(participants);
     expect(read[i]?.items.map(decoded)).toEqual(items.map(textOf));
   }
   const longest = texts.toSorted((a, b) => b.length - a.length)[0]!;
   for (const text of [longest, HOSTILE]) {
-    const { items } = parsed(text);
+    const { items } = parseSequenceDiagram(text);
     const shown = await page.evaluate(async (one) => {
       const { svg } = await window.mermaid!.render('drawn', one);
       const drawing = new DOMParser().parseFromString(svg, 'text/html');
@@ -101,7 +108,7 @@ test('Mermaid itself reads the diagram of every run as it is meant, and draws it
         note: textsOf('text.noteText'),
       };
     }, text);
-    const saying = (kind: Item['kind']) =>
+    const saying = (kind: DiagramItem['kind']) =>
       items.filter((item) => item.kind === kind).map((item) => item.text);
     expect(shown).toEqual({
       lines: saying('arrow').length,

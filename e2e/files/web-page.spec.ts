@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 import { DEFAULT_LINK, encodeLink } from '../../src/scenario/links/link.ts';
-import { presetOf } from '../../src/scenario/presets.ts';
+import { findPreset } from '../../src/scenario/presets.ts';
 import { expect, expectAccessibleInBothThemes, test } from '../fixtures.ts';
 import { atRest, momentOf, openPage, openRun, seek } from '../in-page.ts';
 import { find } from '../journey.ts';
@@ -109,7 +109,7 @@ test('a run saved as a web page plays from the disk, and opens here again', asyn
 test('a saved page offers to replay an older engine’s fault with the current engine', async ({
   browser,
 }) => {
-  const preset = presetOf('quiet')!;
+  const preset = findPreset('quiet')!;
   const scenario = { ...preset, config: { ...preset.config, replicas: 0, engine: 6 as const } };
   const interventions = [
     { at: { timeUs: 1_000, n: 0 }, act: { op: 'crash-zone', az: 'A' } } as const,

@@ -1,7 +1,7 @@
 import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { encodeLink } from '../../src/scenario/links/link.ts';
-import { DEFAULT_RUN, presetOf } from '../../src/scenario/presets.ts';
+import { DEFAULT_RUN, findPreset } from '../../src/scenario/presets.ts';
 import type { Run } from '../../src/scenario/run.ts';
 import { ENGINE_VERSION } from '../../src/sim/aurora/settings/engine-version.ts';
 import { expect, test } from '../fixtures.ts';
@@ -17,7 +17,7 @@ async function expectAlive(page: Page): Promise<void> {
 }
 
 const BUSY: Run = {
-  scenario: presetOf('busy')!,
+  scenario: findPreset('busy')!,
   seed: 7,
   interventions: Array.from({ length: 12 }, (_, i) => ({
     at: { timeUs: 1_000 * i, n: 0 },

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { printFile } from '../../src/scenario/files/file.ts';
-import { DEFAULT_RUN, presetOf } from '../../src/scenario/presets.ts';
+import { serializeScenarioFile } from '../../src/scenario/files/file.ts';
+import { DEFAULT_RUN, findPreset } from '../../src/scenario/presets.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { openPage } from '../in-page.ts';
 import { find } from '../journey.ts';
@@ -23,7 +23,7 @@ test.beforeEach(async ({ page }) => {
 });
 
 test('a scenario from the menu or Search is described above the picture', async ({ page }) => {
-  const [lossy, rough] = [presetOf('lossy')!, presetOf('rough-day')!];
+  const [lossy, rough] = [findPreset('lossy')!, findPreset('rough-day')!];
   await page.getByRole('button', { name: /^Scenario: / }).click();
   await expect(description(page)).toHaveCount(0);
   await page.getByRole('option', { name: lossy.title }).click();
@@ -41,7 +41,10 @@ test('a scenario from the menu or Search is described above the picture', async 
 
 test('a file’s own description is shown as plain text', async ({ page }) => {
   const says = 'Homework 3: <b>kill</b> two nodes. <img src="x">';
-  const file = printFile({ ...DEFAULT_RUN, scenario: { ...DEFAULT_RUN.scenario, says } }, '');
+  const file = serializeScenarioFile(
+    { ...DEFAULT_RUN, scenario: { ...DEFAULT_RUN.scenario, says } },
+    '',
+  );
   const choosing = page.waitForEvent('filechooser');
   await find(page, 'Open a scenario file');
   const buffer = Buffer.from(file);

@@ -1,9 +1,9 @@
 /** Prints the tables that compare Aurora with mirrored MySQL in `docs/model.md`. Takes a few minutes. */
 import '../../src/scenario/load-all-modules.ts';
-import { compare, type SystemComparison } from '../../src/scenario/comparison/compare.ts';
+import { compareWithMysql, type SystemComparison } from '../../src/scenario/comparison/compare.ts';
 import { manyPagesRun } from '../../src/scenario/comparison/many-pages.testkit.ts';
-import { PAPER_LOAD } from '../../src/scenario/comparison/paper-load.ts';
-import { recount } from '../../src/scenario/comparison/recount.testkit.ts';
+import { PAPER_LOAD_DEMO } from '../../src/scenario/comparison/paper-load.ts';
+import { countIosFromMessages } from '../../src/scenario/comparison/recount.testkit.ts';
 import type { ClusterConfig } from '../../src/sim/aurora/settings/config.ts';
 import { millis, seconds } from '../../src/sim/engine/time.ts';
 
@@ -28,18 +28,18 @@ function printRow(name: string, runs: readonly SystemComparison[], of: (side: Si
 }
 
 function steady(perSecond: number, untilUs: number, changes: Partial<ClusterConfig> = {}) {
-  const { run } = PAPER_LOAD;
+  const { run } = PAPER_LOAD_DEMO;
   const workload = { ...run.scenario.config.workload, perSecond };
   const scenario = { ...run.scenario, config: { ...run.scenario.config, workload, ...changes } };
-  return SEEDS.map((seed) => compare({ ...run, scenario, seed }, untilUs));
+  return SEEDS.map((seed) => compareWithMysql({ ...run, scenario, seed }, untilUs));
 }
 
 /** Throws unless every transaction committed and the independent count finds the same I/Os. */
 function manyPages(load: { readonly sessions?: number; readonly everyMs?: number }) {
   return SEEDS.map((seed) => {
     const run = manyPagesRun({ ...load, seed, transactions: TRANSACTIONS });
-    const compared = compare(run, run.scenario.lengthUs);
-    const recounted = recount(run, run.scenario.lengthUs);
+    const compared = compareWithMysql(run, run.scenario.lengthUs);
+    const recounted = countIosFromMessages(run, run.scenario.lengthUs);
     for (const system of SYSTEMS) {
       const [first, second] = [compared[system], recounted[system]];
       const isComplete = [first, second].every((each) => each.transactions === TRANSACTIONS);
@@ -69,6 +69,6 @@ printRow('p99 when 1% of disk I/Os take 20 ms longer, ms', slowDisks, p99);
 printRow('Bytes per transaction at 100 per second', light, bytes);
 printRow('I/Os per transaction at 100 per second', light, ios);
 printRow('at 2,000 per second', steady(2_000, seconds(1)), ios);
-const paper = steady(PAPER_LOAD.run.scenario.config.workload.perSecond, seconds(1));
+const paper = steady(PAPER_LOAD_DEMO.run.scenario.config.workload.perSecond, seconds(1));
 printRow('at 15,210 per second', paper, ios);
 printRow('Commits in one second, of 15,210 offered', paper, (side) => side.transactions);

@@ -1,4 +1,4 @@
-import { actDone } from '../scenario/acts/acts.ts';
+import { describeActWithTime } from '../scenario/acts/acts.ts';
 import { DEFAULT_RUN, PRESETS } from '../scenario/presets.ts';
 import type { AuroraEvent } from '../sim/aurora/aurora-happening.ts';
 import { type ParseSql, SqlRunner } from './answers/sql-runner.ts';
@@ -147,7 +147,7 @@ export function createApp(
     pauseAt: () => any(pauseAt(player, store, feed), story.pauseTest()),
     guided: () => !questions.isPaced() && isGuided(store, player),
     computed: () => track.track(),
-    describeAct: actDone,
+    describeAct: describeActWithTime,
     nothingAhead: (grain) => store.getState().toast(NOTHING_AHEAD[grain], { tone: 'problem' }),
   });
   feed.onRefresh(() => sqlRunner.refresh());

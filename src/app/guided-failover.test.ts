@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { QUIET } from '../scenario/demonstrations/base-config.ts';
+import { IDLE_CONFIG } from '../scenario/demonstrations/base-config.ts';
 import { testApp } from './app.testkit.ts';
 
 /** Half a minute from the crash of the writer until clients are back at the next one. */
-const { detection } = QUIET;
-const SLOW = { ...QUIET, detection: { ...detection, instanceUs: 23_000_000 } };
+const { detection } = IDLE_CONFIG;
+const SLOW = { ...IDLE_CONFIG, detection: { ...detection, instanceUs: 23_000_000 } };
 
 it('guided pace shows a failover of half a minute in less than fifteen seconds', async () => {
   const { app, frames } = await testApp();

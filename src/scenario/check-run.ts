@@ -15,13 +15,13 @@ import { err, ok, type Result } from '../sim/engine/result.ts';
 import { comparePositions, type Position } from '../sim/engine/time.ts';
 import { formatNumber } from '../text/format.ts';
 import { actSchema } from './act-schema.ts';
-import type { Aim } from './acts/act-kind.ts';
-import { isOp, OPS, takesOf } from './acts/acts.ts';
+import type { ActTargetType } from './acts/act-kind.ts';
+import { ACT_OPS, actFieldSpecs, isActOp } from './acts/acts.ts';
 import { configSchema } from './config-schema.ts';
-import { difference, isRecord, isTooDeep, withChanges } from './plain.ts';
-import { PRESETS, presetOf } from './presets.ts';
-import { type Checked, checked, tooDeep } from './problems.ts';
-import { quoted, shortList } from './quoted.ts';
+import { applyDiff, deepDiff, isNestedTooDeeply, isRecord } from './plain.ts';
+import { findPreset, PRESETS } from './presets.ts';
+import { nestedTooDeeplyMessage, type Validated, validateWithSchema } from './problems.ts';
+import { formatTruncatedList, quoteValue } from './quoted.ts';
 import './load-all-modules.ts';
 import { MAX_INTERVENTIONS, type Run, type Scenario } from './run.ts';
 
@@ -31,7 +31,7 @@ export interface RawRun {
   readonly metadata: unknown;
   readonly changes: unknown;
   /** The version of the engine that made it. */
-  readonly madeWith: number;
+  readonly engineVersion: number;
   readonly seed: number;
   readonly interventions: readonly RawIntervention[];
 }
@@ -42,81 +42,90 @@ export interface RawIntervention {
 }
 
 /** One day of simulated time. */
-const LONGEST_US = 86_400_000_000;
+const MAX_RUN_LENGTH_US = 86_400_000_000;
 
-const text = (longest: number) =>
+const truncatedString = (maxLength: number) =>
   v.pipe(
     v.string(),
-    v.transform((input) => input.slice(0, longest)),
+    v.transform((input) => input.slice(0, maxLength)),
   );
 
 /** What a scenario says of itself, beside its configuration. */
-const aboutSchema = v.strictObject({
-  id: text(60),
-  title: text(60),
-  says: text(200),
+const metadataSchema = v.strictObject({
+  id: truncatedString(60),
+  title: truncatedString(60),
+  says: truncatedString(200),
   lengthUs: v.pipe(
     v.number(),
-    v.transform((input) => Math.min(Math.max(Math.round(input), 1), LONGEST_US)),
+    v.transform((input) => Math.min(Math.max(Math.round(input), 1), MAX_RUN_LENGTH_US)),
   ),
 });
 
 /** The run that a description means, or the first thing that is wrong with it. */
-export function checkRun(raw: RawRun, actName?: string): Result<Checked<Run>> {
-  if (isTooDeep(raw)) return err(tooDeep('The scenario'));
-  const preset = presetOf(raw.preset);
+export function validateRun(raw: RawRun, actName?: string): Result<Validated<Run>> {
+  if (isNestedTooDeeply(raw)) return err(nestedTooDeeplyMessage('The scenario'));
+  const preset = findPreset(raw.preset);
   if (preset === undefined) {
-    const presetIds = shortList(PRESETS.map(({ id }) => id));
-    return err(`Unknown scenario ${quoted(raw.preset)}. Available scenarios: ${presetIds}.`);
+    const presetIds = formatTruncatedList(PRESETS.map(({ id }) => id));
+    return err(`Unknown scenario ${quoteValue(raw.preset)}. Available scenarios: ${presetIds}.`);
   }
-  const scenario = checkScenario(preset, raw);
+  const scenario = validateScenario(preset, raw);
   if (!scenario.ok) return scenario;
-  const acts = checkInterventions(raw.interventions, scenario.value.value.config, actName);
+  const acts = validateInterventions(raw.interventions, scenario.value.value.config, actName);
   if (!acts.ok) return acts;
   if (Number.isNaN(raw.seed)) return err('The seed must be a whole number.');
   const seed = Math.min(Math.max(Math.round(raw.seed), 0), 0xffff_ffff);
   const run: Run = { scenario: scenario.value.value, seed, interventions: acts.value.value };
-  const reseeded = seed === raw.seed ? [] : [`The seed was adjusted from ${raw.seed} to ${seed}.`];
-  const adjusted = [...scenario.value.adjusted, ...reseeded, ...acts.value.adjusted];
-  return ok({ value: run, adjusted });
+  const seedAdjustments =
+    seed === raw.seed ? [] : [`The seed was adjusted from ${raw.seed} to ${seed}.`];
+  const adjustments = [
+    ...scenario.value.adjustments,
+    ...seedAdjustments,
+    ...acts.value.adjustments,
+  ];
+  return ok({ value: run, adjustments });
 }
 
-function checkScenario(
+function validateScenario(
   preset: Scenario,
-  { metadata, changes, madeWith }: RawRun,
-): Result<Checked<Scenario>> {
+  { metadata, changes, engineVersion }: RawRun,
+): Result<Validated<Scenario>> {
   const { config: base, ...rest } = preset;
-  const about = checked(aboutSchema, withChanges(rest, metadata), 'The scenario');
-  if (!about.ok) return about;
-  const read = checked(
+  const validMetadata = validateWithSchema(
+    metadataSchema,
+    applyDiff(rest, metadata),
+    'The scenario',
+  );
+  if (!validMetadata.ok) return validMetadata;
+  const settings = validateWithSchema(
     configSchema,
-    withChanges(clusterSettingsOf(base), changes),
+    applyDiff(clusterSettingsOf(base), changes),
     'The configuration',
   );
-  if (!read.ok) return read;
+  if (!settings.ok) return settings;
   const config = reusePresetVolume(base, {
-    ...read.value.value,
-    engine: supportedEngineVersion(madeWith),
+    ...settings.value.value,
+    engine: supportedEngineVersion(engineVersion),
   });
-  const problem = problemOfVolume(base, config);
-  if (problem !== null) return err(problem);
+  const message = findVolumeError(base, config);
+  if (message !== null) return err(message);
   return ok({
-    value: { ...about.value.value, config },
-    adjusted: [...about.value.adjusted, ...read.value.adjusted],
+    value: { ...validMetadata.value.value, config },
+    adjustments: [...validMetadata.value.adjustments, ...settings.value.adjustments],
   });
 }
 
 /** The preset's very volume where it says the same: what it begins with is known by that. */
 const reusePresetVolume = (preset: ClusterConfig, config: ClusterConfig): ClusterConfig =>
-  difference(preset.volume, config.volume) === undefined
+  deepDiff(preset.volume, config.volume) === undefined
     ? { ...config, volume: preset.volume }
     : config;
 
 /** Whether the data fit: the only way to know is to build the volume, so only a changed one is. */
-function problemOfVolume(preset: ClusterConfig, config: ClusterConfig): string | null {
+function findVolumeError(preset: ClusterConfig, config: ClusterConfig): string | null {
   const shape = ({ volume, groups, pagesPerGroup }: ClusterConfig) =>
     ({ volume, groups, pagesPerGroup }) as const;
-  if (difference(shape(preset), shape(config)) === undefined) return null;
+  if (deepDiff(shape(preset), shape(config)) === undefined) return null;
   try {
     bootstrapVolume(config.volume, config);
     return null;
@@ -126,87 +135,89 @@ function problemOfVolume(preset: ClusterConfig, config: ClusterConfig): string |
   }
 }
 
-function checkInterventions(
+function validateInterventions(
   raw: readonly RawIntervention[],
   config: ClusterConfig,
   actName: string | undefined,
-): Result<Checked<readonly Intervention[]>> {
+): Result<Validated<readonly Intervention[]>> {
   if (raw.length > MAX_INTERVENTIONS) {
     return err(
       `The run has ${formatNumber(raw.length)} actions, and the limit is ${formatNumber(MAX_INTERVENTIONS)}.`,
     );
   }
   const interventions: Intervention[] = [];
-  const adjusted: string[] = [];
+  const adjustments: string[] = [];
   // Only the run can tell which replicas these interventions create.
   const addsInstances = raw.some(({ act }) => isRecord(act) && act['op'] === 'add-instance');
-  const grown = addsInstances ? { ...config, replicas: MAX_REPLICAS } : config;
+  const maxConfig = addsInstances ? { ...config, replicas: MAX_REPLICAS } : config;
   for (const [index, { at, act }] of raw.entries()) {
-    const where = actName ?? `Action ${index + 1}`;
-    const one = checkAct(act, grown, where);
-    if (!one.ok) return one;
-    if (at.timeUs > LONGEST_US)
-      return err(`${where} is scheduled after the one-day limit of a run.`);
-    interventions.push({ at, act: one.value.value });
-    adjusted.push(...one.value.adjusted);
+    const label = actName ?? `Action ${index + 1}`;
+    const result = validateAct(act, maxConfig, label);
+    if (!result.ok) return result;
+    if (at.timeUs > MAX_RUN_LENGTH_US)
+      return err(`${label} is scheduled after the one-day limit of a run.`);
+    interventions.push({ at, act: result.value.value });
+    adjustments.push(...result.value.adjustments);
   }
   // Stable, so that those at one position stay in the order in which they were written.
   const value = interventions.toSorted((a, b) => comparePositions(a.at, b.at));
-  return ok({ value, adjusted });
+  return ok({ value, adjustments });
 }
 
-function checkAct(act: unknown, config: ClusterConfig, where: string): Result<Checked<Act>> {
+function validateAct(act: unknown, config: ClusterConfig, label: string): Result<Validated<Act>> {
   const op = isRecord(act) ? act['op'] : undefined;
-  if (!isOp(op)) {
-    const what = op === undefined ? 'is missing "op"' : `has an unknown op, ${quoted(op)}`;
-    return err(`${where} ${what}. Valid ops: ${OPS.join(', ')}.`);
+  if (!isActOp(op)) {
+    const reason = op === undefined ? 'is missing "op"' : `has an unknown op, ${quoteValue(op)}`;
+    return err(`${label} ${reason}. Valid ops: ${ACT_OPS.join(', ')}.`);
   }
-  const result = checked(actSchema(op), act, where);
+  const result = validateWithSchema(actSchema(op), act, label);
   if (!result.ok) return result;
-  const problem = problemOfTarget(result.value.value, config);
-  return problem === null ? result : err(`${where}: ${problem}`);
+  const message = findTargetError(result.value.value, config);
+  return message === null ? result : err(`${label}: ${message}`);
 }
 
-const instancesOf = ({ replicas }: ClusterConfig): readonly string[] => [
+const instanceIds = ({ replicas }: ClusterConfig): readonly string[] => [
   'W',
   ...Array.from({ length: replicas }, (_, i) => `R${i + 1}`),
 ];
 
 /** An instance that a failover makes: whether, only the run can tell. */
-const LATER_WRITER = /^W[2-9]\d?$/;
+const REPLACEMENT_WRITER_PATTERN = /^W[2-9]\d?$/;
 
-function problemOfTarget(act: Act, config: ClusterConfig): string | null {
-  if (act.op === 'records') return problemOfRecords(act.groups, config);
+function findTargetError(act: Act, config: ClusterConfig): string | null {
+  if (act.op === 'records') return findRawRecordsError(act.groups, config);
   const fields: Readonly<Record<string, unknown>> = { ...act };
-  for (const [field, holds] of Object.entries(takesOf(act.op))) {
+  for (const [field, fieldType] of Object.entries(actFieldSpecs(act.op))) {
     const target = fields[field];
-    if (!Array.isArray(holds) || typeof target !== 'string') continue;
-    const problem = problemOfName(target, holds, config);
-    if (problem !== null) return problem;
+    if (!Array.isArray(fieldType) || typeof target !== 'string') continue;
+    const message = findNameError(target, fieldType, config);
+    if (message !== null) return message;
   }
   return null;
 }
 
-function problemOfName(
+function findNameError(
   target: string,
-  among: readonly Aim[],
+  targetKinds: readonly ActTargetType[],
   config: ClusterConfig,
 ): string | null {
-  if (among.includes('segment') && isSegmentName(target, config)) return null;
-  const hosts = among.includes('host') ? hostIds(config.hostsPerZone) : [];
-  const zones = among.includes('zone') ? AZS : [];
-  const endpoints = among.includes('endpoint') ? [CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID] : [];
-  const instances = among.includes('instance') ? instancesOf(config) : [];
+  if (targetKinds.includes('segment') && isSegmentName(target, config)) return null;
+  const hosts = targetKinds.includes('host') ? hostIds(config.hostsPerZone) : [];
+  const zones = targetKinds.includes('zone') ? AZS : [];
+  const endpoints = targetKinds.includes('endpoint')
+    ? [CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID]
+    : [];
+  const instances = targetKinds.includes('instance') ? instanceIds(config) : [];
   const validNames = [...instances, ...endpoints, ...hosts, ...zones];
   if (validNames.includes(target)) return null;
-  if (among.includes('instance') && LATER_WRITER.test(target)) return null;
+  if (targetKinds.includes('instance') && REPLACEMENT_WRITER_PATTERN.test(target)) return null;
   if (validNames.length === 0)
-    return `${quoted(target)} is not a segment of this cluster. Segments have names like 0/c.`;
-  return `${quoted(target)} is not in this cluster. Valid targets: ${shortList(validNames)}.`;
+    return `${quoteValue(target)} is not a segment of this cluster. Segments have names like 0/c.`;
+  return `${quoteValue(target)} is not in this cluster. Valid targets: ${formatTruncatedList(validNames)}.`;
 }
 
 /** Bare records overwrite what the database keeps in their place. */
-function problemOfRecords(groups: readonly number[], config: ClusterConfig): string | null {
+function findRawRecordsError(groups: readonly number[], config: ClusterConfig): string | null {
   if (config.source !== 'records')
     return 'raw redo records can be written only when "source" is "records".';
   const unknown = groups.find((group) => group >= config.groups);

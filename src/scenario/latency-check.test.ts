@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import type { AuroraNote } from '../sim/aurora/notes/notes.ts';
 import { seconds } from '../sim/engine/time.ts';
-import { openTimeline } from './open.ts';
-import { DEFAULT_RUN, presetOf } from './presets.ts';
+import { createTimeline } from './open.ts';
+import { DEFAULT_RUN, findPreset } from './presets.ts';
 
 /** Every note of the preset's run, with its time. */
 function* notesUntil(untilUs: number): Generator<readonly [AuroraNote, number]> {
-  const scenario = presetOf('latency-check') ?? DEFAULT_RUN.scenario;
-  const timeline = openTimeline({ ...DEFAULT_RUN, scenario });
+  const scenario = findPreset('latency-check') ?? DEFAULT_RUN.scenario;
+  const timeline = createTimeline({ ...DEFAULT_RUN, scenario });
   for (;;) {
     const event = timeline.stepForward();
     if (event === null || event.timeUs > untilUs) return;

@@ -7,8 +7,8 @@ import type { NarrationLine, NarrationLookups } from '../sim/aurora/narration/to
 import { hostOfSegment, INITIAL_WRITER_ID } from '../sim/aurora/volume/topology.ts';
 import { groupOf } from '../sim/database/pages/layout.ts';
 import { millis, START_POSITION, endOfInstant as wholeMicrosecond } from '../sim/engine/time.ts';
-import { openTimeline } from './open.ts';
-import { DEFAULT_RUN, presetOf } from './presets.ts';
+import { createTimeline } from './open.ts';
+import { DEFAULT_RUN, findPreset } from './presets.ts';
 
 const at = (ms: number, act: Act): Intervention => ({ at: wholeMicrosecond(millis(ms)), act });
 
@@ -27,7 +27,7 @@ const interventions = [
   at(70, { op: 'write', count: 5 }),
 ];
 
-const scenario = presetOf('tiny-cache') ?? DEFAULT_RUN.scenario;
+const scenario = findPreset('tiny-cache') ?? DEFAULT_RUN.scenario;
 const { hostsPerZone } = scenario.config;
 const lookups: NarrationLookups = {
   hostOf: (segment) => hostOfSegment(hostsPerZone, segment),
@@ -36,7 +36,7 @@ const lookups: NarrationLookups = {
 };
 
 function simEvents(): readonly AuroraEvent[] {
-  const timeline = openTimeline({ scenario, seed: 1, interventions });
+  const timeline = createTimeline({ scenario, seed: 1, interventions });
   timeline.seek(wholeMicrosecond(millis(200)));
   return timeline.eventsBetween(START_POSITION, timeline.position);
 }

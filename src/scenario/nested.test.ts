@@ -1,6 +1,6 @@
 import { deflateSync, strToU8 } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { parseFile } from './files/file.ts';
+import { parseScenarioFile } from './files/file.ts';
 import { decodeLink } from './links/link.ts';
 import { toBase64Url } from './packing/base64url.ts';
 
@@ -38,7 +38,7 @@ describe('lists within lists without end are refused in a sentence', () => {
   ])('in a file: %s', (part) => {
     for (const nested of NESTED) {
       const file = `{"format":"redoscope-scenario","version":1,"preset":"busy",${part.replace('?', nested)}}`;
-      expect(parseFile(file)).toMatchObject(SENTENCE);
+      expect(parseScenarioFile(file)).toMatchObject(SENTENCE);
     }
   });
 });

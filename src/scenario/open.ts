@@ -9,7 +9,7 @@ import type { Run } from './run.ts';
  * A run ready to be played from its beginning, with the landmarks that somebody wants. Throws when its
  * volume cannot be built: check runs first.
  */
-export const openTimeline = (
+export const createTimeline = (
   { scenario, seed, interventions }: Run,
   isLandmark?: LandmarkPredicate<AuroraSystem>,
 ): Timeline<AuroraSystem> =>
@@ -23,5 +23,5 @@ export const openTimeline = (
   );
 
 /** The same without a past to go back to: for whoever only looks on. */
-export const openWorld = ({ scenario, seed, interventions }: Run): World =>
+export const createWorld = ({ scenario, seed, interventions }: Run): World =>
   new Kernel(createAuroraModel(scenario.config), seed, interventions);

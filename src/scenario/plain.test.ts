@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { deepEqual, difference, withChanges } from './plain.ts';
+import { applyDiff, deepDiff, deepEqual } from './plain.ts';
 
 const BASE = { groups: 4, workload: { on: true, perSecond: 400 }, tables: [{ name: 'orders' }] };
 
 it('only what differs is written down', () => {
-  expect(difference(BASE, { ...BASE })).toBeUndefined();
-  expect(difference(BASE, { ...BASE, workload: { on: true, perSecond: 5 } })).toEqual({
+  expect(deepDiff(BASE, { ...BASE })).toBeUndefined();
+  expect(deepDiff(BASE, { ...BASE, workload: { on: true, perSecond: 5 } })).toEqual({
     workload: { perSecond: 5 },
   });
-  expect(difference(BASE, { ...BASE, tables: [] })).toEqual({ tables: [] });
+  expect(deepDiff(BASE, { ...BASE, tables: [] })).toEqual({ tables: [] });
 });
 
 it('what differs gives the value back', () => {
@@ -20,14 +20,14 @@ it('what differs gives the value back', () => {
   });
   fc.assert(
     fc.property(value, value, (base, value) => {
-      expect(withChanges(base, difference(base, value))).toEqual(value);
+      expect(applyDiff(base, deepDiff(base, value))).toEqual(value);
     }),
   );
 });
 
 it('nothing reaches a prototype', () => {
   const hostile = JSON.parse('{"__proto__":{"polluted":1},"constructor":{"prototype":{"x":1}}}');
-  const merged = withChanges(BASE, hostile) as Record<string, unknown>;
+  const merged = applyDiff(BASE, hostile) as Record<string, unknown>;
   expect(merged).toEqual(BASE);
   expect(merged['polluted']).toBeUndefined();
   expect(({} as Record<string, unknown>)['polluted']).toBeUndefined();

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { endOfInstant as wholeMicrosecond } from '../sim/engine/time.ts';
-import { parsePosition, printPosition } from './position.ts';
+import { formatPosition, parsePosition } from './position.ts';
 
 const parsed = (text: string) => {
   const result = parsePosition(text);
@@ -10,16 +10,16 @@ const parsed = (text: string) => {
 
 describe('a position in a link', () => {
   it('is milliseconds with all digits of microseconds, and which event of that microsecond', () => {
-    expect(printPosition({ timeUs: 12_850, n: 3 })).toBe('12.850ms.3');
-    expect(printPosition(wholeMicrosecond(7))).toBe('0.007ms');
-    expect(printPosition({ timeUs: 0, n: 0 })).toBe('0.000ms.0');
+    expect(formatPosition({ timeUs: 12_850, n: 3 })).toBe('12.850ms.3');
+    expect(formatPosition(wholeMicrosecond(7))).toBe('0.007ms');
+    expect(formatPosition({ timeUs: 0, n: 0 })).toBe('0.000ms.0');
   });
 
   it('reads back as the same position', () => {
     const n = fc.oneof(fc.nat(1_000_000), fc.constant(Number.MAX_SAFE_INTEGER));
     fc.assert(
       fc.property(fc.nat(10 ** 9), n, (timeUs, n) => {
-        expect(parsed(printPosition({ timeUs, n }))).toEqual({ timeUs, n });
+        expect(parsed(formatPosition({ timeUs, n }))).toEqual({ timeUs, n });
       }),
     );
   });

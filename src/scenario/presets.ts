@@ -1,51 +1,51 @@
 import './acts/load-action-modules.ts';
 import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
 import { millis, seconds } from '../sim/engine/time.ts';
-import { BASE, GENTLE, QUIET } from './demonstrations/base-config.ts';
+import { BASE_CONFIG, IDLE_CONFIG, LIGHT_WORKLOAD } from './demonstrations/base-config.ts';
 import { DEMONSTRATIONS } from './demonstrations/demonstrations.ts';
 import type { Run, Scenario } from './run.ts';
-import { SIX_COPIES } from './six-copies.ts';
+import { SIX_COPIES_PRESET } from './six-copies.ts';
 
 /**
  * The named starting points. Links and files store a run as its difference from one of these, so a preset's id and
  * settings never change (the golden links check this). Its title and description may be reworded.
  */
 
-const about = (id: string, title: string, says: string) => ({ id, title, says });
+const metadata = (id: string, title: string, says: string) => ({ id, title, says });
 
-const scenario = (
-  { id, title, says }: ReturnType<typeof about>,
+const definePreset = (
+  { id, title, says }: ReturnType<typeof metadata>,
   changes: Partial<ClusterConfig>,
   lengthUs: number = seconds(1),
-): Scenario => ({ id, title, says, config: { ...BASE, ...changes }, lengthUs });
+): Scenario => ({ id, title, says, config: { ...BASE_CONFIG, ...changes }, lengthUs });
 
 export const PRESETS: readonly [Scenario, ...Scenario[]] = [
-  scenario(
-    about(
+  definePreset(
+    metadata(
       'first-write',
       'First write',
       'Small transactions run one after another. Each redo record is sent to six segments, and the transaction commits once four of them acknowledge it.',
     ),
     {},
   ),
-  scenario(
-    about(
+  definePreset(
+    metadata(
       'quiet',
       'Quiet',
       'The cluster has no load. Send a write, run a query, or kill a storage node to see what happens.',
     ),
-    QUIET,
+    IDLE_CONFIG,
   ),
-  scenario(
-    about(
+  definePreset(
+    metadata(
       'busy',
       'Busy',
       'Clients run 2,000 transactions per second. Watch the writer batch redo records while many commits wait at once.',
     ),
-    { connections: 16, workload: { ...GENTLE, perSecond: 2_000 } },
+    { connections: 16, workload: { ...LIGHT_WORKLOAD, perSecond: 2_000 } },
   ),
-  scenario(
-    about(
+  definePreset(
+    metadata(
       'rough-day',
       'Disk latency spikes',
       '1% of disk operations take 20 ms longer, and a few messages are lost. Commit latency barely changes, because a write quorum needs only the fastest 4 of 6 acks.',
@@ -53,8 +53,8 @@ export const PRESETS: readonly [Scenario, ...Scenario[]] = [
     { lossPpm: 100, tailPpm: 10_000, tailUs: millis(20) },
     seconds(2),
   ),
-  scenario(
-    about(
+  definePreset(
+    metadata(
       'lossy',
       'Lossy network',
       'The network drops 2% of messages. Watch segments detect gaps in their logs and fill them by gossip.',
@@ -62,8 +62,8 @@ export const PRESETS: readonly [Scenario, ...Scenario[]] = [
     { lossPpm: 20_000 },
     seconds(2),
   ),
-  scenario(
-    about(
+  definePreset(
+    metadata(
       'tiny-cache',
       'Tiny buffer cache',
       'The buffer cache holds only 16 pages, so reads often miss. Watch storage nodes reconstruct the missing pages from redo records.',
@@ -71,43 +71,43 @@ export const PRESETS: readonly [Scenario, ...Scenario[]] = [
     {
       cachePages: 16,
       builtPages: 2,
-      workload: { ...GENTLE, readPermille: 700, skewPermille: 0 },
+      workload: { ...LIGHT_WORKLOAD, readPermille: 700, skewPermille: 0 },
     },
   ),
-  scenario(
-    about(
+  definePreset(
+    metadata(
       'limit-20',
       'LSN allocation limit of 20',
       'The writer may run only 20 LSNs ahead of the durable LSN (VDL). Run an UPDATE of every row in shop.orders to see back-pressure stall the writer until storage catches up.',
     ),
     { allocationLimit: 20 },
   ),
-  scenario(
-    about(
+  definePreset(
+    metadata(
       'paper',
       'LSN allocation limit of 10 million',
       'The writer may run 10 million LSNs ahead of the durable LSN (VDL), as in the 2017 paper. Back-pressure almost never applies.',
     ),
     { allocationLimit: 10_000_000 },
   ),
-  scenario(
-    about(
+  definePreset(
+    metadata(
       'one-group',
       'One protection group',
       'The whole volume fits in one protection group, so every write goes to the same six segments.',
     ),
     { groups: 1, pagesPerGroup: 31, hostsPerZone: 2 },
   ),
-  scenario(
-    about(
+  definePreset(
+    metadata(
       'many-replicas',
       'Fifteen read replicas',
       'The cluster has 15 read replicas, the maximum in Aurora. Each receives the redo stream from the writer, and commits wait for none of them.',
     ),
-    { replicas: 15, workload: { ...GENTLE, readPermille: 500 } },
+    { replicas: 15, workload: { ...LIGHT_WORKLOAD, readPermille: 500 } },
   ),
-  scenario(
-    about(
+  definePreset(
+    metadata(
       'no-replicas',
       'No read replicas',
       'The writer is the only instance. Storage still keeps six copies of the data, but there is no read replica to promote in a failover.',
@@ -116,8 +116,8 @@ export const PRESETS: readonly [Scenario, ...Scenario[]] = [
       replicas: 0,
     },
   ),
-  scenario(
-    about(
+  definePreset(
+    metadata(
       'latency-check',
       'Commit latency baseline',
       'Each transaction writes one redo record, 20 times per second, with no faults. Commit latency is then the time until the fourth ack.',
@@ -129,16 +129,16 @@ export const PRESETS: readonly [Scenario, ...Scenario[]] = [
       hostsPerZone: 2,
       replicas: 0,
       connections: 1,
-      workload: { ...GENTLE, perSecond: 20, readPermille: 0, skewPermille: 0 },
+      workload: { ...LIGHT_WORKLOAD, perSecond: 20, readPermille: 0, skewPermille: 0 },
     },
     seconds(60),
   ),
-  SIX_COPIES,
+  SIX_COPIES_PRESET,
   ...DEMONSTRATIONS.map((demonstration) => demonstration.scenario),
 ];
 
 /** The preset of an id; undefined when there is none. */
-export const presetOf = (id: string): Scenario | undefined =>
+export const findPreset = (id: string): Scenario | undefined =>
   PRESETS.find((preset) => preset.id === id);
 
 /** What opens when nobody asks for anything else. */

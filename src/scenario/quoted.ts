@@ -1,12 +1,12 @@
-const LONGEST_QUOTE = 60;
+const MAX_QUOTE_LENGTH = 60;
 
-export const clipped = (text: string): string =>
-  text.length > LONGEST_QUOTE ? `${text.slice(0, LONGEST_QUOTE)}…` : text;
+export const truncateText = (text: string): string =>
+  text.length > MAX_QUOTE_LENGTH ? `${text.slice(0, MAX_QUOTE_LENGTH)}…` : text;
 
 /** Anything from outside, short enough to be shown. */
-export const quoted = (value: unknown): string => `"${clipped(written(value))}"`;
+export const quoteValue = (value: unknown): string => `"${truncateText(stringify(value))}"`;
 
-function written(value: unknown): string {
+function stringify(value: unknown): string {
   if (typeof value === 'string') return value;
   try {
     return JSON.stringify(value) ?? String(value);
@@ -19,7 +19,7 @@ function written(value: unknown): string {
 const MAX_NAMES = 16;
 
 /** Names to choose from, not so many that nobody reads them. */
-export const shortList = (names: readonly string[]): string =>
+export const formatTruncatedList = (names: readonly string[]): string =>
   names.length <= MAX_NAMES
     ? names.join(', ')
     : `${names.slice(0, MAX_NAMES).join(', ')}, and more`;

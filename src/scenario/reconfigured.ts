@@ -1,20 +1,20 @@
 import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
 import type { Result } from '../sim/engine/result.ts';
-import { checkRun } from './check-run.ts';
-import { aboutOf, baseOf, changesOf } from './links/payload.ts';
-import { difference } from './plain.ts';
-import type { Checked } from './problems.ts';
+import { validateRun } from './check-run.ts';
+import { basePresetOf, configDiffFromPreset, scenarioMetadata } from './links/payload.ts';
+import { deepDiff } from './plain.ts';
+import type { Validated } from './problems.ts';
 import type { Run } from './run.ts';
 
 /** The same seed and interventions under another configuration, or why that cannot be. */
-export function reconfigured(run: Run, config: ClusterConfig): Result<Checked<Run>> {
+export function reconfigureRun(run: Run, config: ClusterConfig): Result<Validated<Run>> {
   const { scenario, seed, interventions } = run;
-  const base = baseOf(scenario);
-  return checkRun({
+  const base = basePresetOf(scenario);
+  return validateRun({
     preset: base.id,
-    metadata: difference(aboutOf(base), aboutOf(scenario)),
-    changes: changesOf(base, config),
-    madeWith: config.engine,
+    metadata: deepDiff(scenarioMetadata(base), scenarioMetadata(scenario)),
+    changes: configDiffFromPreset(base, config),
+    engineVersion: config.engine,
     seed,
     interventions,
   });
@@ -22,6 +22,6 @@ export function reconfigured(run: Run, config: ClusterConfig): Result<Checked<Ru
 
 /** The configuration of the preset that a run started from, for the engine that plays the run. */
 export const presetConfig = ({ scenario }: Run): ClusterConfig => ({
-  ...baseOf(scenario).config,
+  ...basePresetOf(scenario).config,
   engine: scenario.config.engine,
 });

@@ -108,7 +108,8 @@ const workload = fc.record({
 const az = fc.constantFrom('A' as const, 'B' as const, 'C' as const);
 const op = <O extends Act['op']>(name: O) => fc.constant(name);
 
-const some = (names: fc.Arbitrary<string>) => fc.array(names, { minLength: 1, maxLength: 3 });
+const nonEmptyArrayOf = (names: fc.Arbitrary<string>) =>
+  fc.array(names, { minLength: 1, maxLength: 3 });
 const node = fc.constantFrom('A1', 'B2', 'C1');
 const segment = fc.constantFrom('0/c', '0/g@B2', '0/z12@C1');
 
@@ -129,7 +130,7 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   fc.record({ op: op('read'), target: fc.constant('W') }),
   fc.record({ op: op('workload'), workload }),
   fc.record({ op: op('duplicate'), ppm: fc.nat(1_000_000) }),
-  fc.record({ op: op('partition'), from: some(host), to: some(host), on }),
+  fc.record({ op: op('partition'), from: nonEmptyArrayOf(host), to: nonEmptyArrayOf(host), on }),
   fc.record({ op: op('control'), on }),
   fc.record({ op: op('lose'), target: node }),
   fc.record({ op: op('corrupt'), target: segment, page: fc.nat(63) }),
@@ -146,12 +147,12 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   fc.record({ op: op('restore-volume'), toUs: fc.nat(60_000_000) }),
 ) as fc.Arbitrary<Act>;
 
-const inOrder = (a: Intervention, b: Intervention): number =>
+const byPosition = (a: Intervention, b: Intervention): number =>
   a.at.timeUs - b.at.timeUs || a.at.n - b.at.n;
 
 const interventions = fc
   .array(fc.record({ at: position, act }), { maxLength: 12 })
-  .map((list) => list.toSorted(inOrder));
+  .map((list) => list.toSorted(byPosition));
 
 const changes: fc.Arbitrary<Partial<ClusterConfig>> = fc.record(
   {
@@ -165,7 +166,7 @@ const changes: fc.Arbitrary<Partial<ClusterConfig>> = fc.record(
   { requiredKeys: [] },
 );
 
-export const run: fc.Arbitrary<Run> = fc
+export const arbitraryRun: fc.Arbitrary<Run> = fc
   .record({
     base: preset,
     changes,
@@ -182,12 +183,12 @@ export const run: fc.Arbitrary<Run> = fc
 const key = fc
   .stringMatching(/^[a-z]{1,10}$/)
   .filter((name) => name !== 'prototype' && name !== 'constructor');
-const small = fc.oneof(fc.string({ maxLength: 80 }), fc.nat(99), fc.boolean(), fc.constant(null));
+const scalar = fc.oneof(fc.string({ maxLength: 80 }), fc.nat(99), fc.boolean(), fc.constant(null));
 
-export const link: fc.Arbitrary<LinkContent> = fc.record({
-  run,
+export const arbitraryLink: fc.Arbitrary<LinkContent> = fc.record({
+  run: arbitraryRun,
   at: fc.option(position),
   play: fc.boolean(),
   title: fc.string({ maxLength: 60 }),
-  ui: fc.dictionary(key, small, { maxKeys: 8, noNullPrototype: true }),
+  ui: fc.dictionary(key, scalar, { maxKeys: 8, noNullPrototype: true }),
 });

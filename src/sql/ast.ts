@@ -1,5 +1,5 @@
 /** A node of the parser's tree. Nothing about it is taken for granted: hostile text shapes it. */
-export interface Node {
+export interface AstNode {
   readonly [field: string]: unknown;
 }
 
@@ -7,41 +7,43 @@ export interface Node {
  * Why a statement cannot be taken, as a sentence. Thrown from deep inside a tree and caught once, where
  * the text came in, so that no reader of a node has to pass problems on.
  */
-export class Refusal extends Error {
+export class SqlRejectionError extends Error {
   override readonly name = 'Refusal';
 }
 
-export function refuseSql(sentence: string): never {
-  throw new Refusal(sentence);
+export function rejectSql(message: string): never {
+  throw new SqlRejectionError(message);
 }
 
-export const unsupported = (feature: string, instead: string): never =>
-  refuseSql(`${feature} is not supported in Redoscope: ${instead}.`);
+export const rejectUnsupported = (feature: string, suggestion: string): never =>
+  rejectSql(`${feature} is not supported in Redoscope: ${suggestion}.`);
 
-export const isNode = (value: unknown): value is Node =>
+export const isAstNode = (value: unknown): value is AstNode =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** A field that must be a node. */
-export function childIn(node: Node, field: string): Node {
+export function requireChild(node: AstNode, field: string): AstNode {
   const value = node[field];
-  return isNode(value)
+  return isAstNode(value)
     ? value
-    : refuseSql(`This statement is incomplete (missing: ${field}). Check its syntax.`);
+    : rejectSql(`This statement is incomplete (missing: ${field}). Check its syntax.`);
 }
 
 /** A field that is a list of nodes, or nothing. */
-export function childrenIn(node: Node, field: string): readonly Node[] {
+export function childNodes(node: AstNode, field: string): readonly AstNode[] {
   const value = node[field];
-  return Array.isArray(value) ? value.filter(isNode) : [];
+  return Array.isArray(value) ? value.filter(isAstNode) : [];
 }
 
-export function textIn(node: Node, field: string): string | null {
+export function stringField(node: AstNode, field: string): string | null {
   const value = node[field];
   return typeof value === 'string' ? value : null;
 }
 
 /** What fields of the parser's tree are called in SQL, and what to do without them. */
-const FEATURES: Readonly<Record<string, readonly [feature: string, instead: string]>> = {
+const UNSUPPORTED_FEATURES: Readonly<
+  Record<string, readonly [feature: string, suggestion: string]>
+> = {
   with: ['WITH', 'write the query without it'],
   groupby: ['GROUP BY', 'select the rows and count them yourself'],
   having: ['HAVING', 'use WHERE'],
@@ -88,11 +90,14 @@ const FEATURES: Readonly<Record<string, readonly [feature: string, instead: stri
  * Refuses whatever a node says beyond the fields that are understood: an unknown feature is named, never
  * passed over in silence.
  */
-export function onlyFields(node: Node, understood: readonly string[]): void {
+export function rejectUnknownFields(node: AstNode, supportedFields: readonly string[]): void {
   for (const [field, value] of Object.entries(node)) {
-    if (field === 'parentheses' || understood.includes(field) || isEmptyValue(value)) continue;
-    const [feature, instead] = FEATURES[field] ?? [fieldToKeyword(field), 'leave it out'];
-    unsupported(feature, instead);
+    if (field === 'parentheses' || supportedFields.includes(field) || isEmptyValue(value)) continue;
+    const [feature, suggestion] = UNSUPPORTED_FEATURES[field] ?? [
+      fieldToKeyword(field),
+      'leave it out',
+    ];
+    rejectUnsupported(feature, suggestion);
   }
 }
 
@@ -101,5 +106,5 @@ const fieldToKeyword = (field: string): string => field.replaceAll('_', ' ').tri
 function isEmptyValue(value: unknown): boolean {
   if (value === null || value === undefined || value === '' || value === false) return true;
   if (Array.isArray(value)) return value.every(isEmptyValue);
-  return isNode(value) && Object.entries(value).every(([, part]) => isEmptyValue(part));
+  return isAstNode(value) && Object.entries(value).every(([, part]) => isEmptyValue(part));
 }

@@ -1,23 +1,23 @@
 import type { Statement } from '../sim/database/statements/statement.ts';
 import { err, ok, type Result } from '../sim/engine/result.ts';
 import { formatNumber } from '../text/format.ts';
-import { alterClauses } from './alter-clauses.ts';
-import { isNode, Refusal } from './ast.ts';
-import { explained, withoutExplain } from './explain.ts';
+import { splitAlterClauses } from './alter-clauses.ts';
+import { isAstNode, SqlRejectionError } from './ast.ts';
+import { stripExplainPrefix, wrapInExplainNode } from './explain.ts';
 import { isHandledByRegex } from './read-plain.ts';
-import { readStatement } from './read-statement.ts';
-import { rewritten } from './rewrite.ts';
-import { syntaxProblem } from './syntax-problem.ts';
-import { isNeedless, NOTHING_NEEDED } from './text/needless.ts';
-import { ofAnotherSystem } from './text/other-systems.ts';
-import { asTyped } from './text/pasted.ts';
-import { type SqlPiece, sqlPieces } from './text/pieces.ts';
+import { astToStatement } from './read-statement.ts';
+import { rewriteForParser } from './rewrite.ts';
+import { describeSyntaxError } from './syntax-problem.ts';
+import { isNoOpStatement, NO_OP_STATEMENT_MESSAGE } from './text/needless.ts';
+import { findOtherDialectHint } from './text/other-systems.ts';
+import { normalizePastedSql } from './text/pasted.ts';
+import { type StatementText, splitStatements } from './text/pieces.ts';
 
-const LONGEST_TEXT = 4_000;
+const MAX_SQL_LENGTH = 4_000;
 export const MAX_STATEMENTS = 20;
 
 /** In place of a statement that asks for nothing: it keeps its number. */
-const PASSED_OVER = Symbol('passed over');
+const SKIPPED_STATEMENT = Symbol('passed over');
 
 interface SqlParser {
   astify(text: string, options: { readonly database: string }): unknown;
@@ -26,7 +26,7 @@ interface SqlParser {
 /** MySQL's dialect alone, some 53 kB gzipped, fetched with the first statement typed. */
 async function loadParser(): Promise<SqlParser> {
   const loaded: unknown = await import('node-sql-parser/build/mysql.js');
-  const module = isNode(loaded) && isNode(loaded['default']) ? loaded['default'] : loaded;
+  const module = isAstNode(loaded) && isAstNode(loaded['default']) ? loaded['default'] : loaded;
   const { Parser } = module as { readonly Parser: new () => SqlParser };
   return new Parser();
 }
@@ -37,47 +37,47 @@ async function loadParser(): Promise<SqlParser> {
  * gives a sentence that says what is wrong, where, and what to do; it never throws, whatever the text.
  */
 export async function parseSql(text: string): Promise<Result<readonly Statement[]>> {
-  if (text.length > LONGEST_TEXT) {
+  if (text.length > MAX_SQL_LENGTH) {
     return err(
-      `This SQL is too long (${formatNumber(text.length)} characters; the limit is ${formatNumber(LONGEST_TEXT)}). Split it, or drop it on the page as a .sql file.`,
+      `This SQL is too long (${formatNumber(text.length)} characters; the limit is ${formatNumber(MAX_SQL_LENGTH)}). Split it, or drop it on the page as a .sql file.`,
     );
   }
   const parser = await loadParser();
-  const typed = asTyped(text);
-  const parsed = eachAlone(parser, typed) ?? parse(parser, typed);
-  const read = parsed.ok ? readAll(parsed.value) : parsed;
-  return read.ok ? read : err(ofAnotherSystem(typed) ?? read.problem);
+  const normalized = normalizePastedSql(text);
+  const parsed = parseSeparately(parser, normalized) ?? parseWithFallbacks(parser, normalized);
+  const statements = parsed.ok ? toStatements(parsed.value) : parsed;
+  return statements.ok ? statements : err(findOtherDialectHint(normalized) ?? statements.problem);
 }
 
-function parse(parser: SqlParser, text: string): Result<readonly unknown[]> {
+function parseWithFallbacks(parser: SqlParser, text: string): Result<readonly unknown[]> {
   try {
-    return ok(treesOf(parser, text));
+    return ok(parseToAsts(parser, text));
   } catch (error) {
     return (
-      explainedChange(parser, text) ??
+      parseExplainedDml(parser, text) ??
       parseRewritten(parser, text) ??
-      err(syntaxProblem(text, error))
+      err(describeSyntaxError(text, error))
     );
   }
 }
 
 /** One statement at a time, where some are read without the parser; null when none is. */
-function eachAlone(parser: SqlParser, text: string): Result<readonly unknown[]> | null {
-  const all = sqlPieces(text);
-  const pieces = all.filter((piece) => !isNeedless(piece, all));
-  const isAlone = ({ normalized, text: sql }: SqlPiece) =>
-    isHandledByRegex(normalized) || alterClauses(sql);
-  if (pieces.length === all.length && !pieces.some(isAlone)) return null;
-  if (pieces.length === 0) return err(NOTHING_NEEDED);
+function parseSeparately(parser: SqlParser, text: string): Result<readonly unknown[]> | null {
+  const all = splitStatements(text);
+  const pieces = all.filter((piece) => !isNoOpStatement(piece, all));
+  const needsSeparateParse = ({ normalized, text: sql }: StatementText) =>
+    isHandledByRegex(normalized) || splitAlterClauses(sql);
+  if (pieces.length === all.length && !pieces.some(needsSeparateParse)) return null;
+  if (pieces.length === 0) return err(NO_OP_STATEMENT_MESSAGE);
   const trees: unknown[] = [];
   for (const piece of all) {
     if (!pieces.includes(piece)) {
-      trees.push(PASSED_OVER);
+      trees.push(SKIPPED_STATEMENT);
       continue;
     }
     const parsed = isHandledByRegex(piece.normalized)
       ? ok([{ type: 'plain', words: piece.normalized }])
-      : (clauseByClause(parser, piece.text) ?? parse(parser, piece.text));
+      : (parseAlterByClause(parser, piece.text) ?? parseWithFallbacks(parser, piece.text));
     if (!parsed.ok) return parsed;
     trees.push(...parsed.value);
   }
@@ -85,54 +85,56 @@ function eachAlone(parser: SqlParser, text: string): Result<readonly unknown[]> 
 }
 
 /** The tree of an ALTER TABLE; null for any other statement. */
-function clauseByClause(parser: SqlParser, text: string): Result<readonly unknown[]> | null {
-  const clauses = alterClauses(text);
+function parseAlterByClause(parser: SqlParser, text: string): Result<readonly unknown[]> | null {
+  const clauses = splitAlterClauses(text);
   if (clauses === null) return null;
   const additions: unknown[] = [];
   for (const addition of clauses.additions) {
-    const parsed = parse(parser, addition);
+    const parsed = parseWithFallbacks(parser, addition);
     if (!parsed.ok) return parsed;
     additions.push(...parsed.value);
   }
   return ok([{ type: 'alter', additions, others: clauses.others }]);
 }
 
-function treesOf(parser: SqlParser, text: string): readonly unknown[] {
+function parseToAsts(parser: SqlParser, text: string): readonly unknown[] {
   const tree = parser.astify(text, { database: 'mysql' });
   // Of a comment before a semicolon it makes an empty list.
   return [tree].flat(2);
 }
 
 /** The trees of a text that begins with the EXPLAIN of a change; null for any other. */
-function explainedChange(parser: SqlParser, text: string): Result<readonly unknown[]> | null {
-  const change = withoutExplain(text);
-  if (change === text) return null;
-  const parsed = parse(parser, change);
-  return parsed.ok ? ok(parsed.value.map((tree, i) => (i === 0 ? explained(tree) : tree))) : parsed;
+function parseExplainedDml(parser: SqlParser, text: string): Result<readonly unknown[]> | null {
+  const dml = stripExplainPrefix(text);
+  if (dml === text) return null;
+  const parsed = parseWithFallbacks(parser, dml);
+  return parsed.ok
+    ? ok(parsed.value.map((tree, i) => (i === 0 ? wrapInExplainNode(tree) : tree)))
+    : parsed;
 }
 
 /** The text in words that the parser knows, if it has any that it does not; null when that is no help. */
 function parseRewritten(parser: SqlParser, text: string): Result<readonly unknown[]> | null {
-  const other = rewritten(text);
-  if (other === text) return null;
+  const rewrittenSql = rewriteForParser(text);
+  if (rewrittenSql === text) return null;
   try {
-    return ok(treesOf(parser, other));
+    return ok(parseToAsts(parser, rewrittenSql));
   } catch (error) {
-    return err(syntaxProblem(text, error, other));
+    return err(describeSyntaxError(text, error, rewrittenSql));
   }
 }
 
-function readAll(trees: readonly unknown[]): Result<readonly Statement[]> {
+function toStatements(trees: readonly unknown[]): Result<readonly Statement[]> {
   if (trees.length === 0)
     return err('No SQL statement found. Try INSERT INTO orders VALUES (123).');
-  const count = trees.filter((tree) => tree !== PASSED_OVER).length;
+  const count = trees.filter((tree) => tree !== SKIPPED_STATEMENT).length;
   if (count > MAX_STATEMENTS) {
     return err(`Too many statements (${count}): run at most ${MAX_STATEMENTS} at a time.`);
   }
   const statements: Statement[] = [];
   for (const [i, tree] of trees.entries()) {
-    if (tree === PASSED_OVER) continue;
-    const statement = readOne(tree);
+    if (tree === SKIPPED_STATEMENT) continue;
+    const statement = tryToStatement(tree);
     if (!statement.ok) {
       return trees.length === 1 ? statement : err(`Statement ${i + 1}: ${statement.problem}`);
     }
@@ -141,11 +143,11 @@ function readAll(trees: readonly unknown[]): Result<readonly Statement[]> {
   return ok(statements);
 }
 
-function readOne(tree: unknown): Result<Statement> {
+function tryToStatement(tree: unknown): Result<Statement> {
   try {
-    return ok(readStatement(tree));
+    return ok(astToStatement(tree));
   } catch (error) {
-    if (error instanceof Refusal) return err(error.message);
+    if (error instanceof SqlRejectionError) return err(error.message);
     return err('This statement is too complex to parse. Simplify it.');
   }
 }

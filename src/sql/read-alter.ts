@@ -1,19 +1,27 @@
 import type { AddedColumn, AlterTable } from '../sim/database/statements/definition.ts';
 import { MAX_TABLE_COLUMNS } from '../sim/database/statements/table.ts';
-import { childIn, childrenIn, isNode, type Node, refuseSql, textIn, unsupported } from './ast.ts';
-import { readColumnDefinition } from './read-column.ts';
-import { readName, readTable } from './read-value.ts';
+import {
+  type AstNode,
+  childNodes,
+  isAstNode,
+  rejectSql,
+  rejectUnsupported,
+  requireChild,
+  stringField,
+} from './ast.ts';
+import { parseColumnDefinition } from './read-column.ts';
+import { parseIdentifier, parseTableName } from './read-value.ts';
 
-const ANEW = 'create a new table and insert the rows into it';
-const ONE_KEY = `rows are stored in primary key order, so ${ANEW}`;
+const RECREATE_TABLE_HINT = 'create a new table and insert the rows into it';
+const PRIMARY_KEY_HINT = `rows are stored in primary key order, so ${RECREATE_TABLE_HINT}`;
 
 /** What is so anyway. */
-const GRANTED = /^(algorithm ?=? ?(instant|inplace|default)|lock ?=? ?(none|default))$/i;
+const NO_OP_CLAUSE = /^(algorithm ?=? ?(instant|inplace|default)|lock ?=? ?(none|default))$/i;
 
 /** Clauses that add no column, by how they begin, and why there are none. */
-const CAUSES: readonly (readonly [begins: RegExp, cause: string])[] = [
+const UNSUPPORTED_CLAUSES: readonly (readonly [pattern: RegExp, reason: string])[] = [
   [/^(add( column)? )?if( not)? exists/i, 'MySQL does not support it either, so leave it out'],
-  [/^(add|drop) primary key/i, ONE_KEY],
+  [/^(add|drop) primary key/i, PRIMARY_KEY_HINT],
   [
     /^(add|drop|alter|rename) (index|key|unique|fulltext|spatial)\b/i,
     'only the primary key is indexed',
@@ -25,9 +33,9 @@ const CAUSES: readonly (readonly [begins: RegExp, cause: string])[] = [
   [/^(\w+ )?partition\b/i, 'each table is a single B+tree'],
   [
     /^(drop|modify|change|alter)\b( column\b)?|^rename column\b/i,
-    `columns can only be added, so ${ANEW}`,
+    `columns can only be added, so ${RECREATE_TABLE_HINT}`,
   ],
-  [/^rename\b/i, `tables cannot be renamed, so ${ANEW}`],
+  [/^rename\b/i, `tables cannot be renamed, so ${RECREATE_TABLE_HINT}`],
   [/^(algorithm|lock)\b[ =]*\w*/i, 'ADD COLUMN never copies or locks rows, so remove this clause'],
   [
     /^(engine|auto_increment|comment|convert|collate|row_format|(default )?(charset|character set))\b/i,
@@ -35,44 +43,44 @@ const CAUSES: readonly (readonly [begins: RegExp, cause: string])[] = [
   ],
 ];
 
-/** ALTER TABLE, of which each added column has been parsed alone: see `alterClauses`. */
-export function readAlter(node: Node): AlterTable {
+/** ALTER TABLE, of which each added column has been parsed alone: see `splitAlterClauses`. */
+export function parseAlterTable(node: AstNode): AlterTable {
   const others = Array.isArray(node['others']) ? node['others'].map(String) : [];
-  const refused = others.find((clause) => !GRANTED.test(clause));
-  if (refused !== undefined) return refuseClause(refused);
-  const additions = childrenIn(node, 'additions');
+  const rejected = others.find((clause) => !NO_OP_CLAUSE.test(clause));
+  if (rejected !== undefined) return rejectClause(rejected);
+  const additions = childNodes(node, 'additions');
   const [first] = additions;
-  if (first === undefined) return refuseClause('');
+  if (first === undefined) return rejectClause('');
   if (additions.length > MAX_TABLE_COLUMNS)
-    return refuseSql(`Too many columns: the limit is ${MAX_TABLE_COLUMNS} per table.`);
-  const add = additions.flatMap((each) => childrenIn(each, 'expr')).map(readAdded);
-  return { kind: 'alter-table', name: readTable(first, 'table'), add };
+    return rejectSql(`Too many columns: the limit is ${MAX_TABLE_COLUMNS} per table.`);
+  const add = additions.flatMap((each) => childNodes(each, 'expr')).map(parseAddedColumn);
+  return { kind: 'alter-table', name: parseTableName(first, 'table'), add };
 }
 
-function refuseClause(clause: string): never {
-  for (const [begins, cause] of CAUSES) {
-    const what = begins.exec(clause)?.[0];
-    if (what !== undefined) unsupported(`ALTER TABLE … ${what.toUpperCase()}`, cause);
+function rejectClause(clause: string): never {
+  for (const [pattern, reason] of UNSUPPORTED_CLAUSES) {
+    const keyword = pattern.exec(clause)?.[0];
+    if (keyword !== undefined) rejectUnsupported(`ALTER TABLE … ${keyword.toUpperCase()}`, reason);
   }
   const word = /^\w+/.exec(clause)?.[0];
-  return refuseSql(
+  return rejectSql(
     `ALTER TABLE expects ADD after the table’s name and after each comma${word ? `, not “${word}”` : ''}: write ADD COLUMN with a name and a type.`,
   );
 }
 
-function readAdded({
+function parseAddedColumn({
   type: _type,
   action: _action,
   keyword: _keyword,
   suffix,
   ...part
-}: Node): AddedColumn {
+}: AstNode): AddedColumn {
   if (part['primary_key'] || part['auto_increment'])
-    return unsupported('Adding a PRIMARY KEY or AUTO_INCREMENT', ONE_KEY);
-  if (part['unique']) return unsupported('UNIQUE', 'only the primary key can be unique');
-  const column = readColumnDefinition(part);
-  if (!isNode(suffix)) return column;
-  if (textIn(suffix, 'keyword')?.toUpperCase() !== 'AFTER')
-    return unsupported('FIRST', 'columns can be added only at the end, so remove FIRST');
-  return { ...column, after: readName(childIn(suffix, 'expr')['column'], 'column') };
+    return rejectUnsupported('Adding a PRIMARY KEY or AUTO_INCREMENT', PRIMARY_KEY_HINT);
+  if (part['unique']) return rejectUnsupported('UNIQUE', 'only the primary key can be unique');
+  const column = parseColumnDefinition(part);
+  if (!isAstNode(suffix)) return column;
+  if (stringField(suffix, 'keyword')?.toUpperCase() !== 'AFTER')
+    return rejectUnsupported('FIRST', 'columns can be added only at the end, so remove FIRST');
+  return { ...column, after: parseIdentifier(requireChild(suffix, 'expr')['column'], 'column') };
 }

@@ -2,46 +2,46 @@ import type { CreateTable } from '../sim/database/statements/definition.ts';
 import type { Statement } from '../sim/database/statements/statement.ts';
 import { MAX_TABLE_COLUMNS } from '../sim/database/statements/table.ts';
 import {
-  childIn,
-  childrenIn,
-  isNode,
-  type Node,
-  onlyFields,
-  refuseSql,
-  textIn,
-  unsupported,
+  type AstNode,
+  childNodes,
+  isAstNode,
+  rejectSql,
+  rejectUnknownFields,
+  rejectUnsupported,
+  requireChild,
+  stringField,
 } from './ast.ts';
-import { columnName, readColumnDefinition } from './read-column.ts';
-import { readName, readTable, readValue } from './read-value.ts';
+import { definedColumnName, parseColumnDefinition } from './read-column.ts';
+import { parseIdentifier, parseLiteral, parseTableName } from './read-value.ts';
 
-export function readCreate(node: Node): Statement {
+export function parseCreate(node: AstNode): Statement {
   switch (node['keyword']) {
     case 'database':
     case 'schema':
-      return readCreateDatabase(node, node['keyword']);
+      return parseCreateDatabase(node, node['keyword']);
     case 'table':
-      return readCreateTable(node);
+      return parseCreateTable(node);
     default: {
-      const what = String(node['keyword'] ?? 'this').toUpperCase();
-      return unsupported(`CREATE ${what}`, 'only databases and tables can be created');
+      const objectType = String(node['keyword'] ?? 'this').toUpperCase();
+      return rejectUnsupported(`CREATE ${objectType}`, 'only databases and tables can be created');
     }
   }
 }
 
-function readCreateDatabase(node: Node, field: 'database' | 'schema'): Statement {
-  onlyFields(node, ['type', 'keyword', 'if_not_exists', field, 'create_definitions']);
-  for (const option of childrenIn(node, 'create_definitions')) {
-    if (collationIn(option)) return unsupported('That COLLATE', 'leave it out');
+function parseCreateDatabase(node: AstNode, field: 'database' | 'schema'): Statement {
+  rejectUnknownFields(node, ['type', 'keyword', 'if_not_exists', field, 'create_definitions']);
+  for (const option of childNodes(node, 'create_definitions')) {
+    if (requestedCollation(option)) return rejectUnsupported('That COLLATE', 'leave it out');
   }
-  const [part, another] = childrenIn(childIn(node, field), 'schema');
-  if (another !== undefined) return refuseSql('A database name cannot contain a dot.');
-  const name = readName(part?.['value'], 'database');
+  const [part, another] = childNodes(requireChild(node, field), 'schema');
+  if (another !== undefined) return rejectSql('A database name cannot contain a dot.');
+  const name = parseIdentifier(part?.['value'], 'database');
   return { kind: 'create-database', name, ifMissing: Boolean(node['if_not_exists']) };
 }
 
-function readCreateTable(node: Node): Statement {
-  if (node['query_expr']) return unsupported('CREATE TABLE … SELECT', 'list the columns');
-  onlyFields(node, [
+function parseCreateTable(node: AstNode): Statement {
+  if (node['query_expr']) return rejectUnsupported('CREATE TABLE … SELECT', 'list the columns');
+  rejectUnknownFields(node, [
     'type',
     'keyword',
     'if_not_exists',
@@ -49,104 +49,115 @@ function readCreateTable(node: Node): Statement {
     'create_definitions',
     'table_options',
   ]);
-  const name = readTable(node, 'table');
-  const parts = childrenIn(node, 'create_definitions');
+  const name = parseTableName(node, 'table');
+  const parts = childNodes(node, 'create_definitions');
   const columns = parts.filter((part) => part['resource'] === 'column');
   if (columns.length > MAX_TABLE_COLUMNS) {
-    return refuseSql(`Too many columns: the limit is ${MAX_TABLE_COLUMNS} per table.`);
+    return rejectSql(`Too many columns: the limit is ${MAX_TABLE_COLUMNS} per table.`);
   }
-  const indexes = parts.filter((part) => part['resource'] === 'index').map(readIndex);
+  const indexes = parts.filter((part) => part['resource'] === 'index').map(parseIndexColumns);
   return {
     kind: 'create-table',
     name,
-    columns: columns.map(readColumnDefinition),
-    primaryKey: readPrimaryKey(name.table, columns, parts),
+    columns: columns.map(parseColumnDefinition),
+    primaryKey: parsePrimaryKey(name.table, columns, parts),
     ifMissing: Boolean(node['if_not_exists']),
     ...(indexes.length > 0 ? { indexes } : {}),
-    ...Object.assign({}, ...childrenIn(node, 'table_options').map(readOption)),
+    ...Object.assign({}, ...childNodes(node, 'table_options').map(parseTableOption)),
   };
 }
 
-function readPrimaryKey(table: string, columns: readonly Node[], parts: readonly Node[]): string {
+function parsePrimaryKey(
+  table: string,
+  columns: readonly AstNode[],
+  parts: readonly AstNode[],
+): string {
   const keys = [
-    ...columns.filter((part) => part['primary_key']).map(columnName),
-    ...parts.filter(({ resource }) => resource !== 'column' && resource !== 'index').map(readKey),
+    ...columns.filter((part) => part['primary_key']).map(definedColumnName),
+    ...parts
+      .filter(({ resource }) => resource !== 'column' && resource !== 'index')
+      .map(parseKeyConstraint),
   ];
   // Without one InnoDB keeps rows in the order of the first key that is unique and never NULL.
   const uniqueColumn = columns.find((part) => part['unique'] && isNotNull(part));
-  const [primaryKey = uniqueColumn && columnName(uniqueColumn), another] = keys;
+  const [primaryKey = uniqueColumn && definedColumnName(uniqueColumn), another] = keys;
   if (another !== undefined) {
-    return refuseSql(`Table ${table} has more than one PRIMARY KEY: keep only one.`);
+    return rejectSql(`Table ${table} has more than one PRIMARY KEY: keep only one.`);
   }
   for (const part of columns) {
     // Where the key is a column's own, it is unique all the same.
-    if (!part['unique'] || columnName(part) === primaryKey) continue;
-    return unsupported('UNIQUE', 'only the primary key can be unique');
+    if (!part['unique'] || definedColumnName(part) === primaryKey) continue;
+    return rejectUnsupported('UNIQUE', 'only the primary key can be unique');
   }
   return (
     primaryKey ??
-    refuseSql(`Table ${table} has no PRIMARY KEY: declare one of its columns as the primary key.`)
+    rejectSql(`Table ${table} has no PRIMARY KEY: declare one of its columns as the primary key.`)
   );
 }
 
-const isNotNull = ({ nullable }: Node): boolean =>
-  isNode(nullable) && nullable['type'] === 'not null';
+const isNotNull = ({ nullable }: AstNode): boolean =>
+  isAstNode(nullable) && nullable['type'] === 'not null';
 
-function readKey(part: Node): string {
-  const kind = (textIn(part, 'constraint_type') ?? textIn(part, 'resource') ?? '').toUpperCase();
-  if (kind === 'FOREIGN KEY') return unsupported('FOREIGN KEY', 'leave it out');
-  if (kind === 'CHECK') return unsupported(kind, 'leave it out');
+function parseKeyConstraint(part: AstNode): string {
+  const kind = (
+    stringField(part, 'constraint_type') ??
+    stringField(part, 'resource') ??
+    ''
+  ).toUpperCase();
+  if (kind === 'FOREIGN KEY') return rejectUnsupported('FOREIGN KEY', 'leave it out');
+  if (kind === 'CHECK') return rejectUnsupported(kind, 'leave it out');
   if (kind !== 'PRIMARY KEY') {
-    return unsupported(
+    return rejectUnsupported(
       kind === '' ? 'This part of the table definition' : kind,
       'only the primary key can be unique',
     );
   }
-  const [column, another] = childrenIn(part, 'definition');
-  if (another !== undefined) return unsupported('A composite primary key', 'use a single column');
-  return readName(column?.['column'], 'key column');
+  const [column, another] = childNodes(part, 'definition');
+  if (another !== undefined)
+    return rejectUnsupported('A composite primary key', 'use a single column');
+  return parseIdentifier(column?.['column'], 'key column');
 }
 
 /** The columns of an index: the answer will say that there is none. */
-function readIndex(part: Node): readonly string[] {
-  const keyword = textIn(part, 'keyword')?.toUpperCase() ?? 'KEY';
-  if (keyword !== 'KEY' && keyword !== 'INDEX') return unsupported(keyword, 'leave it out');
-  return childrenIn(part, 'definition').map((column) =>
-    readName(column['column'], 'indexed column'),
+function parseIndexColumns(part: AstNode): readonly string[] {
+  const keyword = stringField(part, 'keyword')?.toUpperCase() ?? 'KEY';
+  if (keyword !== 'KEY' && keyword !== 'INDEX') return rejectUnsupported(keyword, 'leave it out');
+  return childNodes(part, 'definition').map((column) =>
+    parseIdentifier(column['column'], 'indexed column'),
   );
 }
 
-type Options = Pick<CreateTable, 'collate' | 'comment' | 'countsFrom'>;
+type TableOptions = Pick<CreateTable, 'collate' | 'comment' | 'countsFrom'>;
 
 /** What follows the closing bracket. InnoDB and UTF-8 are what there is anyway. */
-function readOption(option: Node): Options {
-  const keyword = textIn(option, 'keyword')?.toUpperCase() ?? '';
+function parseTableOption(option: AstNode): TableOptions {
+  const keyword = stringField(option, 'keyword')?.toUpperCase() ?? '';
   const { value } = option;
-  const collate = collationIn(option);
+  const collate = requestedCollation(option);
   if (collate !== null) return collate === '' ? {} : { collate };
   if (keyword === 'ENGINE') {
-    return value === 'INNODB' ? {} : unsupported(`ENGINE=${String(value)}`, 'use InnoDB');
+    return value === 'INNODB' ? {} : rejectUnsupported(`ENGINE=${String(value)}`, 'use InnoDB');
   }
   // How InnoDB lays rows out in a page shows in no answer.
   if (keyword === 'ROW_FORMAT') return {};
   if (keyword === 'AUTO_INCREMENT') return { countsFrom: Math.max(1, Number(value)) };
   if (keyword === 'COMMENT') {
     const quoted = String(value);
-    const comment = readValue({ type: 'single_quote_string', value: quoted.slice(1, -1) });
+    const comment = parseLiteral({ type: 'single_quote_string', value: quoted.slice(1, -1) });
     return { comment: String(comment) };
   }
-  return unsupported(`The table option ${keyword}`, 'leave it out');
+  return rejectUnsupported(`The table option ${keyword}`, 'leave it out');
 }
 
 /**
  * The collation that an option of a table or database asks for; empty where text is compared so anyway,
  * null where the option is about something else. Unicode has the letters of every character set.
  */
-function collationIn(option: Node): string | null {
-  const keyword = textIn(option, 'keyword')?.toUpperCase() ?? '';
-  const value = isNode(option['value']) ? (textIn(option['value'], 'value') ?? '') : '';
+function requestedCollation(option: AstNode): string | null {
+  const keyword = stringField(option, 'keyword')?.toUpperCase() ?? '';
+  const value = isAstNode(option['value']) ? (stringField(option['value'], 'value') ?? '') : '';
   if (/\b(CHARSET|CHARACTER SET)$/.test(keyword))
-    return /^binary$/i.test(value) ? unsupported(`${keyword} ${value}`, 'use utf8mb4') : '';
+    return /^binary$/i.test(value) ? rejectUnsupported(`${keyword} ${value}`, 'use utf8mb4') : '';
   if (!keyword.endsWith('COLLATE')) return null;
   return /^utf8mb[34]_(0900_ai|general|unicode|unicode_520)_ci$/i.test(value) ? '' : value;
 }

@@ -1,27 +1,30 @@
 import type { Statement } from '../sim/database/statements/statement.ts';
-import { childrenIn, type Node, refuseSql, textIn, unsupported } from './ast.ts';
-import { readName, readTable } from './read-value.ts';
+import { type AstNode, childNodes, rejectSql, rejectUnsupported, stringField } from './ast.ts';
+import { parseIdentifier, parseTableName } from './read-value.ts';
 
 const MAX_TABLES_PER_DROP = 32;
 
-export function readDrop(node: Node): Statement {
+export function parseDrop(node: AstNode): Statement {
   const ifThere = Boolean(node['prefix']);
-  const what = textIn(node, 'keyword')?.toUpperCase() ?? '';
-  switch (what) {
+  const objectType = stringField(node, 'keyword')?.toUpperCase() ?? '';
+  switch (objectType) {
     case 'DATABASE':
     case 'SCHEMA':
-      return { kind: 'drop-database', name: readName(node['name'], 'database'), ifThere };
+      return { kind: 'drop-database', name: parseIdentifier(node['name'], 'database'), ifThere };
     case 'TABLE': {
-      const tables = childrenIn(node, 'name');
+      const tables = childNodes(node, 'name');
       if (tables.length > MAX_TABLES_PER_DROP) {
-        return refuseSql(
+        return rejectSql(
           `Too many tables: the limit is ${MAX_TABLES_PER_DROP} per DROP. Split it into several statements.`,
         );
       }
-      const names = tables.map((table) => readTable({ name: [table] }, 'name'));
+      const names = tables.map((table) => parseTableName({ name: [table] }, 'name'));
       return { kind: 'drop-table', names, ifThere };
     }
     default:
-      return unsupported(`DROP ${what}`.trim(), 'only tables and databases can be dropped');
+      return rejectUnsupported(
+        `DROP ${objectType}`.trim(),
+        'only tables and databases can be dropped',
+      );
   }
 }

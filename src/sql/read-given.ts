@@ -1,12 +1,12 @@
 import type { Value } from '../sim/database/ids.ts';
 import type { ValueExpr } from '../sim/database/statements/statement.ts';
-import { type Node, textIn, unsupported } from './ast.ts';
-import { fractionOf } from './read-term.ts';
-import { functionOf, readValue } from './read-value.ts';
-import { DEFAULT_VALUE } from './rewrite.ts';
+import { type AstNode, rejectUnsupported, stringField } from './ast.ts';
+import { decimalLiteralText } from './read-term.ts';
+import { calledFunctionName, parseLiteral } from './read-value.ts';
+import { DEFAULT_PLACEHOLDER } from './rewrite.ts';
 
 /** Functions whose value is known when the statement runs. */
-const FUNCTIONS: Readonly<Record<string, Exclude<ValueExpr, Value>>> = {
+const RUNTIME_FUNCTIONS: Readonly<Record<string, Exclude<ValueExpr, Value>>> = {
   NOW: { is: 'now' },
   CURRENT_TIMESTAMP: { is: 'now' },
   CURDATE: { is: 'today' },
@@ -14,14 +14,15 @@ const FUNCTIONS: Readonly<Record<string, Exclude<ValueExpr, Value>>> = {
   LAST_INSERT_ID: { is: 'last-id' },
 };
 
-const DATES = ['date', 'datetime', 'timestamp'];
+const DATE_LITERAL_TYPES = ['date', 'datetime', 'timestamp'];
 
 /** What an INSERT or a SET gives for a column. */
-export function parseValueExpr(node: Node): ValueExpr {
-  if (DATES.includes(String(node['type']))) return textIn(node, 'value');
-  if (node['type'] === 'column_ref' && node['column'] === DEFAULT_VALUE) return { is: 'default' };
+export function parseValueExpr(node: AstNode): ValueExpr {
+  if (DATE_LITERAL_TYPES.includes(String(node['type']))) return stringField(node, 'value');
+  if (node['type'] === 'column_ref' && node['column'] === DEFAULT_PLACEHOLDER)
+    return { is: 'default' };
   if (node['type'] === 'bool') return node['value'] === true ? 1 : 0;
-  if (node['type'] !== 'function') return fractionOf(node) ?? readValue(node);
-  const name = functionOf(node) ?? '';
-  return FUNCTIONS[name] ?? unsupported(`${name}()`, 'use a literal value');
+  if (node['type'] !== 'function') return decimalLiteralText(node) ?? parseLiteral(node);
+  const name = calledFunctionName(node) ?? '';
+  return RUNTIME_FUNCTIONS[name] ?? rejectUnsupported(`${name}()`, 'use a literal value');
 }

@@ -1,9 +1,9 @@
 import type { Statement } from '../sim/database/statements/statement.ts';
 import type { TableName } from '../sim/database/statements/table.ts';
-import { unsupported } from './ast.ts';
-import { readSet } from './read-set.ts';
-import { readAlterSystem } from './read-system.ts';
-import { readName, readValue } from './read-value.ts';
+import { rejectUnsupported } from './ast.ts';
+import { parseSetStatement } from './read-set.ts';
+import { parseAlterSystem } from './read-system.ts';
+import { parseIdentifier, parseLiteral } from './read-value.ts';
 
 const NAME = '(`[^`]+`|[\\w$]+)';
 const TABLE = `(?:${NAME}\\.)?${NAME}`;
@@ -11,25 +11,25 @@ const QUOTED = String.raw`('(?:[^'\\]|\\.|'')*'|"[^"]*")`;
 const LIKE = `(?: like ${QUOTED})?`;
 const FROM = `(?:(?: from| in) ${NAME})?`;
 
-type Groups = readonly (string | undefined)[];
+type CaptureGroups = readonly (string | undefined)[];
 
 /** Short statements that the parser lacks, by their words. */
 const STATEMENT_PATTERNS: readonly (readonly [
   pattern: string,
-  read: (found: Groups) => Statement,
+  read: (match: CaptureGroups) => Statement,
 ])[] = [
   [
     '(commit|rollback) work',
-    ([how]) => ({ kind: how?.toLowerCase() === 'commit' ? 'commit' : 'rollback' }),
+    ([verb]) => ({ kind: verb?.toLowerCase() === 'commit' ? 'commit' : 'rollback' }),
   ],
-  ['set (.+)', ([words = '']) => readSet(words)],
-  ['alter system ?(.*)', ([words = '']) => readAlterSystem(words)],
+  ['set (.+)', ([words = '']) => parseSetStatement(words)],
+  ['alter system ?(.*)', ([words = '']) => parseAlterSystem(words)],
   [
     `show(?: (global)| session| local)? variables(?:(?: like| where variable_name(?: like| ?=)) ?${QUOTED})?`,
     ([global, like]) => ({
       kind: 'system',
       does: 'show-variables',
-      like: pattern(like).like ?? '%',
+      like: parseLikePattern(like).like ?? '%',
       ...(global ? { global: true } : {}),
     }),
   ],
@@ -64,10 +64,13 @@ const STATEMENT_PATTERNS: readonly (readonly [
     ([database, like]) => ({
       kind: 'show-tables',
       ...(database === undefined ? {} : { database: unquoteIdentifier(database) }),
-      ...pattern(like),
+      ...parseLikePattern(like),
     }),
   ],
-  [`show (?:databases|schemas)${LIKE}`, ([like]) => ({ kind: 'show-databases', ...pattern(like) })],
+  [
+    `show (?:databases|schemas)${LIKE}`,
+    ([like]) => ({ kind: 'show-databases', ...parseLikePattern(like) }),
+  ],
   [
     `drop (?:database|schema)( if exists)? ${NAME}`,
     ([ifThere, name]) => ({
@@ -78,9 +81,9 @@ const STATEMENT_PATTERNS: readonly (readonly [
   ],
 ];
 
-const READERS = STATEMENT_PATTERNS.map(([words, read]) => ({
+const REGEX_PARSERS = STATEMENT_PATTERNS.map(([words, parse]) => ({
   regex: new RegExp(`^${words}$`, 'is'),
-  read,
+  parse,
 }));
 
 const tableName = (database: string | undefined, table: string | undefined): TableName => ({
@@ -89,16 +92,16 @@ const tableName = (database: string | undefined, table: string | undefined): Tab
 });
 
 const unquoteIdentifier = (word: string | undefined): string =>
-  readName(word?.replace(/^`|`$/g, ''), 'table, database or savepoint');
+  parseIdentifier(word?.replace(/^`|`$/g, ''), 'table, database or savepoint');
 
-function pattern(quoted: string | undefined): { readonly like?: string } {
+function parseLikePattern(quoted: string | undefined): { readonly like?: string } {
   if (quoted === undefined) return {};
   const value = quoted.slice(1, -1);
-  return { like: String(readValue({ type: 'single_quote_string', value })) };
+  return { like: String(parseLiteral({ type: 'single_quote_string', value })) };
 }
 
 /** What MySQL has and this page has not, by how it begins, and what to do instead. */
-const INSTEAD: readonly (readonly [begins: string, instead: string])[] = [
+const UNSUPPORTED_STATEMENTS: readonly (readonly [begins: string, instead: string])[] = [
   ['alter (?!table\\b)\\w+', 'the only supported ALTER is ALTER TABLE … ADD COLUMN'],
   ['rename table', 'create a new table and insert the rows into it'],
   ['create (?:unique )?index', 'only the primary key is indexed'],
@@ -119,22 +122,22 @@ const INSTEAD: readonly (readonly [begins: string, instead: string])[] = [
   ['prepare|execute|deallocate', 'run the statement directly'],
 ];
 
-const REFUSED = INSTEAD.map(([begins, instead]) => ({
-  begins: new RegExp(`^(?:${begins})\\b`, 'i'),
-  instead,
+const UNSUPPORTED_MATCHERS = UNSUPPORTED_STATEMENTS.map(([begins, suggestion]) => ({
+  prefix: new RegExp(`^(?:${begins})\\b`, 'i'),
+  suggestion,
 }));
 
 /** Whether a statement is read by its words, or refused by them, without the parser. */
 export const isHandledByRegex = (sql: string): boolean =>
-  READERS.some((reader) => reader.regex.test(sql)) ||
-  REFUSED.some(({ begins }) => begins.test(sql));
+  REGEX_PARSERS.some((parser) => parser.regex.test(sql)) ||
+  UNSUPPORTED_MATCHERS.some(({ prefix }) => prefix.test(sql));
 
 export function parseByRegex(sql: string): Statement {
-  for (const reader of READERS) {
-    const found = reader.regex.exec(sql);
-    if (found !== null) return reader.read(found.slice(1));
+  for (const parser of REGEX_PARSERS) {
+    const match = parser.regex.exec(sql);
+    if (match !== null) return parser.parse(match.slice(1));
   }
-  const refused = REFUSED.find(({ begins }) => begins.test(sql));
-  const what = refused?.begins.exec(sql)?.[0].toUpperCase() ?? 'This statement';
-  return unsupported(what, refused?.instead ?? 'leave it out');
+  const matcher = UNSUPPORTED_MATCHERS.find(({ prefix }) => prefix.test(sql));
+  const keyword = matcher?.prefix.exec(sql)?.[0].toUpperCase() ?? 'This statement';
+  return rejectUnsupported(keyword, matcher?.suggestion ?? 'leave it out');
 }

@@ -4,46 +4,46 @@ import type { Statement } from '../sim/database/statements/statement.ts';
 import { isSameName, type TableName } from '../sim/database/statements/table.ts';
 import { formatList } from '../text/format.ts';
 import {
-  childIn,
-  childrenIn,
-  isNode,
-  type Node,
-  onlyFields,
-  refuseSql,
-  textIn,
-  unsupported,
+  type AstNode,
+  childNodes,
+  isAstNode,
+  rejectSql,
+  rejectUnknownFields,
+  rejectUnsupported,
+  requireChild,
+  stringField,
 } from './ast.ts';
-import { columnOf, readLimit, readOrder } from './read-order.ts';
+import { parseLimit, parseOrderByItem, sourceColumnOf } from './read-order.ts';
 import {
-  functionOf,
-  isColumn,
+  calledFunctionName,
+  describeNode,
+  isColumnRef,
   isLiteral,
-  nodeTitle,
-  readColumn,
-  readName,
-  readSource,
-  readValue,
+  parseColumnRef,
+  parseIdentifier,
+  parseLiteral,
+  parseTableWithAlias,
 } from './read-value.ts';
-import { readValues } from './read-values.ts';
-import { readWhere } from './read-where.ts';
+import { parseSelectWithoutTable } from './read-values.ts';
+import { parseWhere } from './read-where.ts';
 
-export function readSelect(node: Node): Statement {
-  const [source] = childrenIn(node, 'from');
-  if (source === undefined || source['type'] === 'dual') return readValues(node);
-  const name = `${textIn(source, 'db')}.${textIn(source, 'table')}`;
-  if (!SYSTEM.test(name)) return readOfTable(node);
+export function parseSelect(node: AstNode): Statement {
+  const [source] = childNodes(node, 'from');
+  if (source === undefined || source['type'] === 'dual') return parseSelectWithoutTable(node);
+  const name = `${stringField(source, 'db')}.${stringField(source, 'table')}`;
+  if (!SYSTEM_TABLE.test(name)) return parseTableSelect(node);
   if (/^information_schema\.replica_host_status$/i.test(name))
-    return { kind: 'system', does: 'select-replicas', select: readOfTable(node) };
-  return unsupported(
+    return { kind: 'system', does: 'select-replicas', select: parseTableSelect(node) };
+  return rejectUnsupported(
     name,
     'use SHOW TABLES, DESCRIBE, SHOW VARIABLES, or information_schema.replica_host_status',
   );
 }
 
-const SYSTEM = /^(?:(?:information|performance)_schema\.|mysql\.ro_replica_status$)/i;
+const SYSTEM_TABLE = /^(?:(?:information|performance)_schema\.|mysql\.ro_replica_status$)/i;
 
-function readOfTable(node: Node): Select {
-  const understood = [
+function parseTableSelect(node: AstNode): Select {
+  const supportedFields = [
     'type',
     'columns',
     'from',
@@ -54,46 +54,46 @@ function readOfTable(node: Node): Select {
     'into',
     'locking_read',
   ];
-  onlyFields(node, understood);
-  if (isNode(node['into']) && node['into']['keyword']) {
-    return unsupported('INTO', 'results are shown in the console');
+  rejectUnknownFields(node, supportedFields);
+  if (isAstNode(node['into']) && node['into']['keyword']) {
+    return rejectUnsupported('INTO', 'results are shown in the console');
   }
-  const { table, scope } = readSource(node, 'from');
-  const columns = childrenIn(node, 'columns').map((part) => readOutput(part, scope));
+  const { table, scope } = parseTableWithAlias(node, 'from');
+  const columns = childNodes(node, 'columns').map((part) => parseSelectItem(part, scope));
   if (columns.length > MAX_COLUMNS)
-    return refuseSql(`Too many columns: the limit is ${MAX_COLUMNS}.`);
-  const order = childrenIn(node, 'orderby').map((part) => readOrder(part, columns, scope));
+    return rejectSql(`Too many columns: the limit is ${MAX_COLUMNS}.`);
+  const order = childNodes(node, 'orderby').map((part) => parseOrderByItem(part, columns, scope));
   const distinct = Boolean(node['distinct']);
-  if (distinct && !order.every(({ by }) => isAmong(columns, by))) {
-    return refuseSql('With DISTINCT, every ORDER BY column must be in the SELECT list.');
+  if (distinct && !order.every(({ by }) => isInSelectList(columns, by))) {
+    return rejectSql('With DISTINCT, every ORDER BY column must be in the SELECT list.');
   }
-  const limit = readLimit(node);
+  const limit = parseLimit(node);
   return {
     kind: 'select',
     table,
-    columns: plainest(columns, limit.limit === 0),
-    where: readWhere(node, scope),
+    columns: simplifySelectList(columns, limit.limit === 0),
+    where: parseWhere(node, scope),
     ...limit,
     ...(order.length > 0 ? { order } : {}),
     ...(distinct ? { distinct } : {}),
-    ...readLock(node),
+    ...parseLockingClause(node),
   };
 }
 
 /** FOR SHARE has been written as what it means before MySQL 8. */
-function readLock(node: Node): Pick<Select, 'lock'> {
-  const text = textIn(node, 'locking_read')?.toUpperCase() ?? '';
+function parseLockingClause(node: AstNode): Pick<Select, 'lock'> {
+  const text = stringField(node, 'locking_read')?.toUpperCase() ?? '';
   if (text === '') return {};
   if (text === 'FOR UPDATE') return { lock: 'update' };
   if (text === 'LOCK IN SHARE MODE') return { lock: 'share' };
-  return unsupported(
+  return rejectUnsupported(
     text.replace(/^.* (NOWAIT|SKIP LOCKED)$/, '$1'),
     'leave it out to wait for the lock',
   );
 }
 
 /** `*` and `COUNT(*)` alone, which are most of what is asked, have a word each. That for counting knows no LIMIT 0. */
-function plainest(columns: readonly SelectItem[], isEmpty: boolean): Select['columns'] {
+function simplifySelectList(columns: readonly SelectItem[], isEmpty: boolean): Select['columns'] {
   const [only, another] = columns;
   if (typeof only !== 'object' || another !== undefined) return columns;
   if ('all' in only) return 'all';
@@ -102,42 +102,43 @@ function plainest(columns: readonly SelectItem[], isEmpty: boolean): Select['col
 }
 
 /** One part of what is selected: a column, `*`, an aggregate or a value, with its alias. */
-function readOutput(part: Node, scope: TableName): SelectItem {
-  onlyFields(part, ['expr', 'type', 'as']);
-  const expression = childIn(part, 'expr');
-  const as = part['as'] ? { as: readName(part['as'], 'column') } : {};
-  if (expression['type'] === 'aggr_func') return { ...readAggregate(expression, scope), ...as };
-  if (isLiteral(expression) && !isColumn(expression))
-    return { value: readValue(expression), ...as };
-  if (!isColumn(expression)) {
-    return unsupported(
-      `${nodeTitle(expression)} in SELECT`,
+function parseSelectItem(part: AstNode, scope: TableName): SelectItem {
+  rejectUnknownFields(part, ['expr', 'type', 'as']);
+  const expression = requireChild(part, 'expr');
+  const as = part['as'] ? { as: parseIdentifier(part['as'], 'column') } : {};
+  if (expression['type'] === 'aggr_func') return { ...parseAggregate(expression, scope), ...as };
+  if (isLiteral(expression) && !isColumnRef(expression))
+    return { value: parseLiteral(expression), ...as };
+  if (!isColumnRef(expression)) {
+    return rejectUnsupported(
+      `${describeNode(expression)} in SELECT`,
       'select columns, or use COUNT, MIN, MAX, SUM, or AVG',
     );
   }
-  const column = readColumn(expression, scope);
+  const column = parseColumnRef(expression, scope);
   if (column === '*') return { all: true };
-  return part['as'] ? { column, as: readName(part['as'], 'column') } : column;
+  return part['as'] ? { column, as: parseIdentifier(part['as'], 'column') } : column;
 }
 
 const AGGREGATES: readonly string[] = ['COUNT', 'MIN', 'MAX', 'SUM', 'AVG'];
 
-function readAggregate(node: Node, scope: TableName): Exclude<SelectItem, string> {
-  onlyFields(node, ['type', 'name', 'args']);
-  const name = functionOf(node) ?? '';
+function parseAggregate(node: AstNode, scope: TableName): Exclude<SelectItem, string> {
+  rejectUnknownFields(node, ['type', 'name', 'args']);
+  const name = calledFunctionName(node) ?? '';
   if (!AGGREGATES.includes(name))
-    return unsupported(`${name}()`, `use ${formatList(AGGREGATES, 'disjunction')}`);
+    return rejectUnsupported(`${name}()`, `use ${formatList(AGGREGATES, 'disjunction')}`);
   const of = name.toLowerCase() as AggregateName;
-  const args = childIn(node, 'args');
-  onlyFields(args, ['expr', 'distinct']);
-  const over = childIn(args, 'expr');
+  const args = requireChild(node, 'args');
+  rejectUnknownFields(args, ['expr', 'distinct']);
+  const argument = requireChild(args, 'expr');
   // COUNT(1) counts rows as well: a value is there in each.
-  const countsRows = of === 'count' && (over['type'] === 'star' || over['type'] === 'number');
-  const column = countsRows ? null : readColumn(over, scope);
+  const countsRows =
+    of === 'count' && (argument['type'] === 'star' || argument['type'] === 'number');
+  const column = countsRows ? null : parseColumnRef(argument, scope);
   return args['distinct'] && !countsRows ? { of, column, distinct: true } : { of, column };
 }
 
-const isAmong = (columns: readonly SelectItem[], name: string): boolean =>
-  columns.some((output) =>
-    typeof output === 'object' && 'all' in output ? true : isSameName(columnOf(output) ?? '', name),
+const isInSelectList = (columns: readonly SelectItem[], name: string): boolean =>
+  columns.some((item) =>
+    typeof item === 'object' && 'all' in item ? true : isSameName(sourceColumnOf(item) ?? '', name),
   );

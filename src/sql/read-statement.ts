@@ -1,62 +1,73 @@
 import type { Statement } from '../sim/database/statements/statement.ts';
 import type { TableName } from '../sim/database/statements/table.ts';
-import { childIn, isNode, type Node, onlyFields, refuseSql, textIn, unsupported } from './ast.ts';
-import { readExplain } from './explain.ts';
-import { readAlter } from './read-alter.ts';
-import { readDelete, readInsert, readUpdate } from './read-change.ts';
-import { readCreate } from './read-create.ts';
-import { readDrop } from './read-drop.ts';
+import {
+  type AstNode,
+  isAstNode,
+  rejectSql,
+  rejectUnknownFields,
+  rejectUnsupported,
+  requireChild,
+  stringField,
+} from './ast.ts';
+import { toExplainStatement } from './explain.ts';
+import { parseAlterTable } from './read-alter.ts';
+import { parseDelete, parseInsert, parseUpdate } from './read-change.ts';
+import { parseCreate } from './read-create.ts';
+import { parseDrop } from './read-drop.ts';
 import { parseByRegex } from './read-plain.ts';
-import { readSelect } from './read-select.ts';
-import { readName, readTable } from './read-value.ts';
+import { parseSelect } from './read-select.ts';
+import { parseIdentifier, parseTableName } from './read-value.ts';
 
 /** What can be done here, for sentences that say so. */
-export const SUPPORTED =
+export const SUPPORTED_STATEMENTS_TEXT =
   'SELECT, INSERT, UPDATE, DELETE, EXPLAIN, BEGIN, COMMIT, ROLLBACK, SET, CREATE, ALTER, DROP, TRUNCATE, DESCRIBE, USE, or SHOW';
 
 /** One statement of the parser's tree as ours; throws a `Refusal` for anything that has no place there. */
-export function readStatement(node: unknown): Statement {
-  if (!isNode(node)) return refuseSql('No SQL statement found.');
+export function astToStatement(node: unknown): Statement {
+  if (!isAstNode(node)) return rejectSql('No SQL statement found.');
   switch (node['type']) {
     case 'plain':
-      return parseByRegex(textIn(node, 'words') ?? '');
+      return parseByRegex(stringField(node, 'words') ?? '');
     case 'select':
-      return readSelect(node);
+      return parseSelect(node);
     case 'explain':
-      return readExplain(readStatement(childIn(node, 'expr')));
+      return toExplainStatement(astToStatement(requireChild(node, 'expr')));
     case 'insert':
     case 'replace':
-      return readInsert(node);
+      return parseInsert(node);
     case 'update':
-      return readUpdate(node);
+      return parseUpdate(node);
     case 'delete':
-      return readDelete(node);
+      return parseDelete(node);
     case 'create':
-      return readCreate(node);
+      return parseCreate(node);
     case 'alter':
-      return readAlter(node);
+      return parseAlterTable(node);
     case 'drop':
-      return readDrop(node);
+      return parseDrop(node);
     case 'truncate':
-      return { kind: 'truncate-table', name: readTable(node, 'name') };
+      return { kind: 'truncate-table', name: parseTableName(node, 'name') };
     case 'use':
-      return { kind: 'use', database: readName(node['db'], 'database') };
+      return { kind: 'use', database: parseIdentifier(node['db'], 'database') };
     case 'transaction':
-      return readTransaction(childIn(node, 'expr'));
+      return parseTransactionControl(requireChild(node, 'expr'));
     case 'show':
-      return readShow(node);
+      return parseShow(node);
     case 'desc':
-      return described({ database: null, table: readName(node['table'], 'table') });
+      return describeTableStatement({
+        database: null,
+        table: parseIdentifier(node['table'], 'table'),
+      });
     default: {
-      const what = textIn(node, 'type')?.replaceAll('_', ' ').toUpperCase() ?? 'This';
-      return unsupported(what, `use ${SUPPORTED}`);
+      const keyword = stringField(node, 'type')?.replaceAll('_', ' ').toUpperCase() ?? 'This';
+      return rejectUnsupported(keyword, `use ${SUPPORTED_STATEMENTS_TEXT}`);
     }
   }
 }
 
-function readTransaction(node: Node): Statement {
-  onlyFields(node, ['action', 'keyword']);
-  switch (textIn(childIn(node, 'action'), 'value')?.toLowerCase()) {
+function parseTransactionControl(node: AstNode): Statement {
+  rejectUnknownFields(node, ['action', 'keyword']);
+  switch (stringField(requireChild(node, 'action'), 'value')?.toLowerCase()) {
     case 'begin':
     case 'start':
       return { kind: 'begin' };
@@ -65,24 +76,28 @@ function readTransaction(node: Node): Statement {
     case 'rollback':
       return { kind: 'rollback' };
     default:
-      return unsupported('This transaction statement', 'use BEGIN, COMMIT, or ROLLBACK');
+      return rejectUnsupported('This transaction statement', 'use BEGIN, COMMIT, or ROLLBACK');
   }
 }
 
-function readShow(node: Node): Statement {
-  if (node['keyword'] === 'columns') return described(readTable(node, 'from'));
+function parseShow(node: AstNode): Statement {
+  if (node['keyword'] === 'columns') return describeTableStatement(parseTableName(node, 'from'));
   if (node['keyword'] === 'create' && node['suffix'] === 'table') {
-    return { kind: 'show-create-table', table: readTable({ table: [node['table']] }, 'table') };
+    return {
+      kind: 'show-create-table',
+      table: parseTableName({ table: [node['table']] }, 'table'),
+    };
   }
-  const what = String(node['keyword'] ?? '').toUpperCase();
-  if (what !== 'TABLES' && what !== 'DATABASES') {
-    return unsupported(
-      `SHOW ${what}`.trim(),
+  const keyword = String(node['keyword'] ?? '').toUpperCase();
+  if (keyword !== 'TABLES' && keyword !== 'DATABASES') {
+    return rejectUnsupported(
+      `SHOW ${keyword}`.trim(),
       'use SHOW TABLES, DATABASES, COLUMNS, or CREATE TABLE',
     );
   }
-  if (isNode(node['expr'])) return unsupported(`SHOW ${what} with LIKE`, 'leave LIKE out');
-  return { kind: what === 'TABLES' ? 'show-tables' : 'show-databases' };
+  if (isAstNode(node['expr']))
+    return rejectUnsupported(`SHOW ${keyword} with LIKE`, 'leave LIKE out');
+  return { kind: keyword === 'TABLES' ? 'show-tables' : 'show-databases' };
 }
 
-const described = (table: TableName): Statement => ({ kind: 'describe', table });
+const describeTableStatement = (table: TableName): Statement => ({ kind: 'describe', table });

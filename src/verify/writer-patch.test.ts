@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { alreadySo } from '../scenario/acts/already.ts';
+import { whyActIsNoOp } from '../scenario/acts/already.ts';
 import { FAST_DETECTION } from '../sim/aurora/integration/charts-instances.testkit.ts';
 import { begin, commit, insert, selectOrders } from '../sim/aurora/integration/faults.testkit.ts';
 import {
@@ -115,9 +115,9 @@ describe("a writer's patch", () => {
 
   it('is refused for a replica, and while one is under way', () => {
     const { trial, view } = played(CALM, actAt(10, PATCH));
-    expect(alreadySo(view, PATCH)).toBeNull();
-    expect(alreadySo(view, { op: 'patch', target: 'R1' })).toBe('R1 is not a running writer.');
+    expect(whyActIsNoOp(view, PATCH)).toBeNull();
+    expect(whyActIsNoOp(view, { op: 'patch', target: 'R1' })).toBe('R1 is not a running writer.');
     trial.runTo(20);
-    expect(alreadySo(view, PATCH)).toBe('A patch is already in progress.');
+    expect(whyActIsNoOp(view, PATCH)).toBe('A patch is already in progress.');
   });
 });

@@ -1,4 +1,4 @@
-import { quoted, shortList } from '../../scenario/quoted.ts';
+import { formatTruncatedList, quoteValue } from '../../scenario/quoted.ts';
 import { PROTOCOL_MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
 import { formatList } from '../../text/format.ts';
 import { parseExperimentQuery } from './asked.ts';
@@ -15,7 +15,7 @@ type Check = (value: string) => string | null;
 const oneOf =
   (values: readonly string[]): Check =>
   (value) =>
-    values.includes(value) ? null : `one of ${shortList(values)}`;
+    values.includes(value) ? null : `one of ${formatTruncatedList(values)}`;
 
 const between =
   ([min, , max]: readonly [number, number, number]): Check =>
@@ -60,17 +60,17 @@ export function validateExperimentQuery(text: string): readonly string[] {
   const checks = QUESTIONS.get(question);
   if (!checks) {
     const names = [...QUESTIONS.keys()].join(', ');
-    return [`The Lab has no experiment named ${quoted(question)}. Choose one of ${names}.`];
+    return [`The Lab has no experiment named ${quoteValue(question)}. Choose one of ${names}.`];
   }
   const parts = text.slice(question.length + 1).split('&');
   const shapeless = parts.filter((part) => part !== '' && !/^[^=?]+=[^?]*$/.test(part));
   return [
-    ...shapeless.map((part) => `${quoted(part)} is not a valid setting. Use name=value.`),
+    ...shapeless.map((part) => `${quoteValue(part)} is not a valid setting. Use name=value.`),
     ...[...settings].flatMap(([name, value]) => {
       if (!Object.hasOwn(checks, name))
-        return `"${question}" has no setting ${quoted(name)}. Its settings are ${formatList(Object.keys(checks))}.`;
+        return `"${question}" has no setting ${quoteValue(name)}. Its settings are ${formatList(Object.keys(checks))}.`;
       const expected = checks[name]?.(value);
-      return expected ? `"${name}" must be ${expected}, not ${quoted(value)}.` : [];
+      return expected ? `"${name}" must be ${expected}, not ${quoteValue(value)}.` : [];
     }),
   ];
 }

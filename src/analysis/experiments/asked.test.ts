@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseFile, printFile } from '../../scenario/files/file.ts';
+import { parseScenarioFile, serializeScenarioFile } from '../../scenario/files/file.ts';
 import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import { formatExperimentQuery, parseExperimentQuery } from './asked.ts';
@@ -19,6 +19,9 @@ describe('what is asked', () => {
       'rules?of=4/6,3/4,full-tail,mysql&runs=100000&fails=by-hand&node=1000000000&disk=kept&zone=1000000000&load=1000&ms=10000';
     const link = encodeLink({ run: DEFAULT_RUN, at: null, play: false, title: '', ui: { lab } });
     expect(decodeLink(link)).toMatchObject({ ok: true, value: { link: { ui: { lab } } } });
-    expect(parseFile(printFile(DEFAULT_RUN, lab))).toMatchObject({ ok: true, value: { lab } });
+    expect(parseScenarioFile(serializeScenarioFile(DEFAULT_RUN, lab))).toMatchObject({
+      ok: true,
+      value: { lab },
+    });
   });
 });

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import { encodeLink } from '../../scenario/links/link.ts';
-import type { LinkUi } from '../../scenario/links/payload.ts';
-import { DEFAULT_RUN, presetOf } from '../../scenario/presets.ts';
+import type { LinkUiSettings } from '../../scenario/links/payload.ts';
+import { DEFAULT_RUN, findPreset } from '../../scenario/presets.ts';
 import type { Scenario } from '../../scenario/run.ts';
-import { SIX_COPIES } from '../../scenario/six-copies.ts';
+import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
 import { endOfInstant, type Position } from '../../sim/engine/time.ts';
 import { testApp } from '../app.testkit.ts';
 import { openScenario } from './open-scenario.ts';
 
-const LOSSY = presetOf('lossy')!;
+const LOSSY = findPreset('lossy')!;
 const CUSTOM = { ...DEFAULT_RUN.scenario, says: 'Homework 3: <b>kill</b> two nodes.' };
 const LATER = endOfInstant(2_000);
 
@@ -22,12 +22,12 @@ it('describes a chosen scenario until the run uses another one', async () => {
   expect(store.getState().described).toBeNull();
 });
 
-it.each<[string, boolean, Scenario, Position | null, LinkUi]>([
+it.each<[string, boolean, Scenario, Position | null, LinkUiSettings]>([
   ['a custom description', true, CUSTOM, LATER, {}],
   ['the start of a preset', true, LOSSY, null, {}],
   ['a later moment of a preset', false, LOSSY, LATER, {}],
   ['the default scenario', false, DEFAULT_RUN.scenario, null, {}],
-  ['the first screen', false, SIX_COPIES, null, {}],
+  ['the first screen', false, SIX_COPIES_PRESET, null, {}],
   ['an empty description', false, { ...LOSSY, says: '' }, null, {}],
   ['the Lab', false, CUSTOM, null, { view: 'lab' }],
 ])('a link with %s shows a description: %s', async (_, isShown, scenario, at, ui) => {

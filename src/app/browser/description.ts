@@ -1,14 +1,14 @@
-import type { LinkUi } from '../../scenario/links/payload.ts';
-import { openingOf } from '../../scenario/openings.ts';
+import type { LinkUiSettings } from '../../scenario/links/payload.ts';
+import { findPresetRun } from '../../scenario/openings.ts';
 import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
 import type { Scenario } from '../../scenario/run.ts';
-import { SIX_COPIES } from '../../scenario/six-copies.ts';
+import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
 
 /** The scenarios that the page opens with. Reloading one must not add anything to the default screen. */
-const DEFAULTS: readonly string[] = [DEFAULT_RUN.scenario.id, SIX_COPIES.id];
+const DEFAULTS: readonly string[] = [DEFAULT_RUN.scenario.id, SIX_COPIES_PRESET.id];
 
 /**
  * Shows the description of a scenario that was opened from a link or a file. A custom description is always shown,
@@ -18,11 +18,11 @@ export function describeOpened(
   store: AppStore,
   scenario: Scenario,
   at: Position | null,
-  ui: LinkUi = {},
+  ui: LinkUiSettings = {},
 ): void {
   const hasOwnText = ui['ch'] !== undefined || ui['q'] !== undefined || ui['view'] === 'lab';
   const isCustom = scenario.says !== '' && PRESETS.every(({ says }) => says !== scenario.says);
-  const startTimes = [0, openingOf(scenario.id)?.at.timeUs];
+  const startTimes = [0, findPresetRun(scenario.id)?.at.timeUs];
   const isStart =
     startTimes.includes(at?.timeUs ?? 0) && scenario.says !== '' && !DEFAULTS.includes(scenario.id);
   store.getState().setDescribed(!hasOwnText && (isCustom || isStart) ? scenario : null);

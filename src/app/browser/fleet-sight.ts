@@ -1,9 +1,9 @@
 import { SCALES } from '../../analysis/history/fleet/fleet-scales.ts';
-import type { LinkUi } from '../../scenario/links/payload.ts';
+import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import { DEFAULT_FLEET_VIEW_SETTINGS, FLEET_FORMS, type FleetViewSettings } from '../store/look.ts';
 
 /** How a link wants the fleet to be looked at, and one sentence for each wish that cannot be met. */
-export function parseFleetLinkOptions(ui: LinkUi): {
+export function parseFleetLinkOptions(ui: LinkUiSettings): {
   readonly options: FleetViewSettings;
   readonly adjusted: readonly string[];
 } {

@@ -1,4 +1,4 @@
-import { openingOf } from '../../scenario/openings.ts';
+import { findPresetRun } from '../../scenario/openings.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
 
@@ -7,7 +7,7 @@ import type { AppStore } from '../store/app-store.ts';
  * present seed. A name that nothing has changes nothing.
  */
 export function openScenario(player: RunPlayer, store: AppStore, id: string): void {
-  const opening = openingOf(id);
+  const opening = findPresetRun(id);
   if (opening === undefined) return;
   const { run, at } = opening;
   const { seed } = player.run();

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { openingOf } from '../../scenario/openings.ts';
+import { findPresetRun } from '../../scenario/openings.ts';
 import { MAX_INTERVENTIONS } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
@@ -11,7 +11,7 @@ import { leaveSession, perform } from './acts.ts';
 async function desk({ reduced = false, quiet = true } = {}) {
   const { app, frames, api } = await testApp({ reduced });
   const { player, store } = app;
-  if (quiet) player.open(openingOf('quiet')!.run);
+  if (quiet) player.open(findPresetRun('quiet')!.run);
   await api.seek(1_000);
   const act = (what: Act): void => perform(player, store, what);
   const commits = (): number => player.view().counters.commits;
@@ -233,7 +233,7 @@ it('a question that was taken back and is asked again is answered, and not waite
 
 it('the end of a script and the past are places to ask as well', async () => {
   const { player, frames, act, commits, pass } = await desk();
-  const { run } = openingOf('quiet')!;
+  const { run } = findPresetRun('quiet')!;
   const scenario = { ...run.scenario, lengthUs: 2_000 };
   player.open({
     ...run,

@@ -1,4 +1,4 @@
-import { OFFERS } from '../../scenario/acts/acts.ts';
+import { ACTION_PROVIDERS } from '../../scenario/acts/acts.ts';
 import { perform, selectedNodeOrInstance, zoneOfSelected } from './acts.ts';
 import type { Command, CommandContext } from './command.ts';
 
@@ -7,17 +7,17 @@ export const offeredCommands = (
   { player, store }: CommandContext,
   group: 'Workload' | 'Fault',
 ): readonly Command[] =>
-  OFFERS.flatMap((offer) => {
+  ACTION_PROVIDERS.flatMap((offer) => {
     if (offer.keys === undefined || offer.group !== group) return [];
-    const { id, keys, others, to } = offer;
-    const target = to.includes('zone') ? zoneOfSelected : selectedNodeOrInstance;
+    const { id, keys, synonyms, targets } = offer;
+    const target = targets.includes('zone') ? zoneOfSelected : selectedNodeOrInstance;
     // What it would do depends on the moment, so it is asked for each time.
     const action = () =>
       offer.action(player.view(), target(store.getState().selection, player.view()));
     return {
       id,
       group,
-      others,
+      others: synonyms,
       keys: [keys],
       title: () => action().title,
       enabled: () => action().reason ?? true,

@@ -1,5 +1,5 @@
 import { isRecord } from '../../scenario/plain.ts';
-import { quoted } from '../../scenario/quoted.ts';
+import { quoteValue } from '../../scenario/quoted.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant, type Position } from '../../sim/engine/time.ts';
 
@@ -28,7 +28,7 @@ export function readPosition(at: unknown): Result<Position> {
     if (isIntegerAtLeast(timeUs, 0) && isIntegerAtLeast(n, 0)) return ok({ timeUs, n });
   }
   return err(
-    `${quoted(at)} is not a valid time. Pass whole microseconds, such as 12850, or {timeUs: 12850, n: 3}.`,
+    `${quoteValue(at)} is not a valid time. Pass whole microseconds, such as 12850, or {timeUs: 12850, n: 3}.`,
   );
 }
 
@@ -40,7 +40,7 @@ export function readStep(
 ): Result<readonly [(typeof grains)[number], 1 | -1]> {
   const validGrain = grains.find((each) => each === grain);
   if (!validGrain)
-    return err(`${quoted(grain)} is not a valid step size. Use one of: ${grains.join(', ')}.`);
+    return err(`${quoteValue(grain)} is not a valid step size. Use one of: ${grains.join(', ')}.`);
   if (direction !== 1 && direction !== -1) return err('The direction must be 1 or -1.');
   return ok([validGrain, direction]);
 }
@@ -67,10 +67,12 @@ const QUERY = ['from', 'to', 'type', 'actor', 'limit'];
 
 export function readQuery(input: unknown = {}): Result<CheckedEventQuery> {
   if (!isRecord(input))
-    return err(`${quoted(input)} is not a valid filter. Pass {from, to, type, actor}.`);
+    return err(`${quoteValue(input)} is not a valid filter. Pass {from, to, type, actor}.`);
   const unknownField = Object.keys(input).find((key) => !QUERY.includes(key));
   if (unknownField)
-    return err(`Unknown filter field ${quoted(unknownField)}. Use one of: ${QUERY.join(', ')}.`);
+    return err(
+      `Unknown filter field ${quoteValue(unknownField)}. Use one of: ${QUERY.join(', ')}.`,
+    );
   const { from, to, type = null, actor = null, limit = DEFAULT_EVENT_LIMIT } = input;
   if (!isName(type) || !isName(actor)) return err('The type and actor must be strings.');
   if (!isIntegerAtLeast(limit, 1)) return err('The limit must be a positive integer.');

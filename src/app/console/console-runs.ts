@@ -1,12 +1,12 @@
-import { checkRun, type RawRun } from '../../scenario/check-run.ts';
-import { SINCE_ENGINE_5 } from '../../scenario/config-schema.ts';
-import { FILE_FORMAT, parseFile } from '../../scenario/files/file.ts';
-import { decodeLink, linkIn } from '../../scenario/links/link.ts';
-import { remarksOf } from '../../scenario/links/remarks.ts';
-import { openingOf } from '../../scenario/openings.ts';
+import { type RawRun, validateRun } from '../../scenario/check-run.ts';
+import { FIELDS_SINCE_ENGINE_5 } from '../../scenario/config-schema.ts';
+import { parseScenarioFile, SCENARIO_FILE_FORMAT } from '../../scenario/files/file.ts';
+import { decodeLink, findLinkInText } from '../../scenario/links/link.ts';
+import { collectLoadWarnings } from '../../scenario/links/remarks.ts';
+import { findPresetRun } from '../../scenario/openings.ts';
 import { isRecord } from '../../scenario/plain.ts';
-import { DEFAULT_RUN, PRESETS, presetOf } from '../../scenario/presets.ts';
-import { quoted, shortList } from '../../scenario/quoted.ts';
+import { DEFAULT_RUN, findPreset, PRESETS } from '../../scenario/presets.ts';
+import { formatTruncatedList, quoteValue } from '../../scenario/quoted.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
@@ -28,20 +28,20 @@ export interface Opened {
 export function readRun(input: unknown): Result<Opened> {
   if (typeof input === 'string') return fromText(input);
   const source = tryJsonClone(input);
-  if (!isRecord(source)) return err(`${quoted(input)} is not a preset, link, or scenario.`);
-  if (source['format'] === FILE_FORMAT) {
+  if (!isRecord(source)) return err(`${quoteValue(input)} is not a preset, link, or scenario.`);
+  if (source['format'] === SCENARIO_FILE_FORMAT) {
     return fromFile(JSON.stringify(source));
   }
   const raw = rawRun('scenario' in source ? source : { scenario: source });
-  const run = raw.ok ? checkRun(raw.value) : raw;
-  return run.ok ? ok({ run: run.value.value, at: null, remarks: run.value.adjusted }) : run;
+  const run = raw.ok ? validateRun(raw.value) : raw;
+  return run.ok ? ok({ run: run.value.value, at: null, remarks: run.value.adjustments }) : run;
 }
 
 function fromFile(text: string): Result<Opened> {
-  const file = parseFile(text);
+  const file = parseScenarioFile(text);
   if (!file.ok) return file;
   const { run, at, adjusted, madeWith } = file.value;
-  return ok({ run, at, remarks: remarksOf(adjusted, madeWith) });
+  return ok({ run, at, remarks: collectLoadWarnings(adjusted, madeWith) });
 }
 
 /** A value as data of its own; null for what is none, like an object that has itself in it. */
@@ -57,54 +57,54 @@ function tryJsonClone(value: unknown): unknown {
 const IS_FILE = /^\s*(?:\{|<!doctype)/i;
 
 function fromText(text: string): Result<Opened> {
-  const opening = openingOf(text);
+  const opening = findPresetRun(text);
   if (opening) return ok({ ...opening, remarks: [] });
   if (IS_FILE.test(text)) {
     const file = fromFile(text.trimStart());
     // A link may stand in data of somebody else's.
-    if (file.ok || linkIn(text) === '') return file;
+    if (file.ok || findLinkInText(text) === '') return file;
   }
-  if (!text.includes('#') && linkIn(text) === '') {
-    const presetIds = shortList(PRESETS.map(({ id }) => id));
-    return err(`${quoted(text)} is not a link or a preset. Available presets: ${presetIds}.`);
+  if (!text.includes('#') && findLinkInText(text) === '') {
+    const presetIds = formatTruncatedList(PRESETS.map(({ id }) => id));
+    return err(`${quoteValue(text)} is not a link or a preset. Available presets: ${presetIds}.`);
   }
   const link = decodeLink(text);
   if (!link.ok) return link;
   const { run, at } = link.value.link;
-  return ok({ run, at, remarks: remarksOf(link.value.adjusted, link.value.madeWith) });
+  return ok({ run, at, remarks: collectLoadWarnings(link.value.adjusted, link.value.madeWith) });
 }
 
 /** A run as `run()` gives it, or parts of one, as a description to be checked. */
 function rawRun(source: { readonly [key: string]: unknown }): Result<RawRun> {
   const { scenario, seed = DEFAULT_RUN.seed, interventions = [] } = source;
-  if (typeof seed !== 'number') return err(`The seed ${quoted(seed)} is not a number.`);
+  if (typeof seed !== 'number') return err(`The seed ${quoteValue(seed)} is not a number.`);
   if (!Array.isArray(interventions)) return err('"interventions" must be an array.');
   const input = isRecord(scenario) ? scenario : { id: scenario };
   const { config, id, ...about } = input;
-  const { madeWith, changes } = engineAndChanges(config);
+  const { engineVersion, changes } = engineAndChanges(config);
   const acts = rawInterventions(interventions);
   if (!acts.ok) return acts;
   const named = typeof id === 'string' ? id : '';
-  const preset = presetOf(named);
+  const preset = findPreset(named);
   return ok({
     preset: preset ? named : config === undefined ? named : DEFAULT_RUN.scenario.id,
     metadata: preset ? about : { ...about, ...(named === '' ? {} : { id: named }) },
     changes,
-    madeWith,
+    engineVersion,
     seed,
     interventions: acts.value,
   });
 }
 
 /** A configuration that says no engine although it is whole is what `run()` gave when there was no choice of them. */
-function engineAndChanges(config: unknown): Pick<RawRun, 'madeWith' | 'changes'> {
-  if (!isRecord(config)) return { madeWith: ENGINE_VERSION, changes: config ?? {} };
+function engineAndChanges(config: unknown): Pick<RawRun, 'engineVersion' | 'changes'> {
+  if (!isRecord(config)) return { engineVersion: ENGINE_VERSION, changes: config ?? {} };
   const { engine, ...changes } = config;
-  if (typeof engine === 'number') return { madeWith: engine, changes };
+  if (typeof engine === 'number') return { engineVersion: engine, changes };
   const isComplete = Object.keys(clusterSettingsOf(DEFAULT_RUN.scenario.config)).every(
-    (name) => name in config || name in SINCE_ENGINE_5,
+    (name) => name in config || name in FIELDS_SINCE_ENGINE_5,
   );
-  return { madeWith: isComplete ? 2 : ENGINE_VERSION, changes: config };
+  return { engineVersion: isComplete ? 2 : ENGINE_VERSION, changes: config };
 }
 
 function rawInterventions(input: readonly unknown[]): Result<RawRun['interventions']> {
@@ -118,7 +118,8 @@ function rawInterventions(input: readonly unknown[]): Result<RawRun['interventio
 }
 
 function rawIntervention(input: unknown): Result<RawRun['interventions'][number]> {
-  if (!isRecord(input)) return err(`${quoted(input)} is not a valid intervention. Pass {at, act}.`);
+  if (!isRecord(input))
+    return err(`${quoteValue(input)} is not a valid intervention. Pass {at, act}.`);
   const position = readPosition(input['at']);
   return position.ok ? ok({ at: position.value, act: input['act'] }) : position;
 }
@@ -134,7 +135,7 @@ export function readIntervention(input: unknown, run: Run): Result<Intervening> 
   const interventions = [{ at: endOfInstant(0), act }];
   const raw = rawRun({ scenario, seed });
   if (!raw.ok) return raw;
-  const validated = checkRun({ ...raw.value, interventions }, 'The action');
+  const validated = validateRun({ ...raw.value, interventions }, 'The action');
   if (!validated.ok) return validated;
   const [first] = validated.value.value.interventions;
   return first ? ok({ act: first.act, at: position.value }) : err('No action was given.');

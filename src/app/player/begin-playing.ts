@@ -1,5 +1,5 @@
 import { placesPages } from '../../analysis/history/fleet/placements.ts';
-import { openTimeline } from '../../scenario/open.ts';
+import { createTimeline } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import {
@@ -44,7 +44,7 @@ const isLandmark = (event: AuroraEvent): boolean =>
   changesClusterStatus(event) || placesPages(event);
 
 const openAurora: OpenTimeline = (run) =>
-  overTimeline(openTimeline(run, isLandmark), buildClusterView);
+  overTimeline(createTimeline(run, isLandmark), buildClusterView);
 
 /** Opens a run and what plays it. */
 export function beginPlaying(browser: Frames, run: Run, first: Surroundings): Playing {

@@ -1,5 +1,5 @@
 import { setup } from 'xstate';
-import { actDone } from '../../scenario/acts/acts.ts';
+import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import type { Run, Scenario } from '../../scenario/run.ts';
 import { createAuroraModel } from '../../sim/aurora/aurora.ts';
@@ -192,7 +192,7 @@ export function toyPlayer(parts: Partial<PlayerParts> = {}): {
       nothingAhead: () => {},
       guided: () => false,
       computed: () => {},
-      describeAct: actDone,
+      describeAct: describeActWithTime,
       ...parts,
     },
     toyRun,

@@ -1,5 +1,5 @@
 import { createActor } from 'xstate';
-import { alreadySo } from '../../scenario/acts/already.ts';
+import { whyActIsNoOp } from '../../scenario/acts/already.ts';
 import { MAX_INTERVENTIONS, type Run, type Scenario } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
@@ -306,7 +306,7 @@ export class TimelinePlayer implements RunPlayer {
     const at = this.position();
     const { applied } = this.#head.timeline;
     if (applied >= MAX_INTERVENTIONS) return runFullMessage();
-    const already = alreadySo(() => this.#withAllDone(at.timeUs), act);
+    const already = whyActIsNoOp(() => this.#withAllDone(at.timeUs), act);
     if (already !== null) return already;
     this.#become(
       acted(this.#history, act, { at, applied, ...this.#leaving() }),

@@ -7,7 +7,11 @@ import type {
   QuestionAction,
   QuestionCaption,
 } from '../../lessons/questions/question.ts';
-import { FIRST_MOMENT, FIRST_RATE_US, firstRun } from '../../scenario/first-run.ts';
+import {
+  createLandingRun,
+  LANDING_SIM_US_PER_SECOND,
+  LANDING_START_POSITION,
+} from '../../scenario/first-run.ts';
 import { deepEqual } from '../../scenario/plain.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
@@ -51,7 +55,11 @@ function countPresetInterventions(run: Run, question: Question | null): number {
 }
 
 /** The first question has the run of the first visit. */
-const FIRST: Opening = { run: firstRun(), at: FIRST_MOMENT, rateUs: FIRST_RATE_US };
+const FIRST: Opening = {
+  run: createLandingRun(),
+  at: LANDING_START_POSITION,
+  rateUs: LANDING_SIM_US_PER_SECOND,
+};
 
 /** Asks the twelve questions of the run that the page plays. Knows no page. */
 export class QuestionController {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { compare } from '../../scenario/comparison/compare.ts';
+import { compareWithMysql } from '../../scenario/comparison/compare.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { openTestQuestion } from './asking.testkit.ts';
 
@@ -24,7 +24,7 @@ describe('why it is faster than mirrored MySQL', () => {
     const { player, caption, press } = await openTestQuestion('mysql');
     player.open({ ...player.run(), seed }, player.position());
     // MySQL may have had to read a page first: its clock begins later.
-    const measured = () => compare(player.run(), player.position().timeUs + millis(60));
+    const measured = () => compareWithMysql(player.run(), player.position().timeUs + millis(60));
 
     await press();
     const once = measured();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { openTimeline } from '../../scenario/open.ts';
+import { createTimeline } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
@@ -8,7 +8,7 @@ import { openTestQuestion } from './asking.testkit.ts';
 
 /** What happened in a run, told by itself: notes with their times. */
 function notesOf(run: Run, untilUs: number) {
-  const timeline = openTimeline(run);
+  const timeline = createTimeline(run);
   const found: { readonly timeUs: number; readonly note: AuroraNote }[] = [];
   while ((timeline.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) {
     const event: AuroraEvent | null = timeline.stepForward();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { openTimeline } from '../../scenario/open.ts';
+import { createTimeline } from '../../scenario/open.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { openTestQuestion } from './asking.testkit.ts';
@@ -16,7 +16,7 @@ const ASKS: Statement = {
 function rowsAt(player: RunPlayer, endpoint: string): number | undefined {
   const act = { op: 'sql', session: 102, endpoint, statements: [ASKS], text: '' } as const;
   const { interventions, ...run } = player.run();
-  const timeline = openTimeline({
+  const timeline = createTimeline({
     ...run,
     interventions: [...interventions, { at: player.position(), act }],
   });

@@ -1,4 +1,4 @@
-import { openWorld } from '../../scenario/open.ts';
+import { createWorld } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { comparePositions, type Position, START_POSITION } from '../../sim/engine/time.ts';
@@ -26,7 +26,7 @@ export class FaultChecker {
   constructor(run: Run, createChecker?: (world: World) => InvariantChecker) {
     this.#createChecker = createChecker;
     this.#run = run;
-    this.#world = openWorld(run);
+    this.#world = createWorld(run);
     this.#checker = this.#createChecker?.(this.#world);
   }
 
@@ -64,7 +64,7 @@ export class FaultChecker {
   #become(run: Run, upTo: Position): void {
     const goesOn = this.#isPastOf(run) && comparePositions(this.#world.position, upTo) <= 0;
     if (!goesOn) {
-      this.#world = openWorld(run);
+      this.#world = createWorld(run);
       this.#checker = this.#createChecker?.(this.#world);
       this.#faults = new OlderEngineFaultDetector();
     } else if (run.interventions !== this.#run.interventions)

@@ -1,16 +1,16 @@
-import { type Bill, billOf } from '../../scenario/cost/bill.ts';
-import { priceSource, pricesWith } from '../../scenario/cost/prices.ts';
-import { Usage, volumeBytesOf } from '../../scenario/cost/usage.ts';
+import { estimateMonthlyBill, type MonthlyBill } from '../../scenario/cost/bill.ts';
+import { describePriceSource, pricesWithOverrides } from '../../scenario/cost/prices.ts';
+import { billedVolumeBytes, UsageMeter } from '../../scenario/cost/usage.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { RunReader } from './run-reader.ts';
 
 /** What a run used up to the present moment, and what a month of that costs. */
 export interface CostEstimate {
-  readonly usage: Usage;
+  readonly usage: UsageMeter;
   /** How much of the run that is. */
   readonly countedUs: Micros;
-  readonly bill: Bill;
+  readonly bill: MonthlyBill;
   /** Where its prices come from. */
   readonly origin: string;
 }
@@ -20,7 +20,7 @@ export function billing(): (
   player: RunPlayer,
   typed: Readonly<Record<string, number>>,
 ) => CostEstimate {
-  const reader = new RunReader(() => new Usage());
+  const reader = new RunReader(() => new UsageMeter());
   return (player, typed) => {
     const usage = reader.upToNow(player);
     const untilUs = player.shownUs();
@@ -28,14 +28,14 @@ export function billing(): (
     const cluster = {
       usage,
       untilUs,
-      volumeBytes: volumeBytesOf(usage, groups.length, player.run().scenario.config),
+      volumeBytes: billedVolumeBytes(usage, groups.length, player.run().scenario.config),
       instances: instances.length,
     };
     return {
       usage,
       countedUs: untilUs - usage.fromUs,
-      bill: billOf(cluster, pricesWith(typed)),
-      origin: priceSource(typed),
+      bill: estimateMonthlyBill(cluster, pricesWithOverrides(typed)),
+      origin: describePriceSource(typed),
     };
   };
 }

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
-import { openMirrored } from '../../scenario/comparison/mirrored.ts';
-import { openTimeline } from '../../scenario/open.ts';
+import { openMysqlTimeline } from '../../scenario/comparison/mirrored.ts';
+import { createTimeline } from '../../scenario/open.ts';
 import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
@@ -19,7 +19,7 @@ beforeEach(() => {
   frames = new HandFrames();
   player = new TimelinePlayer(
     {
-      open: (run) => overTimeline(openTimeline(run), buildClusterView),
+      open: (run) => overTimeline(createTimeline(run), buildClusterView),
       frames,
       scenarios: () => PRESETS,
       grains: { isBeat: () => false, isCommit: () => false },
@@ -44,7 +44,7 @@ const seek = (ms: number): void => {
 
 /** How many commits the other system has, computed afresh to where the player stands. */
 function afreshCommits(): number {
-  const timeline = openMirrored(player.run());
+  const timeline = openMysqlTimeline(player.run());
   timeline.seek(endOfInstant(player.shownUs()));
   return buildBaselineView(timeline.kernel).counters.commits;
 }

@@ -1,8 +1,8 @@
 import { MirroredCommits } from '../../analysis/history/commits/mirrored-commits.ts';
 import {
-  type MirroredTimeline,
-  mirroredActs,
-  openMirrored,
+  type MysqlTimeline,
+  mysqlInterventions,
+  openMysqlTimeline,
 } from '../../scenario/comparison/mirrored.ts';
 import type { Run } from '../../scenario/run.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
@@ -30,7 +30,7 @@ export class MirroredRun {
   readonly #parts: Parts;
   readonly #listeners = new Set<() => void>();
   #run: Run | null = null;
-  #timeline: MirroredTimeline | null = null;
+  #timeline: MysqlTimeline | null = null;
   #commits = new MirroredCommits();
   #read = 0;
   #version = 0;
@@ -115,14 +115,14 @@ export class MirroredRun {
   }
 
   /** The timeline of this run: another one for another world, the same one replanned for other acts. */
-  #adopt(run: Run): MirroredTimeline {
+  #adopt(run: Run): MysqlTimeline {
     const before = this.#run;
     this.#run = run;
     if (this.#timeline === null || before === null || !sameWorld(before, run)) {
-      this.#timeline = openMirrored(run);
+      this.#timeline = openMysqlTimeline(run);
       this.#forget(0);
     } else if (before !== run) {
-      this.#timeline.setInterventions(mirroredActs(run));
+      this.#timeline.setInterventions(mysqlInterventions(run));
       // What was read of a future that is no more cannot be taken out again.
       if (this.#timeline.edgeCount < this.#read) this.#forget(this.#timeline.oldestCachedCount - 1);
     }
@@ -134,7 +134,7 @@ export class MirroredRun {
     this.#read = read;
   }
 
-  #readOn(timeline: MirroredTimeline): void {
+  #readOn(timeline: MysqlTimeline): void {
     while (this.#read < timeline.edgeCount) {
       this.#read++;
       const event = timeline.eventAt(this.#read);

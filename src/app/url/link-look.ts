@@ -1,6 +1,6 @@
 import { printPlace } from '../../lessons/steps/place.ts';
 import { isFault } from '../../scenario/acts/acts.ts';
-import type { LinkUi } from '../../scenario/links/payload.ts';
+import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppState, AppStore } from '../store/app-store.ts';
@@ -9,7 +9,7 @@ import { PANELS } from '../store/storage.ts';
 import { isViewTab, type ViewTab } from '../store/views.ts';
 
 /** How the run is looked at, as a link tells it: only what is not as usual. */
-export function linkUiFromState(state: AppState): LinkUi {
+export function linkUiFromState(state: AppState): LinkUiSettings {
   const { selection, focusGroup, focusPinned, tab, fleet, lab, story, isLanding } = state;
   const { question, sliderSteps } = state;
   return {
@@ -27,20 +27,21 @@ export function linkUiFromState(state: AppState): LinkUi {
 }
 
 /** The first panel is the usual one, and a step of the story brings its own. */
-function panelOf({ panel, isLanding, story }: AppState): LinkUi {
+function panelOf({ panel, isLanding, story }: AppState): LinkUiSettings {
   const isUsual = isLanding || story !== null || panel === undefined || panel === 'inspect';
   return isUsual ? {} : { panel: panel ?? 'none' };
 }
 
 /** Where the sliders of a question stand, as a link tells it. */
-export const linkedSliders = ({ set }: LinkUi): readonly number[] =>
+export const linkedSliders = ({ set }: LinkUiSettings): readonly number[] =>
   typeof set === 'string' ? set.split(',').map((step) => Number(step || -1)) : [];
 
-export const linkedView = ({ view }: LinkUi): ViewTab => (isViewTab(view) ? view : 'cluster');
+export const linkedView = ({ view }: LinkUiSettings): ViewTab =>
+  isViewTab(view) ? view : 'cluster';
 
 /** Has the page look at a run as its link says. */
 export function applyLinkUi(
-  { sel, view, lab, pg, rate, theme, panel }: LinkUi,
+  { sel, view, lab, pg, rate, theme, panel }: LinkUiSettings,
   { scenario, interventions }: Run,
   { player, store }: { readonly player: RunPlayer; readonly store: AppStore },
 ): void {

@@ -3,12 +3,12 @@ import { printPlace, readPlace, type StoryPlace } from '../../lessons/steps/plac
 import type {
   decodeLink,
   encodeLink,
-  engineNotice,
-  isFromNewer,
-  isPart,
-  linkIn,
+  findLinkInText,
+  isNewerLinkFormat,
+  isPartialLink,
+  newerEngineWarning,
 } from '../../scenario/links/link.ts';
-import type { LinkUi } from '../../scenario/links/payload.ts';
+import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import { describeOpened } from '../browser/description.ts';
@@ -26,10 +26,10 @@ import { applyLinkUi, linkedSliders, linkedView, linkUiFromState } from './link-
 export interface LinkCodec {
   readonly decodeLink: typeof decodeLink;
   readonly encodeLink: typeof encodeLink;
-  readonly engineNotice: typeof engineNotice;
-  readonly isFromNewer: typeof isFromNewer;
-  readonly isPart: typeof isPart;
-  readonly linkIn: typeof linkIn;
+  readonly newerEngineWarning: typeof newerEngineWarning;
+  readonly isNewerLinkFormat: typeof isNewerLinkFormat;
+  readonly isPartialLink: typeof isPartialLink;
+  readonly findLinkInText: typeof findLinkInText;
   readonly parseFleetLinkOptions: typeof parseFleetLinkOptions;
 }
 
@@ -115,7 +115,7 @@ export class LinkSync {
     this.#parts = parts;
     this.#bar = new AddressBar(parts, {
       present: () => this.#present(),
-      isPart: (fragment) => this.#codec?.isPart(fragment) ?? false,
+      isPart: (fragment) => this.#codec?.isPartialLink(fragment) ?? false,
     });
   }
 
@@ -152,7 +152,7 @@ export class LinkSync {
     const state = store.getState();
     const codec = this.#codec;
     if (!codec) return false;
-    const fragment = codec.linkIn(text);
+    const fragment = codec.findLinkInText(text);
     if (fragment === '' && text.length > 1) return true;
     const [, question] = /^#q=(.*)/.exec(fragment) ?? [];
     if (question !== undefined) return this.#openQuestion(question, text);
@@ -165,7 +165,7 @@ export class LinkSync {
     }
     const opened = codec.decodeLink(text);
     if (!opened.ok) {
-      const newer = codec.isFromNewer(text);
+      const newer = codec.isNewerLinkFormat(text);
       state.setLinkProblem({ sentence: opened.problem, raw: text, newer });
       return false;
     }
@@ -180,7 +180,7 @@ export class LinkSync {
     // Last: a look that only the workbench has would lead there.
     state.setLanding(opensSimply(fragment));
     if (link.play) void this.#playAfterSeek();
-    const notice = codec.engineNotice(madeWith);
+    const notice = codec.newerEngineWarning(madeWith);
     const fleet = codec.parseFleetLinkOptions(link.ui);
     state.setFleet(fleet.options);
     notifyAdjustedSettings(store, [...adjusted, ...fleet.adjusted]);
@@ -189,7 +189,7 @@ export class LinkSync {
   }
 
   /** Has the page look at a run as a link says. */
-  #applyUi(ui: LinkUi, run: Run): void {
+  #applyUi(ui: LinkUiSettings, run: Run): void {
     const place = readPlace(ui['ch']);
     if (place) void this.#adopt(place);
     else this.#parts.story.close();
@@ -247,7 +247,7 @@ export class LinkSync {
 
   /** Whether the run fits into a link. */
   takesAll(): boolean {
-    return !this.#codec?.isPart(this.linkHere());
+    return !this.#codec?.isPartialLink(this.linkHere());
   }
 
   /** Copies the link of the present moment, or of a place with an address of its own, if the browser lets it. */
@@ -274,7 +274,7 @@ export class LinkSync {
 
   #fragment(at: Position | null, { title, play, include }: FragmentOptions): string {
     const { player } = this.#parts;
-    const ui: LinkUi = {
+    const ui: LinkUiSettings = {
       ...(include.look ? linkUiFromState(this.#parts.store.getState()) : {}),
       ...(include.rate ? { rate: player.rateUs() } : {}),
       ...(include.theme ? { theme: this.#parts.store.getState().settings.theme } : {}),

@@ -1,4 +1,4 @@
-import { REPLICA_LAG } from '../../scenario/published.ts';
+import { PUBLISHED_REPLICA_LAG_TEXT } from '../../scenario/published.ts';
 import type { PassageVerdict, StepName } from './verdict.ts';
 
 /** A common misconception about Aurora, and its correction. */
@@ -102,7 +102,7 @@ export const CORRECTIONS: readonly Correction[] = [
     id: '10',
     read: 'Aurora read replicas have no replica lag.',
     verdict: 'corrected',
-    correction: `Replica lag is small but never zero. The 2017 paper measured ${REPLICA_LAG} and reports 20 ms or less as typical. The User Guide says “usually much less than 100 milliseconds.”`,
+    correction: `Replica lag is small but never zero. The 2017 paper measured ${PUBLISHED_REPLICA_LAG_TEXT} and reports 20 ms or less as typical. The User Guide says “usually much less than 100 milliseconds.”`,
     source: 'SIGMOD 2017, §4.2.4 and Table 4; Aurora User Guide, June 2023',
     shownIn: 's08.lag',
   },

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { PageOwners } from '../../analysis/history/fleet/page-owners.ts';
 import { placesPages } from '../../analysis/history/fleet/placements.ts';
-import { openMirrored } from '../../scenario/comparison/mirrored.ts';
-import { openTimeline } from '../../scenario/open.ts';
+import { openMysqlTimeline } from '../../scenario/comparison/mirrored.ts';
+import { createTimeline } from '../../scenario/open.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { bootstrapVolume } from '../../sim/database/volume.ts';
@@ -26,7 +26,7 @@ describe('whose pages are where, in the chapter on growing', () => {
   function databasesAfter(id: string): readonly (readonly string[])[] {
     const { end, view } = stepOf(walked, id);
     const { config } = end.run.scenario;
-    const timeline = openTimeline(end.run);
+    const timeline = createTimeline(end.run);
     const placing: AuroraEvent[] = [];
     while (timeline.position.timeUs < end.at.timeUs) {
       const event = timeline.stepForward();
@@ -131,7 +131,7 @@ interface Told<N> {
 
 /** Everything MySQL tells until the end of a step. */
 function mirroredNotes({ end }: Walked): readonly Told<BaselineNote>[] {
-  const timeline = openMirrored(end.run);
+  const timeline = openMysqlTimeline(end.run);
   const told: Told<BaselineNote>[] = [];
   while ((timeline.nextUs() ?? Number.POSITIVE_INFINITY) <= end.at.timeUs) {
     const { notes, timeUs } = timeline.stepForward()!;
@@ -141,7 +141,7 @@ function mirroredNotes({ end }: Walked): readonly Told<BaselineNote>[] {
 }
 
 function auroraNotes(run: Walked['end']['run'], from: Micros, to: Micros): readonly AuroraNote[] {
-  const timeline = openTimeline(run);
+  const timeline = createTimeline(run);
   const told: AuroraNote[] = [];
   while ((timeline.nextUs() ?? Number.POSITIVE_INFINITY) <= to) {
     const { notes, timeUs } = timeline.stepForward()!;

@@ -1,4 +1,4 @@
-import { BY_HAND } from '../../scenario/demonstrations/demonstration.ts';
+import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import { insertOrder, loseNext, readOneOrder, steadyLoad, updateOrder } from '../setup/deeds.ts';
 import { quiet } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
@@ -11,7 +11,7 @@ export const FOUR_OF_SIX: Chapter = {
   title: 'Four of six',
   minutes: 3,
   question: 'How many segments must acknowledge a write before it commits?',
-  opening: quiet(BY_HAND),
+  opening: quiet(NO_FAILURE_DETECTION),
   corrections: ['1', '12', '21'],
   steps: [
     {
@@ -106,7 +106,7 @@ export const FOUR_OF_SIX: Chapter = {
         'This is a new, idle cluster. Drop the next message to three of PG 1’s six segments, then write a row. Only three segments can acknowledge it. Watch the client.',
       view: 'cluster',
       focus: ['group:1'],
-      opening: quiet(BY_HAND),
+      opening: quiet(NO_FAILURE_DETECTION),
       action: {
         label: 'Drop three messages and write a row',
         acts: [...loseNext('1/b', '1/d', '1/f'), insertOrder(7, 'tea')],

@@ -1,4 +1,4 @@
-import { BY_HAND } from '../../scenario/demonstrations/demonstration.ts';
+import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import { insertOrder, loseNext, steadyLoad } from '../setup/deeds.ts';
 import { quiet } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
@@ -12,7 +12,7 @@ export const LOST_AND_LATE: Chapter = {
   title: 'Lost and late records',
   minutes: 2,
   question: 'What happens when a redo record never arrives?',
-  opening: quiet(BY_HAND),
+  opening: quiet(NO_FAILURE_DETECTION),
   corrections: ['12'],
   steps: [
     {

@@ -1,4 +1,4 @@
-import { BY_HAND } from '../../scenario/demonstrations/demonstration.ts';
+import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import {
   loseNext,
   readOneOrder,
@@ -19,7 +19,7 @@ const BASE = { type: 'page-base', page: PAGE } as const;
 const APPLIED = { type: 'record-applied' } as const;
 const EVICTED = { type: 'evicted', page: PAGE } as const;
 
-const OPENING = quiet({ ...BY_HAND, cachePages: 16, replicas: 0 });
+const OPENING = quiet({ ...NO_FAILURE_DETECTION, cachePages: 16, replicas: 0 });
 
 /** The leaf with the orders up to 1050, which the cache begins with. */
 const CHANGED = 20;

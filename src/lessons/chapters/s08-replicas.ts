@@ -1,6 +1,6 @@
 import { QUESTION_TITLES } from '../../scenario/asks.ts';
-import { BY_HAND } from '../../scenario/demonstrations/demonstration.ts';
-import { REPLICA_LAG } from '../../scenario/published.ts';
+import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
+import { PUBLISHED_REPLICA_LAG_TEXT } from '../../scenario/published.ts';
 import { insertOrder, readOneOrder, steadyLoad, updateOrder } from '../setup/deeds.ts';
 import { quiet } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
@@ -20,7 +20,7 @@ export const REPLICAS_CHAPTER: Chapter = {
   title: 'Read replicas',
   minutes: 3,
   question: QUESTION_TITLES.reader,
-  opening: quiet({ ...BY_HAND, cachePages: 16 }),
+  opening: quiet({ ...NO_FAILURE_DETECTION, cachePages: 16 }),
   corrections: ['7', '9', '10', '16'],
   steps: [
     {
@@ -88,7 +88,7 @@ export const REPLICAS_CHAPTER: Chapter = {
         all: [{ noted: RETURNED }, { noted: VIEW_OF_R1 }, { check: 'caught-up', instance: 'R1' }],
       },
       hint: 'Press W, then let the simulation run.',
-      out: `R1 showed the new row {lag} after the writer learned that it was durable. Aurora is sometimes said to have “no replication lag”. The lag is small, but not zero: the paper measured ${REPLICA_LAG} in a benchmark, and reports that it is typically 20 ms or less (SIGMOD 2017, Table 4 and §4.2.4).`,
+      out: `R1 showed the new row {lag} after the writer learned that it was durable. Aurora is sometimes said to have “no replication lag”. The lag is small, but not zero: the paper measured ${PUBLISHED_REPLICA_LAG_TEXT} in a benchmark, and reports that it is typically 20 ms or less (SIGMOD 2017, Table 4 and §4.2.4).`,
       figures: { lag: { of: VIEW_OF_R1, field: 'lagUs', as: 'duration' } },
       claims: [{ noted: APPLIED, times: 3 }, { noted: { type: 'commit-noticed', replica: 'R1' } }],
       notes:

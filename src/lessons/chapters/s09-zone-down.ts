@@ -1,5 +1,5 @@
 import { QUESTION_TITLES } from '../../scenario/asks.ts';
-import { BY_HAND } from '../../scenario/demonstrations/demonstration.ts';
+import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import { insertOrder, readOneOrder, updateOrder } from '../setup/deeds.ts';
 import { quiet } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
@@ -12,7 +12,7 @@ export const ZONE_DOWN: Chapter = {
   title: 'Losing an AZ, plus one node',
   minutes: 3,
   question: QUESTION_TITLES.zone,
-  opening: quiet({ ...BY_HAND, cachePages: 16, replicas: 1 }),
+  opening: quiet({ ...NO_FAILURE_DETECTION, cachePages: 16, replicas: 1 }),
   corrections: ['13'],
   steps: [
     {

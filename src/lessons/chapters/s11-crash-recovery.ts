@@ -1,4 +1,10 @@
-import { BEGIN, BY_HAND, sql, update, you } from '../../scenario/demonstrations/demonstration.ts';
+import {
+  BEGIN,
+  NO_FAILURE_DETECTION,
+  sqlAct,
+  updateOrderStatement,
+  userSessionId,
+} from '../../scenario/demonstrations/demonstration.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { insertOrder } from '../setup/deeds.ts';
 import { quiet } from '../setup/openings.ts';
@@ -17,7 +23,7 @@ export const CRASH_RECOVERY: Chapter = {
   title: 'Crash recovery',
   minutes: 3,
   question: 'What survives when the writer crashes, and does the log have to be replayed?',
-  opening: quiet({ ...BY_HAND, replicas: 0 }),
+  opening: quiet({ ...NO_FAILURE_DETECTION, replicas: 0 }),
   corrections: ['11'],
   steps: [
     {
@@ -29,7 +35,7 @@ export const CRASH_RECOVERY: Chapter = {
       focus: ['instance:W', 'group:0'],
       action: {
         label: 'Update a row without committing',
-        acts: [sql(you(3), 'cluster', BEGIN, update(2190, 'never'))],
+        acts: [sqlAct(userSessionId(3), 'cluster', BEGIN, updateOrderStatement(2190, 'never'))],
         plays: true,
       },
       until: { all: [{ noted: { type: 'vdl' } }, { check: 'open transactions', atLeast: 1 }] },
@@ -73,7 +79,11 @@ export const CRASH_RECOVERY: Chapter = {
       },
       action: {
         label: 'Partition PG 0 and write twice',
-        acts: [cutOff(true), sql(you(3), 'cluster', update(2180, 'lost')), insertOrder(6, 'tea')],
+        acts: [
+          cutOff(true),
+          sqlAct(userSessionId(3), 'cluster', updateOrderStatement(2180, 'lost')),
+          insertOrder(6, 'tea'),
+        ],
         plays: true,
       },
       until: {

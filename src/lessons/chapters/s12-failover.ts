@@ -1,5 +1,10 @@
 import { QUESTION_TITLES } from '../../scenario/asks.ts';
-import { insert, selectAll, sql, you } from '../../scenario/demonstrations/demonstration.ts';
+import {
+  insertOrderStatement,
+  selectAllOrdersStatement,
+  sqlAct,
+  userSessionId,
+} from '../../scenario/demonstrations/demonstration.ts';
 import { insertOrder } from '../setup/deeds.ts';
 import { openingLater, quiet } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
@@ -21,7 +26,7 @@ export const FAILOVER: Chapter = {
       focus: ['instance:R1'],
       action: {
         label: 'Read all orders from R1',
-        acts: [sql(you(1), 'R1', selectAll())],
+        acts: [sqlAct(userSessionId(1), 'R1', selectAllOrdersStatement())],
         plays: true,
       },
       until: { noted: { type: 'replied', instance: 'R1' } },
@@ -152,7 +157,7 @@ export const FAILOVER: Chapter = {
       ),
       action: {
         label: 'Write a row on the old writer',
-        acts: [sql(you(1), 'W', insert(8, 'zombie'))],
+        acts: [sqlAct(userSessionId(1), 'W', insertOrderStatement(8, 'zombie'))],
         plays: true,
       },
       until: { noted: { type: 'fenced', instance: 'W' } },

@@ -1,23 +1,26 @@
-import { sql, you } from '../../scenario/demonstrations/demonstration.ts';
-import { rowsFor, THREE_DATABASES } from '../../scenario/demonstrations/demonstrations-volume.ts';
+import { sqlAct, userSessionId } from '../../scenario/demonstrations/demonstration.ts';
+import {
+  insertRowsAct,
+  THREE_DATABASE_VOLUME,
+} from '../../scenario/demonstrations/demonstrations-volume.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { quiet } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
-const { databases } = THREE_DATABASES;
+const { databases } = THREE_DATABASE_VOLUME;
 
 /** A small volume, so that one can fill it. */
 const SMALL = { groups: 2, pagesPerGroup: 12, maxGroups: 16, cachePages: 48 };
 
 /** The third database, its table, and its first rows. */
 const addBank = (): readonly Act[] => [
-  sql(
-    you(4),
+  sqlAct(
+    userSessionId(4),
     'cluster',
     { kind: 'create-database', name: 'bank', ifMissing: false },
     ...databases.slice(2).flatMap(({ tables }) => tables.map(({ create }) => create)),
   ),
-  rowsFor(you(4), 'bank', 'accounts', 1, 12),
+  insertRowsAct(userSessionId(4), 'bank', 'accounts', 1, 12),
 ];
 
 export const GROWING: Chapter = {
@@ -126,9 +129,9 @@ export const GROWING: Chapter = {
       action: {
         label: 'Fill the volume',
         acts: [0, 1, 2].flatMap((n) => [
-          rowsFor(you(1), 'shop', 'orders', 5_000 + 100 * n),
-          rowsFor(you(2), 'blog', 'posts', 5_000 + 100 * n),
-          rowsFor(you(3), 'bank', 'accounts', 5_000 + 100 * n),
+          insertRowsAct(userSessionId(1), 'shop', 'orders', 5_000 + 100 * n),
+          insertRowsAct(userSessionId(2), 'blog', 'posts', 5_000 + 100 * n),
+          insertRowsAct(userSessionId(3), 'bank', 'accounts', 5_000 + 100 * n),
         ]),
         plays: true,
       },

@@ -1,5 +1,5 @@
 import { QUESTION_TITLES } from '../../scenario/asks.ts';
-import { load } from '../../scenario/demonstrations/demonstration.ts';
+import { steadyWorkload } from '../../scenario/demonstrations/demonstration.ts';
 import { insertOrder } from '../setup/deeds.ts';
 import { quiet } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
@@ -40,7 +40,7 @@ export const AGAINST_MIRRORED_MYSQL: Chapter = {
       focus: ['instance:W'],
       action: {
         label: 'Start the workload',
-        acts: [{ op: 'workload', workload: load(100) }],
+        acts: [{ op: 'workload', workload: steadyWorkload(100) }],
         plays: true,
       },
       until: { noted: { type: 'commit-returned' }, times: 40 },

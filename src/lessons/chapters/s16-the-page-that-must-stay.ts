@@ -1,10 +1,10 @@
 import {
   BEGIN,
-  BY_HAND,
-  insert,
-  sql,
-  update,
-  you,
+  insertOrderStatement,
+  NO_FAILURE_DETECTION,
+  sqlAct,
+  updateOrderStatement,
+  userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import { crashAll, selectOrder } from '../setup/deeds.ts';
@@ -18,7 +18,7 @@ const PAGE = 6;
 const fullCache = (mutations: readonly MutationName[]) =>
   prepared(
     {
-      ...BY_HAND,
+      ...NO_FAILURE_DETECTION,
       replicas: 0,
       groups: 1,
       maxGroups: 1,
@@ -30,13 +30,17 @@ const fullCache = (mutations: readonly MutationName[]) =>
       mutations,
     },
     [
-      [1, sql(you(2), 'cluster', insert(7, 'pen'))],
+      [1, sqlAct(userSessionId(2), 'cluster', insertOrderStatement(7, 'pen'))],
       ...crashAll(['B2', 'C1', 'C2']).map((act) => [20, act] as const),
     ],
     25,
   );
 
-const changes = [BEGIN, update(1000, 'tea'), update(1150, 'pot')] as const;
+const changes = [
+  BEGIN,
+  updateOrderStatement(1000, 'tea'),
+  updateOrderStatement(1150, 'pot'),
+] as const;
 
 export const THE_PAGE_THAT_MUST_STAY: Chapter = {
   id: 's16',
@@ -55,7 +59,7 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
       focus: ['instance:W', 'group:0'],
       action: {
         label: 'Update two orders',
-        acts: [sql(you(1), 'cluster', ...changes)],
+        acts: [sqlAct(userSessionId(1), 'cluster', ...changes)],
         plays: true,
       },
       until: { noted: { type: 'mtr-closed' }, times: 2 },
@@ -99,7 +103,7 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
       },
       action: {
         label: 'Read order 2100',
-        acts: [sql(you(1), 'cluster', selectOrder(2100))],
+        acts: [sqlAct(userSessionId(1), 'cluster', selectOrder(2100))],
         plays: true,
       },
       until: { violated: 'I18' },
@@ -120,7 +124,7 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
       focus: ['instance:W', 'group:0'],
       action: {
         label: 'Read order 1000',
-        acts: [sql(you(1), 'cluster', selectOrder(1000))],
+        acts: [sqlAct(userSessionId(1), 'cluster', selectOrder(1000))],
         plays: true,
       },
       until: { violated: 'I21' },
@@ -140,7 +144,9 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
       opening: fullCache([]),
       action: {
         label: 'Repeat the updates and reads',
-        acts: [sql(you(1), 'cluster', ...changes, selectOrder(2100), selectOrder(1000))],
+        acts: [
+          sqlAct(userSessionId(1), 'cluster', ...changes, selectOrder(2100), selectOrder(1000)),
+        ],
         plays: true,
       },
       until: { noted: { type: 'replied' }, times: 5 },

@@ -1,6 +1,6 @@
-import { QUIET } from '../../scenario/demonstrations/base-config.ts';
-import { ON_WRITES } from '../../scenario/demonstrations/demonstrations-writes.ts';
-import type { Opening } from '../../scenario/openings.ts';
+import { IDLE_CONFIG } from '../../scenario/demonstrations/base-config.ts';
+import { WRITE_DEMO_SCRIPTS } from '../../scenario/demonstrations/demonstrations-writes.ts';
+import type { PositionedRun } from '../../scenario/openings.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import { hostIds } from '../../sim/aurora/volume/topology.ts';
 import { crashAll } from '../setup/deeds.ts';
@@ -14,12 +14,12 @@ const TOP = 1005;
 const FIVE_SENT_MS = 14;
 
 /** Figure 3 up to its record 104, with nodes that cannot gossip: the holes stay as they are drawn. */
-function figure(mutations: readonly MutationName[]): Opening {
-  const script = ON_WRITES.find(({ id }) => id === 'figure-3');
+function figure(mutations: readonly MutationName[]): PositionedRun {
+  const script = WRITE_DEMO_SCRIPTS.find(({ id }) => id === 'figure-3');
   const all = hostIds(HOSTS_PER_ZONE);
   const apart = { op: 'partition', from: all, to: all, on: true } as const;
   const drawn = (script?.acts ?? []).filter(([ms]) => ms < FIVE_SENT_MS);
-  return prepared({ ...script?.config?.(QUIET), mutations }, [[0.5, apart], ...drawn], 0.8);
+  return prepared({ ...script?.config?.(IDLE_CONFIG), mutations }, [[0.5, apart], ...drawn], 0.8);
 }
 
 /** The writer and half of group 2 go down; the writer comes back. */

@@ -1,4 +1,4 @@
-import { BY_HAND } from '../../scenario/demonstrations/demonstration.ts';
+import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import { insertOrder } from '../setup/deeds.ts';
 import { prepared } from '../setup/openings.ts';
@@ -8,7 +8,7 @@ import type { Chapter } from '../steps/step.ts';
 const slowReplica = (mutations: readonly MutationName[]) =>
   prepared(
     {
-      ...BY_HAND,
+      ...NO_FAILURE_DETECTION,
       replicas: 1,
       groups: 1,
       maxGroups: 1,

@@ -1,4 +1,4 @@
-import { BY_HAND } from '../../scenario/demonstrations/demonstration.ts';
+import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import { crashAll, insertOrder, keepApart } from '../setup/deeds.ts';
 import { prepared, type Timed } from '../setup/openings.ts';
@@ -13,7 +13,7 @@ const NEW = '0/g@C3';
 const torn = (mutations: readonly MutationName[], more: Timed = [], atMs = 1.5) =>
   prepared(
     {
-      ...BY_HAND,
+      ...NO_FAILURE_DETECTION,
       replicas: 0,
       groups: 1,
       maxGroups: 1,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { openWorld } from '../../scenario/open.ts';
+import { createWorld } from '../../scenario/open.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { insertOrder } from '../setup/deeds.ts';
@@ -7,7 +7,7 @@ import { quiet } from '../setup/openings.ts';
 import { isTrueAt } from './question.ts';
 
 const atRest = quiet();
-const world = openWorld({
+const world = createWorld({
   ...atRest.run,
   interventions: [{ at: atRest.at, act: insertOrder(7, 'tea') }],
 });

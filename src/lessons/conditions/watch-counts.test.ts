@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { openWorld } from '../../scenario/open.ts';
+import { createWorld } from '../../scenario/open.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { quiet } from '../setup/openings.ts';
@@ -29,7 +29,7 @@ it('counts how few of many are of a kind', () => {
     among: { type: 'commit-returned' },
     permille: 10,
   };
-  const world = openWorld(quiet().run);
+  const world = createWorld(quiet().run);
   const around = { looked: [], violated: [] };
   const afterSlow = (slow: number): boolean => {
     const notes = Array.from({ length: 200 }, (_, i) => returned(i < slow ? 9_000 : 900));

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { openWorld } from '../../scenario/open.ts';
+import { createWorld } from '../../scenario/open.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { quiet } from '../setup/openings.ts';
 import { holds, valueAt, type Watch, watched, watchFor } from './watch.ts';
 
-const view = buildClusterView(openWorld(quiet().run));
+const view = buildClusterView(createWorld(quiet().run));
 const nobody = { looked: [], violated: [] };
 const returned = { type: 'commit-returned' } as const;
 

@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { validateExperimentQuery } from '../../analysis/experiments/asked-problems.ts';
 import { openedApp, testApp } from '../../app/app.testkit.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
-import { type Opening, openingOf } from '../../scenario/openings.ts';
+import { findPresetRun, type PositionedRun } from '../../scenario/openings.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { printPlace } from '../steps/place.ts';
@@ -71,7 +71,7 @@ describe('the guide to the papers', () => {
       expect(validateExperimentQuery(target.lab)).toEqual([]);
     } else {
       const { scenario, view = 'cluster', speedMs = 1 } = target;
-      const opening = typeof scenario === 'string' ? openingOf(scenario) : scenario;
+      const opening = typeof scenario === 'string' ? findPresetRun(scenario) : scenario;
       expect(player.run()).toEqual(opening?.run);
       expect(player.rateUs()).toBe(millis(speedMs));
       expect(decodeLink(fragment)).toMatchObject({ value: { link: { at: opening?.at } } });
@@ -89,7 +89,7 @@ it('shows the description of a scenario that a row opens', async () => {
 });
 
 describe('the runs that only the guide uses', () => {
-  async function playedTo({ run }: Opening, untilMs: number) {
+  async function playedTo({ run }: PositionedRun, untilMs: number) {
     const { app, api } = await testApp();
     app.player.open(run, endOfInstant(millis(untilMs)));
     await app.player.settled();

@@ -4,7 +4,7 @@
  */
 
 import { DEFAULT_LINK, encodeLink } from '../../scenario/links/link.ts';
-import { openingOf } from '../../scenario/openings.ts';
+import { findPresetRun } from '../../scenario/openings.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { type PaperYear, sectionAnchor } from './papers.ts';
 import type { Claim, RunTarget } from './row.ts';
@@ -24,7 +24,7 @@ function fragmentOf(target: RunTarget): string {
   if ('step' in target) return `#ch=${target.step}`;
   if ('lab' in target) return encodeLink({ ...DEFAULT_LINK, ui: { view: 'lab', lab: target.lab } });
   const { scenario, view, speedMs, paused } = target;
-  const opening = typeof scenario === 'string' ? openingOf(scenario) : scenario;
+  const opening = typeof scenario === 'string' ? findPresetRun(scenario) : scenario;
   if (!opening) throw new Error(`There is no scenario "${scenario}".`);
   const ui = { ...(view && { view }), ...(speedMs && { rate: millis(speedMs) }) };
   return encodeLink({ ...DEFAULT_LINK, ...opening, play: !paused, ui });

@@ -1,4 +1,4 @@
-import type { Opening } from '../../scenario/openings.ts';
+import type { PositionedRun } from '../../scenario/openings.ts';
 import type { StepName } from '../articles/verdict.ts';
 
 /** What a row of the guide opens in the app. */
@@ -9,7 +9,7 @@ export type RunTarget =
   | { readonly lab: string }
   | {
       /** The id of a preset, or a run that only the guide uses. */
-      readonly scenario: string | Opening;
+      readonly scenario: string | PositionedRun;
       readonly view?: 'log' | 'spacetime' | 'fleet' | 'metrics' | 'compare';
       /** Simulated milliseconds per second, where the default speed would take minutes to make the point. */
       readonly speedMs?: number;

@@ -1,21 +1,21 @@
-import { QUIET } from '../../scenario/demonstrations/base-config.ts';
+import { IDLE_CONFIG } from '../../scenario/demonstrations/base-config.ts';
 import {
-  BY_HAND,
-  demonstration,
-  load,
-  orders,
-  type Script,
-  selectAll,
-  sql,
-  update,
-  you,
+  buildDemonstration,
+  type DemonstrationScript,
+  NO_FAILURE_DETECTION,
+  ORDERS_TABLE,
+  selectAllOrdersStatement,
+  sqlAct,
+  steadyWorkload,
+  updateOrderStatement,
+  userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
-import type { Opening } from '../../scenario/openings.ts';
+import type { PositionedRun } from '../../scenario/openings.ts';
 import { seconds } from '../../sim/engine/time.ts';
 
 /** Runs for sections that no preset covers. Their links carry the whole script. */
-function opening(script: Script): Opening {
-  const { at, ...run } = demonstration(QUIET, script);
+function opening(script: DemonstrationScript): PositionedRun {
+  const { at, ...run } = buildDemonstration(IDLE_CONFIG, script);
   return { run, at };
 }
 
@@ -23,22 +23,22 @@ export const ONLINE_DDL = opening({
   id: 'online-ddl',
   title: 'Online schema change',
   says: 'ALTER TABLE adds a column without rewriting the table. An UPDATE then upgrades only the page it writes.',
-  config: () => BY_HAND,
+  config: () => NO_FAILURE_DETECTION,
   acts: [
     [
       1,
-      sql(you(1), 'cluster', {
+      sqlAct(userSessionId(1), 'cluster', {
         kind: 'alter-table',
-        name: orders,
+        name: ORDERS_TABLE,
         add: [
           { name: 'note', type: { kind: 'varchar', length: 40 }, notNull: false, default: null },
         ],
       }),
     ],
-    [6, sql(you(1), 'cluster', update(1000, 'tea'))],
-    [12, sql(you(1), 'cluster', selectAll())],
+    [6, sqlAct(userSessionId(1), 'cluster', updateOrderStatement(1000, 'tea'))],
+    [12, sqlAct(userSessionId(1), 'cluster', selectAllOrdersStatement())],
   ],
-  atMs: 1,
+  openAtMs: 1,
   lengthUs: seconds(1),
 });
 
@@ -46,8 +46,8 @@ export const ZERO_DOWNTIME_PATCH = opening({
   id: 'zero-downtime-patch',
   title: 'Zero-downtime patching',
   says: 'The writer waits until no transaction is open, then restarts with new software. Clients stay connected.',
-  config: () => ({ ...BY_HAND, workload: load(200) }),
+  config: () => ({ ...NO_FAILURE_DETECTION, workload: steadyWorkload(200) }),
   acts: [[50, { op: 'patch', target: 'W' }]],
-  atMs: 50,
+  openAtMs: 50,
   lengthUs: seconds(1),
 });

@@ -1,4 +1,4 @@
-import { PAPER_LOAD } from '../../scenario/comparison/paper-load.ts';
+import { PAPER_LOAD_DEMO } from '../../scenario/comparison/paper-load.ts';
 import type { Claim } from './row.ts';
 import { ONLINE_DDL, ZERO_DOWNTIME_PATCH } from './scripts.ts';
 
@@ -93,7 +93,7 @@ export const CLAIMS_2017: readonly Claim[] = [
     claim: 'Aurora needs 0.95 I/Os per transaction; mirrored MySQL needs 7.4.',
     caveat: 'The simulated Aurora result is calibrated to Table 1.',
     glyph: 'bars',
-    target: { scenario: PAPER_LOAD, view: 'compare', paused: true },
+    target: { scenario: PAPER_LOAD_DEMO, view: 'compare', paused: true },
   },
   {
     section: '3.3',

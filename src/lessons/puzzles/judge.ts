@@ -1,4 +1,4 @@
-import { openWorld } from '../../scenario/open.ts';
+import { createWorld } from '../../scenario/open.ts';
 import { deepEqual } from '../../scenario/plain.ts';
 import type { Run } from '../../scenario/run.ts';
 import { clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
@@ -53,7 +53,7 @@ function* outcome(puzzle: Puzzle, run: Run, upTo: Position): Judging<Judgement |
   const { opening, rules, solved } = puzzle;
   const nevers = rules.flatMap((rule) => ('never' in rule ? [rule] : []));
   let watch = watchFor(allPatterns([solved, ...nevers.map(({ never }) => never)]));
-  const world = openWorld(run);
+  const world = createWorld(run);
   const checkVerdict = (): Judgement | null => {
     const view = buildClusterView(world);
     const rule = nevers.find(({ never }) => holds(never, watch, view, ALONE));

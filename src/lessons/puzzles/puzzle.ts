@@ -1,4 +1,4 @@
-import type { Opening } from '../../scenario/openings.ts';
+import type { PositionedRun } from '../../scenario/openings.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { isInstanceId, isReplicaId } from '../../sim/aurora/volume/topology.ts';
 import type { StoryCondition } from '../conditions/condition.ts';
@@ -28,7 +28,7 @@ export interface Puzzle {
   readonly title: string;
   /** What is to be brought about, in words. */
   readonly goal: string;
-  readonly opening: Opening;
+  readonly opening: PositionedRun;
   readonly solved: StoryCondition;
   readonly rules: readonly PuzzleRule[];
   /** Each says more than the one before. */

@@ -1,5 +1,11 @@
 import { NETWORK_ACTS } from '../../scenario/acts/network.ts';
-import { BY_HAND, insert, load, sql, you } from '../../scenario/demonstrations/demonstration.ts';
+import {
+  insertOrderStatement,
+  NO_FAILURE_DETECTION,
+  sqlAct,
+  steadyWorkload,
+  userSessionId,
+} from '../../scenario/demonstrations/demonstration.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { crashAll, insertOrder, keepApart } from '../setup/deeds.ts';
 import { prepared, type Timed } from '../setup/openings.ts';
@@ -10,7 +16,7 @@ const ON_THE_NETWORK = Object.keys(NETWORK_ACTS) as readonly Act['op'][];
 
 /** One group on a few nodes, and nothing that happens unasked. */
 const ONE_GROUP = {
-  ...BY_HAND,
+  ...NO_FAILURE_DETECTION,
   replicas: 0,
   groups: 1,
   maxGroups: 1,
@@ -29,7 +35,11 @@ const STOP_COMMITS: Puzzle = {
   id: 'stop-commits',
   title: 'Stop all commits',
   goal: 'Stall all commits for at least half a second by killing as few storage nodes as you can. Three are enough.',
-  opening: prepared({ ...BY_HAND, workload: load(200, { readPermille: 0 }) }, [], 50),
+  opening: prepared(
+    { ...NO_FAILURE_DETECTION, workload: steadyWorkload(200, { readPermille: 0 }) },
+    [],
+    50,
+  ),
   solved: { check: 'commit-waits', atLeastUs: 500_000 },
   rules: [
     {
@@ -101,7 +111,12 @@ const A_LATE_REPLICA: Puzzle = {
   title: 'A lagging replica',
   goal: 'Push R1’s replica lag above 100 ms without touching any replica. All latencies in this puzzle are 20 times higher than usual.',
   opening: prepared(
-    { ...BY_HAND, replicas: 1, latencyPermille: 20_000, workload: load(100) },
+    {
+      ...NO_FAILURE_DETECTION,
+      replicas: 1,
+      latencyPermille: 20_000,
+      workload: steadyWorkload(100),
+    },
     [],
     200,
   ),
@@ -168,7 +183,7 @@ const THREE_RECORDS: Puzzle = {
       [...'abcdef'].map((slot) => ({ op: 'drop-next', target: `0/${slot}` })),
     ),
     [10, insertOrder(7, 'tea')],
-    [12, sql(you(2), 'cluster', insert(8, 'pot'))],
+    [12, sqlAct(userSessionId(2), 'cluster', insertOrderStatement(8, 'pot'))],
     [15, { op: 'crash', target: 'W' }],
     [20, { op: 'restore', target: 'W' }],
   ],
@@ -190,7 +205,7 @@ const TWO_SLOW_NODES: Puzzle = {
   title: 'Two slow nodes',
   goal: 'Node C1 is down. Slow down two other nodes at the same time, and keep p99 commit latency under 5 ms for 300 commits.',
   opening: prepared(
-    { ...BY_HAND, replicas: 0, workload: load(400, { readPermille: 0 }) },
+    { ...NO_FAILURE_DETECTION, replicas: 0, workload: steadyWorkload(400, { readPermille: 0 }) },
     at(10, crashAll(['C1'])),
     50,
   ),
@@ -244,7 +259,7 @@ const WITHOUT_THE_WRITER: Puzzle = {
       ...at(1, keepApart(['C1'], FAR)),
       ...at(5, crashAll(['C1', 'C2'])),
       [10, insertOrder(7, 'tea')],
-      [12, sql(you(2), 'cluster', insert(8, 'pot'))],
+      [12, sqlAct(userSessionId(2), 'cluster', insertOrderStatement(8, 'pot'))],
       [30, { op: 'crash', target: 'W' }],
     ],
     50,

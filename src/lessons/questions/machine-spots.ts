@@ -1,6 +1,6 @@
 import type { Rect } from '../../graphics/scene/drawing/display.ts';
 import type { EntityKind, HitTarget } from '../../graphics/scene/drawing/picture.ts';
-import { press } from '../../scenario/acts/press.ts';
+import { clickActionFor } from '../../scenario/acts/press.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { hostIn, instanceIn, writerOf } from '../../status/components/machines.ts';
 import { zoneIn } from '../../status/components/zones.ts';
@@ -37,7 +37,7 @@ export const powerHitTargets = (
   Object.entries(places).flatMap(([id, rect]) => {
     const kind = kindOf(view, id);
     if (kind === null) return [];
-    const action = press(view, id);
+    const action = clickActionFor(view, id);
     const name = `${action.on ? 'Restart' : 'Kill'} ${nameOf(view, kind, id)}`;
     return [{ id, name, entity: { kind, id }, action, comesLater: true, ...large(rect) }];
   });

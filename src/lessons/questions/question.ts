@@ -5,7 +5,7 @@ import type { Picture } from '../../graphics/scene/drawing/picture.ts';
 import type { LandingDisplayOptions } from '../../graphics/scene/landing/simple-moment.ts';
 import type { QuestionViewport } from '../../graphics/scene/world/question-room.ts';
 import type { LessonAction } from '../../scenario/acts/lesson-action.ts';
-import type { Opening as RunOpening } from '../../scenario/openings.ts';
+import type { PositionedRun as RunOpening } from '../../scenario/openings.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';

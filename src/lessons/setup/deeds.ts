@@ -1,46 +1,58 @@
 import {
   BEGIN,
   COMMIT,
-  insert,
-  load,
-  sql,
-  update,
-  you,
+  insertOrderStatement,
+  sqlAct,
+  steadyWorkload,
+  updateOrderStatement,
+  userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { WhereCondition } from '../../sim/database/statements/select.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 
 /** The reader's own connection: the first console. */
-export const YOURS = you(1);
+export const YOURS = userSessionId(1);
 
 /** A row for the table of orders, on the reader's own connection. */
 export const insertOrder = (id: number, item: string): Act =>
-  sql(YOURS, 'cluster', insert(id, item));
+  sqlAct(YOURS, 'cluster', insertOrderStatement(id, item));
 
 /** Several rows, each in a transaction of its own, one after the other. */
 export const insertOrders = (orders: readonly (readonly [id: number, item: string])[]): Act =>
-  sql(YOURS, 'cluster', ...orders.map(([id, item]) => insert(id, item)));
+  sqlAct(YOURS, 'cluster', ...orders.map(([id, item]) => insertOrderStatement(id, item)));
 
 /** Several rows in one transaction. */
 export const insertTogether = (orders: readonly (readonly [id: number, item: string])[]): Act =>
-  sql(YOURS, 'cluster', BEGIN, ...orders.map(([id, item]) => insert(id, item)), COMMIT);
+  sqlAct(
+    YOURS,
+    'cluster',
+    BEGIN,
+    ...orders.map(([id, item]) => insertOrderStatement(id, item)),
+    COMMIT,
+  );
 
 /** Another item for an order that is there, on a second connection of the reader. */
 export const updateOrder = (id: number, item: string): Act =>
-  sql(you(2), 'cluster', update(id, item));
+  sqlAct(userSessionId(2), 'cluster', updateOrderStatement(id, item));
 
 /** One order, read at an instance, on a third connection of the reader. */
 export const readOneOrder = (id: number, instance: string): Act =>
-  sql(you(3), instance, selectOrder(id));
+  sqlAct(userSessionId(3), instance, selectOrder(id));
 
 /** A range of orders, read at an instance: enough of them fill a small cache. */
 export const readOrders = (from: number, to: number, instance: string): Act =>
-  sql(you(3), instance, orders(from, to));
+  sqlAct(userSessionId(3), instance, orders(from, to));
 
 /** Changes an order, reads others until its page is evicted, and reads it again: all on one connection. */
 export const updateEvictRead = (id: number, item: string, from: number, to: number): Act =>
-  sql(you(4), 'cluster', update(id, item), orders(from, to), selectOrder(id));
+  sqlAct(
+    userSessionId(4),
+    'cluster',
+    updateOrderStatement(id, item),
+    orders(from, to),
+    selectOrder(id),
+  );
 
 /** One order, by its number. */
 export const selectOrder = (id: number): Statement =>
@@ -63,7 +75,7 @@ const select = (where: readonly WhereCondition[]): Statement => ({
 /** The application writes and reads at a steady rate. */
 export const steadyLoad = (perSecond: number): Act => ({
   op: 'workload',
-  workload: load(perSecond),
+  workload: steadyWorkload(perSecond),
 });
 
 /** The next message to each of these is lost on its way. */

@@ -1,18 +1,18 @@
 import { withActs } from '../../scenario/acts/lesson-action.ts';
-import { BASE, QUIET } from '../../scenario/demonstrations/base-config.ts';
-import type { Opening } from '../../scenario/openings.ts';
+import { BASE_CONFIG, IDLE_CONFIG } from '../../scenario/demonstrations/base-config.ts';
+import type { PositionedRun } from '../../scenario/openings.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { endOfInstant, millis, START_POSITION } from '../../sim/engine/time.ts';
 
 /** A cluster at rest: nothing happens until somebody does something. */
-export const quiet = (changes: Partial<ClusterConfig> = {}, seed = 1): Opening => ({
+export const quiet = (changes: Partial<ClusterConfig> = {}, seed = 1): PositionedRun => ({
   run: {
     scenario: {
       id: 'quiet',
       title: 'Quiet',
       says: '',
-      config: { ...QUIET, ...changes },
+      config: { ...IDLE_CONFIG, ...changes },
       lengthUs: 1_000_000,
     },
     seed,
@@ -22,13 +22,13 @@ export const quiet = (changes: Partial<ClusterConfig> = {}, seed = 1): Opening =
 });
 
 /** A cluster at work: one small write after another, with some of them on their way. */
-export const working = (seed = 1): Opening => ({
+export const working = (seed = 1): PositionedRun => ({
   run: {
     scenario: {
       id: 'first-write',
       title: 'First write',
       says: '',
-      config: BASE,
+      config: BASE_CONFIG,
       lengthUs: 1_000_000,
     },
     seed,
@@ -38,7 +38,11 @@ export const working = (seed = 1): Opening => ({
 });
 
 /** An opening some time later, after something was done in it at its beginning. */
-export const openingLater = ({ run, at }: Opening, acts: readonly Act[], ms: number): Opening => ({
+export const openingLater = (
+  { run, at }: PositionedRun,
+  acts: readonly Act[],
+  ms: number,
+): PositionedRun => ({
   run: withActs(run, at, acts),
   at: endOfInstant(millis(ms)),
 });
@@ -52,7 +56,7 @@ export function prepared(
   acts: Timed,
   atMs: number,
   seed = 1,
-): Opening {
+): PositionedRun {
   const { run } = quiet(changes, seed);
   const interventions = acts.map(([ms, act]) => ({
     at: endOfInstant(Math.round(millis(ms))),

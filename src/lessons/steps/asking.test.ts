@@ -1,5 +1,10 @@
 import { expect, it } from 'vitest';
-import { BEGIN, insert, sql, you } from '../../scenario/demonstrations/demonstration.ts';
+import {
+  BEGIN,
+  insertOrderStatement,
+  sqlAct,
+  userSessionId,
+} from '../../scenario/demonstrations/demonstration.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { CRASH_RECOVERY } from '../chapters/s11-crash-recovery.ts';
 import type { Pattern, StoryCondition } from '../conditions/condition.ts';
@@ -75,7 +80,10 @@ it('a write has two lists of members to satisfy while a copy is being replaced',
 it('a transaction is open that has written and was not told to commit', () => {
   const open: StoryCondition = { check: 'open transactions', atLeast: 1 };
   const replied: StoryCondition = { noted: { type: 'replied' } };
-  const left = { ...write, acts: [sql(you(1), 'cluster', BEGIN, insert(5, 'tea'))] };
+  const left = {
+    ...write,
+    acts: [sqlAct(userSessionId(1), 'cluster', BEGIN, insertOrderStatement(5, 'tea'))],
+  };
   expect(walked({ action: left, until: { all: [replied, open] } }).done).toBe(true);
   const committed = walked({ action: write, until: { noted: returned } });
   const around = { looked: [], violated: [] };

@@ -1,5 +1,5 @@
 import type { LessonAction } from '../../scenario/acts/lesson-action.ts';
-import type { Opening } from '../../scenario/openings.ts';
+import type { PositionedRun } from '../../scenario/openings.ts';
 import type { Pattern, StoryCondition } from '../conditions/condition.ts';
 
 /** The views of the page, as a step asks for them. */
@@ -55,7 +55,7 @@ export interface StoryStep {
   /** What the step is about: pointed out on the stage. */
   readonly focus: readonly Place[];
   /** Where it starts; otherwise where the step before ended. */
-  readonly opening?: Opening;
+  readonly opening?: PositionedRun;
   readonly predict?: Prediction;
   readonly action: StepAction;
   readonly until: StoryCondition;
@@ -78,7 +78,7 @@ export interface Chapter {
   readonly minutes: number;
   /** The question the chapter answers. */
   readonly question: string;
-  readonly opening: Opening;
+  readonly opening: PositionedRun;
   readonly steps: readonly [StoryStep, ...StoryStep[]];
   /** Numbers of corrections that it shows. */
   readonly corrections: readonly string[];

@@ -1,5 +1,5 @@
-import { openWorld } from '../../scenario/open.ts';
-import type { Opening } from '../../scenario/openings.ts';
+import { createWorld } from '../../scenario/open.ts';
+import type { PositionedRun } from '../../scenario/openings.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
@@ -58,10 +58,10 @@ export function walk(chapter: Chapter, onlooking: Onlooking = NOBODY): readonly 
 export const watchStep = (step: StoryStep): Watch =>
   watchFor([...allPatterns([step.until, ...step.claims]), ...figurePatterns(step)]);
 
-function walkStep(step: StoryStep, begin: Opening, onlooking: Onlooking): Walked {
+function walkStep(step: StoryStep, begin: PositionedRun, onlooking: Onlooking): Walked {
   const { action, until } = step;
   const run = runWithStepActs(begin, step);
-  const world = openWorld(run);
+  const world = createWorld(run);
   const onlooker = onlooking(world);
   const next = (): AuroraEvent | null => {
     const event = world.step();
@@ -84,7 +84,7 @@ function walkStep(step: StoryStep, begin: Opening, onlooking: Onlooking): Walked
     watch = watched(watch, event);
     done = events >= acts && isDone();
   }
-  const end: Opening = { run, at: world.position };
+  const end: PositionedRun = { run, at: world.position };
   const { violated } = onlooker;
   return { step, begin, end, watch, view: buildClusterView(world), violated, done };
 }

@@ -1,5 +1,5 @@
 import { withActs } from '../../scenario/acts/lesson-action.ts';
-import type { Opening } from '../../scenario/openings.ts';
+import type { PositionedRun } from '../../scenario/openings.ts';
 import { interventionsUpTo, type Run } from '../../scenario/run.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import ENDS from './ends.json' with { type: 'json' };
@@ -8,8 +8,8 @@ import type { Chapter, StoryStep } from './step.ts';
 
 /** Where a step begins, and where its condition comes true, when nobody does anything but what the steps ask for. */
 export interface StoryStepRange {
-  readonly begin: Opening;
-  readonly end: Opening;
+  readonly begin: PositionedRun;
+  readonly end: PositionedRun;
 }
 
 /** When each step comes true, as tests find it by walking the story: that takes a page too long. */
@@ -20,7 +20,7 @@ export function stepRangeOf(chapter: Chapter, number: number): StoryStepRange | 
   if (!chapter.steps[number]) return null;
   let range: StoryStepRange | null = null;
   for (const step of chapter.steps.slice(0, number + 1)) {
-    const begin: Opening = step.opening ?? range?.end ?? chapter.opening;
+    const begin: PositionedRun = step.opening ?? range?.end ?? chapter.opening;
     const at = ENDS_AT[printPlace({ chapter: chapter.id, step: step.id })];
     if (!at) return null;
     range = { begin, end: { run: runWithStepActs(begin, step), at } };
@@ -29,7 +29,7 @@ export function stepRangeOf(chapter: Chapter, number: number): StoryStepRange | 
 }
 
 /** The run with what a step does, done where it begins; what was to come after that is not done any more. */
-export function runWithStepActs({ run, at }: Opening, { action }: StoryStep): Run {
+export function runWithStepActs({ run, at }: PositionedRun, { action }: StoryStep): Run {
   if (!action.acts?.length) return run;
   const past = { ...run, interventions: interventionsUpTo(run, at) };
   return withActs(past, at, action.acts);

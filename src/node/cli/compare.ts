@@ -1,11 +1,15 @@
-import { compare, PUBLISHED, type SystemComparison } from '../../scenario/comparison/compare.ts';
 import {
-  type AboutIos,
-  aboutIos,
-  calibrationOf,
-  DECIDES,
+  compareWithMysql,
+  PUBLISHED_IO_RESULTS,
+  type SystemComparison,
+} from '../../scenario/comparison/compare.ts';
+import {
+  calibrationCaveats,
+  type IoComparisonCaveats,
+  ioComparisonCaveats,
+  KEY_DIFFERENCE_TEXT,
 } from '../../scenario/comparison/explained.ts';
-import { reportingStall } from '../../scenario/links/stall-link.ts';
+import { runWithStallLink } from '../../scenario/links/stall-link.ts';
 import type { Run } from '../../scenario/run.ts';
 import { ok, type Result } from '../../sim/engine/result.ts';
 import { inputFrom } from './input.ts';
@@ -20,9 +24,9 @@ interface Compared extends SystemComparison {
   readonly scenario: string;
   readonly seed: number;
   readonly untilUs: number;
-  readonly published: typeof PUBLISHED;
-  readonly aboutIos: AboutIos;
-  readonly calibration: ReturnType<typeof calibrationOf>;
+  readonly published: typeof PUBLISHED_IO_RESULTS;
+  readonly aboutIos: IoComparisonCaveats;
+  readonly calibration: ReturnType<typeof calibrationCaveats>;
 }
 
 interface Finished {
@@ -42,14 +46,14 @@ export function compareCommand(command: CompareCommand): Result<Finished> {
   const { seed } = run;
   const passed = progressTo(() => untilUs);
   const report = {
-    decides: DECIDES,
+    decides: KEY_DIFFERENCE_TEXT,
     scenario,
     seed,
     untilUs,
-    ...reportingStall(run, () => compare(run, untilUs, passed)),
-    published: PUBLISHED,
-    aboutIos: aboutIos(run.scenario.config.engine),
-    calibration: calibrationOf(run.scenario.config.engine),
+    ...runWithStallLink(run, () => compareWithMysql(run, untilUs, passed)),
+    published: PUBLISHED_IO_RESULTS,
+    aboutIos: ioComparisonCaveats(run.scenario.config.engine),
+    calibration: calibrationCaveats(run.scenario.config.engine),
   };
   return ok({ report, remarks });
 }

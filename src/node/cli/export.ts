@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { encodeLink } from '../../scenario/links/link.ts';
-import { printPosition } from '../../scenario/position.ts';
+import { formatPosition } from '../../scenario/position.ts';
 import type { Run } from '../../scenario/run.ts';
 import { type NodeEvent, toNodeEvents } from '../../scenario/tools/machine-events.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
@@ -47,7 +47,7 @@ function eventsOf(
   const played = playedUntil(run, () => toUs);
   for (const event of toNodeEvents(played, run.scenario, fromUs)) {
     if (events.length === maxEvents)
-      return { events, cutAt: printPosition(endOfInstant(event.event.timeUs)) };
+      return { events, cutAt: formatPosition(endOfInstant(event.event.timeUs)) };
     events.push(event);
   }
   return { events, cutAt: null };

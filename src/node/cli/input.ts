@@ -1,13 +1,13 @@
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
-import { parseFile, type SavedViewState } from '../../scenario/files/file.ts';
-import { fileText, MAX_FILE_BYTES } from '../../scenario/files/file-text.ts';
-import { publishedIn } from '../../scenario/files/run-page.ts';
-import { forwarded } from '../../scenario/links/forwarded.ts';
-import { decodeLink, linkIn } from '../../scenario/links/link.ts';
-import { remarksOf } from '../../scenario/links/remarks.ts';
-import { openingOf } from '../../scenario/openings.ts';
+import { parseScenarioFile, type SavedViewState } from '../../scenario/files/file.ts';
+import { decodeFileText, MAX_FILE_BYTES } from '../../scenario/files/file-text.ts';
+import { findPublicBaseUrl } from '../../scenario/files/run-page.ts';
+import { unescapeAndJoinLines } from '../../scenario/links/forwarded.ts';
+import { decodeLink, findLinkInText } from '../../scenario/links/link.ts';
+import { collectLoadWarnings } from '../../scenario/links/remarks.ts';
+import { findPresetRun } from '../../scenario/openings.ts';
 import { PRESETS } from '../../scenario/presets.ts';
-import { shortList } from '../../scenario/quoted.ts';
+import { formatTruncatedList } from '../../scenario/quoted.ts';
 import type { Run } from '../../scenario/run.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 
@@ -21,12 +21,12 @@ export interface Input extends SavedViewState {
 
 /** The run that a word on the command line means: a preset, a link, or a scenario file. */
 export function inputFrom(source: string): Result<Input> {
-  const opening = openingOf(source);
+  const opening = findPresetRun(source);
   if (opening !== undefined) {
     return ok({ ...opening, rateUs: null, page: null, lab: '', remarks: [] });
   }
   if (existsSync(source)) return fromFile(source);
-  if (source.includes('#') || linkIn(source) !== '') return fromLink(source);
+  if (source.includes('#') || findLinkInText(source) !== '') return fromLink(source);
   if (/^https?:/.test(source))
     return err(`The link ${source} does not describe a run: the part after "#" is missing.`);
   return fromFile(source);
@@ -40,27 +40,28 @@ function fromLink(source: string): Result<Input> {
   const lab = String(ui['lab'] ?? '');
   const rateUs = typeof ui['rate'] === 'number' ? ui['rate'] : null;
   // A guard of mail puts its own address before it.
-  const [address = ''] = /https?:\/\/(?:(?!https?:)[^#])*(?=#)/.exec(forwarded(source)) ?? [];
-  const page = publishedIn(address);
-  return ok({ run, at, rateUs, page, lab, remarks: remarksOf(adjusted, madeWith) });
+  const [address = ''] =
+    /https?:\/\/(?:(?!https?:)[^#])*(?=#)/.exec(unescapeAndJoinLines(source)) ?? [];
+  const page = findPublicBaseUrl(address);
+  return ok({ run, at, rateUs, page, lab, remarks: collectLoadWarnings(adjusted, madeWith) });
 }
 
 function fromFile(path: string): Result<Input> {
   if (!existsSync(path)) {
-    const presets = shortList(PRESETS.map(({ id }) => id));
+    const presets = formatTruncatedList(PRESETS.map(({ id }) => id));
     return err(`No file or preset is named "${path}". Presets: ${presets}.`);
   }
   const file = textOf(path);
   if (file === null)
     return err(`${path} cannot be read: it is a directory, or permission was denied.`);
-  const opened = parseFile(file.text);
+  const opened = parseScenarioFile(file.text);
   if (!opened.ok) return err(`${path}: ${opened.problem}`);
   const { adjusted, madeWith, ...input } = opened.value;
-  return ok({ ...input, remarks: remarksOf([...file.adjusted, ...adjusted], madeWith) });
+  return ok({ ...input, remarks: collectLoadWarnings([...file.adjusted, ...adjusted], madeWith) });
 }
 
 /** No more of it than a scenario could be: a pipe may have no end. */
-function textOf(path: string): ReturnType<typeof fileText> | null {
+function textOf(path: string): ReturnType<typeof decodeFileText> | null {
   try {
     const bytes = new Uint8Array(MAX_FILE_BYTES);
     const file = openSync(path, 'r');
@@ -68,7 +69,7 @@ function textOf(path: string): ReturnType<typeof fileText> | null {
     for (let read = -1; read !== 0; length += read)
       read = readSync(file, bytes, length, MAX_FILE_BYTES - length, null);
     closeSync(file);
-    return fileText(bytes.subarray(0, length));
+    return decodeFileText(bytes.subarray(0, length));
   } catch {
     return null;
   }

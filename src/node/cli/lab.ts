@@ -26,9 +26,9 @@ import { rulesReport } from '../../analysis/experiments/rules/rules-report.ts';
 import { readRules } from '../../analysis/experiments/rules/rules-settings.ts';
 import { runExperiment, type StudyState } from '../../analysis/experiments/study.ts';
 import { THROUGHPUT_EXPERIMENT } from '../../analysis/experiments/throughput/throughput-experiment.ts';
-import { encodeLink, isPart } from '../../scenario/links/link.ts';
+import { encodeLink, isPartialLink } from '../../scenario/links/link.ts';
 import { StalledRunError } from '../../scenario/links/stall-link.ts';
-import { openingOf } from '../../scenario/openings.ts';
+import { findPresetRun } from '../../scenario/openings.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { EngineVersion } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
@@ -147,10 +147,10 @@ export function labQuestion(command: LabCommand, older?: EngineVersion): Result<
   const { question, request } = read.value;
   const { run, settings } = request;
   // Other machines need not have the file, and need not be told of a preset.
-  const input = openingOf(command.input)
+  const input = findPresetRun(command.input)
     ? command.input
     : encodeLink({ run, at: null, play: false, title: '', ui: {} });
-  if (isPart(input)) return err('This run is too large to record in a results file.');
+  if (isPartialLink(input)) return err('This run is too large to record in a results file.');
   const words = ['lab', input, '--ask', formatExperimentQuery({ question, settings })];
   const meant = older && older < run.scenario.config.engine ? playedBy(run, older) : run;
   if (question === 'rules')

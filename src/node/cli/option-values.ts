@@ -1,7 +1,7 @@
 /** Parsers for option values. Each throws a `UsageError` if the value is invalid. */
 import { parsePosition } from '../../scenario/position.ts';
-import type { SequenceSubject } from '../../scenario/sequence/sequence.ts';
-import { TOOLS, type Tool } from '../../scenario/tools/tools.ts';
+import type { SequenceDiagramScope } from '../../scenario/sequence/sequence.ts';
+import { TRACE_VIEWERS, type TraceViewer } from '../../scenario/tools/tools.ts';
 import {
   ENGINE_VERSION,
   type EngineVersion,
@@ -89,11 +89,15 @@ export function fuzzTarget(
   };
 }
 
-export const tool = (text: string | undefined): Tool =>
-  Object.entries(TOOLS).find(([id]) => id === text)?.[1] ??
+export const tool = (text: string | undefined): TraceViewer =>
+  Object.entries(TRACE_VIEWERS).find(([id]) => id === text)?.[1] ??
   fail('Specify a format: --as perfetto or --as shiviz.');
 
-export function subject(options: { txn?: number; from?: Micros; to?: Micros }): SequenceSubject {
+export function subject(options: {
+  txn?: number;
+  from?: Micros;
+  to?: Micros;
+}): SequenceDiagramScope {
   const { txn, from, to } = options;
   if (txn !== undefined) {
     if (from === undefined && to === undefined) return { kind: 'transaction', txn };

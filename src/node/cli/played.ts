@@ -1,5 +1,5 @@
-import { reportingStall } from '../../scenario/links/stall-link.ts';
-import { openWorld } from '../../scenario/open.ts';
+import { runWithStallLink } from '../../scenario/links/stall-link.ts';
+import { createWorld } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Micros } from '../../sim/engine/time.ts';
@@ -7,12 +7,12 @@ import { progressTo } from './long/progress.ts';
 
 /** The events of a run up to a time that may change on the way. */
 export function* playedUntil(run: Run, untilUs: () => Micros): Generator<AuroraEvent> {
-  const world = openWorld(run);
+  const world = createWorld(run);
   const passed = progressTo(untilUs);
   const step = () => world.step();
   for (;;) {
     const nextUs = world.nextUs();
-    const event = nextUs === null || nextUs > untilUs() ? null : reportingStall(run, step);
+    const event = nextUs === null || nextUs > untilUs() ? null : runWithStallLink(run, step);
     if (event === null) return;
     passed(event);
     yield event;

@@ -1,8 +1,8 @@
-import { billOf, type Cost } from '../../scenario/cost/bill.ts';
-import { pricesWith } from '../../scenario/cost/prices.ts';
-import { Usage, volumeBytesOf } from '../../scenario/cost/usage.ts';
-import { stallReport } from '../../scenario/links/stall-link.ts';
-import { openTimeline } from '../../scenario/open.ts';
+import { estimateMonthlyBill, type MonthlyCost } from '../../scenario/cost/bill.ts';
+import { pricesWithOverrides } from '../../scenario/cost/prices.ts';
+import { billedVolumeBytes, UsageMeter } from '../../scenario/cost/usage.ts';
+import { createStallReport } from '../../scenario/links/stall-link.ts';
+import { createTimeline } from '../../scenario/open.ts';
 import { type Run, withEngine } from '../../scenario/run.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
@@ -40,7 +40,7 @@ export interface RunReport {
   readonly billed: {
     readonly writeIos: number;
     readonly readIos: number;
-    readonly monthInDollars: Cost;
+    readonly monthInDollars: MonthlyCost;
   };
   /** The first violation of each invariant; empty when all hold, or nobody looked. */
   readonly violations: readonly Violation[];
@@ -72,7 +72,7 @@ export function runCommand(command: RunCommand): Result<Finished> {
     ...(fault ? [`${olderEngineNotice(fault)} ${offer}`] : []),
   ];
   if (stall === null) return ok({ report, remarks });
-  const { message, link } = stallReport(stall, run);
+  const { message, link } = createStallReport(stall, run);
   return ok({ report, remarks: [...remarks, message, link] });
 }
 
@@ -87,10 +87,10 @@ function carriedOut(
   readonly fault: OlderEngineFault | null;
 } {
   const begun = performance.now();
-  const timeline = openTimeline(run);
+  const timeline = createTimeline(run);
   const checker = engineOnly ? null : new Checker(timeline.kernel);
   const faults = new OlderEngineFaultDetector();
-  const usage = new Usage();
+  const usage = new UsageMeter();
   const passed = progressTo(() => untilUs);
   let messages = 0;
   let commits = 0;
@@ -116,9 +116,9 @@ function carriedOut(
   checker?.runPeriodicChecks();
   const wallMs = performance.now() - begun;
   const { volume, groups, instances } = buildClusterView(timeline.kernel);
-  const volumeBytes = volumeBytesOf(usage, groups.length, run.scenario.config);
+  const volumeBytes = billedVolumeBytes(usage, groups.length, run.scenario.config);
   const cluster = { usage, untilUs, volumeBytes, instances: instances.length };
-  const { standard, optimized } = billOf(cluster, pricesWith({})).total;
+  const { standard, optimized } = estimateMonthlyBill(cluster, pricesWithOverrides({})).total;
   const stalls = stall === null ? [] : [stallToViolation(stall, timeline.count)];
   const report = {
     scenario: run.scenario.id,
@@ -143,7 +143,7 @@ function carriedOut(
   return { report, stall, fault: faults.fault };
 }
 
-function stepOrStall(timeline: ReturnType<typeof openTimeline>) {
+function stepOrStall(timeline: ReturnType<typeof createTimeline>) {
   try {
     return timeline.stepForward();
   } catch (error) {

@@ -1,6 +1,9 @@
 import { encodeLink } from '../../scenario/links/link.ts';
 import type { Run } from '../../scenario/run.ts';
-import { type SequenceSubject, sequenceDiagram } from '../../scenario/sequence/sequence.ts';
+import {
+  buildSequenceDiagram,
+  type SequenceDiagramScope,
+} from '../../scenario/sequence/sequence.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant, millis, type Position, START_POSITION } from '../../sim/engine/time.ts';
@@ -27,7 +30,7 @@ export function sequenceCommand({ input, seed, subject }: SequenceCommand): Resu
   const run: Run = { ...inputRun, seed: seed ?? inputRun.seed };
   const { events, at } = played(run, subject);
   const link = encodeLink({ run, at, play: false, title: '', ui: {} });
-  const diagram = sequenceDiagram(events, run, link, subject);
+  const diagram = buildSequenceDiagram(events, run, link, subject);
   return diagram.ok ? ok({ diagram: diagram.value, remarks }) : diagram;
 }
 
@@ -37,7 +40,7 @@ interface Played {
   readonly at: Position;
 }
 
-function played(run: Run, subject: SequenceSubject): Played {
+function played(run: Run, subject: SequenceDiagramScope): Played {
   const events: AuroraEvent[] = [];
   if (subject.kind === 'range') {
     for (const event of playedUntil(run, () => subject.toUs))

@@ -3,10 +3,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { printFile } from '../../scenario/files/file.ts';
+import { serializeScenarioFile } from '../../scenario/files/file.ts';
 import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
-import type { SequenceSubject } from '../../scenario/sequence/sequence.ts';
+import type { SequenceDiagramScope } from '../../scenario/sequence/sequence.ts';
 import { PROTOCOL_MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
 import { millis, seconds } from '../../sim/engine/time.ts';
 import { FAULT_PROFILES } from '../../verify/fuzz/profiles/profiles.ts';
@@ -212,7 +212,7 @@ describe('a run from the command line', () => {
   it('is the same from a preset, a link and a file', () => {
     const link = encodeLink({ run: DEFAULT_RUN, at: null, play: false, title: '', ui: {} });
     const path = join(folder, 'default.json');
-    writeFileSync(path, printFile(DEFAULT_RUN));
+    writeFileSync(path, serializeScenarioFile(DEFAULT_RUN));
     const expected = settled(reported('first-write', '--until', '20ms'));
     for (const input of [link, `https://example.org/${link}`, path]) {
       expect(settled(reported(input, '--until', '20ms'))).toEqual(expected);
@@ -291,7 +291,7 @@ describe('a comparison from the command line', () => {
 });
 
 describe('a sequence diagram from the command line', () => {
-  const draw = (input: string, subject: SequenceSubject) =>
+  const draw = (input: string, subject: SequenceDiagramScope) =>
     sequenceCommand({ name: 'sequence', input, seed: null, subject });
 
   it('is of a transaction, with a link to the moment it is answered in', () => {

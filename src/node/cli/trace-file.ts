@@ -1,5 +1,5 @@
 import { closeSync, openSync, writeFileSync } from 'node:fs';
-import { traceHeader, traceLine } from '../../scenario/files/trace.ts';
+import { formatTraceHeader, formatTraceLine } from '../../scenario/files/trace.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
@@ -17,7 +17,7 @@ export interface TraceFile {
 export function openTrace(path: string, run: Run): Result<TraceFile> {
   const file = opened(path);
   if (file === null) return err(`The trace file "${path}" cannot be written.`);
-  let lines = [traceHeader(run)];
+  let lines = [formatTraceHeader(run)];
   const flush = (): void => {
     // All of it, however often the system takes only a part.
     if (lines.length > 0) writeFileSync(file, `${lines.join('\n')}\n`);
@@ -25,7 +25,7 @@ export function openTrace(path: string, run: Run): Result<TraceFile> {
   };
   return ok({
     add(event) {
-      lines.push(traceLine(event));
+      lines.push(formatTraceLine(event));
       if (lines.length >= GATHERED) flush();
     },
     close() {

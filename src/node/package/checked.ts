@@ -1,4 +1,4 @@
-import { openWorld } from '../../scenario/open.ts';
+import { createWorld } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import { Checker } from '../../verify/checker.ts';
@@ -6,7 +6,7 @@ import type { Violation } from '../../verify/invariants/invariant.ts';
 
 /** Plays a run once more, up to a position, with every invariant looking on. */
 export function checkedUpTo(run: Run, to: Position): readonly Violation[] {
-  const world = openWorld(run);
+  const world = createWorld(run);
   const checker = new Checker(world);
   while (world.hasEventBy(to)) {
     const event = world.step();

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { printFile } from '../../scenario/files/file.ts';
-import { pageWith } from '../../scenario/files/run-page.ts';
+import { serializeScenarioFile } from '../../scenario/files/file.ts';
+import { embedScenarioInHtml } from '../../scenario/files/run-page.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import { open } from './redoscope.ts';
 
@@ -11,7 +11,7 @@ describe('open', () => {
     first.seek(5_000);
     first.intervene({ op: 'crash', target: 'B2' });
     first.seek(9_000);
-    const text = printFile(first.run());
+    const text = serializeScenarioFile(first.run());
     const others = [
       open(`https://example.org/${first.url()}`),
       open(first.run()),
@@ -20,7 +20,7 @@ describe('open', () => {
       open(Buffer.from(text, 'utf16le')),
       open(JSON.parse(text)),
       open(JSON.stringify({ seen: `https://example.org/${first.url()}` })),
-      open(pageWith(readFileSync('src/web/standalone/standalone.html', 'utf8'), text)),
+      open(embedScenarioInHtml(readFileSync('src/web/standalone/standalone.html', 'utf8'), text)),
     ];
     expect(others[0]?.position()).toEqual(first.position());
     for (const other of others) {
@@ -35,7 +35,10 @@ describe('open', () => {
   });
 
   it('says what could not be taken as it was', () => {
-    const file = printFile({ ...DEFAULT_RUN, seed: 1 }).replace('"seed": 1', '"seed": -1');
+    const file = serializeScenarioFile({ ...DEFAULT_RUN, seed: 1 }).replace(
+      '"seed": 1',
+      '"seed": -1',
+    );
     expect(open(file).remarks).toEqual(['The seed was adjusted from -1 to 0.']);
   });
 

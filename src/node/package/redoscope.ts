@@ -7,11 +7,11 @@ import { eventsOf } from '../../app/console/events-of.ts';
 import { EventNarrator } from '../../app/feeds/telling.ts';
 import type { Grain } from '../../app/run/contract.ts';
 import { runFullMessage } from '../../app/run/run-history.ts';
-import { fileText } from '../../scenario/files/file-text.ts';
+import { decodeFileText } from '../../scenario/files/file-text.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { withStallLink } from '../../scenario/links/stall-link.ts';
 import { isRecord } from '../../scenario/plain.ts';
-import { quoted } from '../../scenario/quoted.ts';
+import { quoteValue } from '../../scenario/quoted.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { narrateEvent } from '../../sim/aurora/narration/narrate.ts';
@@ -111,7 +111,7 @@ export function open(source: string | Uint8Array | object): Redoscope {
       const count = event?.count;
       if (!Number.isInteger(count))
         throw new TypeError(
-          `${quoted(event)} is not an event. Pass an event returned by events().`,
+          `${quoteValue(event)} is not an event. Pass an event returned by events().`,
         );
       const simEvent = player.eventAt(count);
       if (simEvent === null) throw new TypeError(`There is no event ${count} in this run yet.`);
@@ -130,7 +130,7 @@ export function open(source: string | Uint8Array | object): Redoscope {
 
 function opened(source: string | Uint8Array | object): Opened {
   if (!(source instanceof Uint8Array)) return must(readRun(source));
-  const { text, adjusted } = fileText(source);
+  const { text, adjusted } = decodeFileText(source);
   const file = must(readRun(text));
   return { ...file, remarks: [...adjusted, ...file.remarks] };
 }

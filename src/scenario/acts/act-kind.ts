@@ -3,15 +3,15 @@ import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { type NodeOrInstanceView, nodeStatus } from '../../status/components/machines.ts';
 import { isControlUp } from '../../status/components/services.ts';
-import { nameNow } from './name-now.ts';
+import { currentDisplayName } from './name-now.ts';
 
 /** What a name may be the name of. `anybody`: it may be left open, as null. */
-export type Aim = 'host' | 'instance' | 'segment' | 'zone' | 'endpoint' | 'anybody';
+export type ActTargetType = 'host' | 'instance' | 'segment' | 'zone' | 'endpoint' | 'anybody';
 
 /** What a field holds: the name of one of these, a whole number within bounds, or what it is called itself. */
-export type Field =
-  | readonly Aim[]
-  | { readonly from: number; readonly to: number }
+export type ActFieldSpec =
+  | readonly ActTargetType[]
+  | { readonly min: number; readonly max: number }
   | 'zone'
   | 'switch'
   | 'machines'
@@ -25,7 +25,7 @@ export type Field =
 export interface Deed {
   readonly title: string;
   /** The same in two words, where the thing itself is named beside it. */
-  readonly short?: string;
+  readonly shortTitle?: string;
   /** What it does, in a sentence, where its name does not say it all. */
   readonly description?: string;
   readonly act: Act | null;
@@ -35,61 +35,63 @@ export interface Deed {
 }
 
 /** What an act can be done to: a kind of thing, the part that an instance plays, or a service by its name. */
-export type Kind =
+export type ActionTargetKind =
   | ('node' | 'segment' | 'zone' | 'group' | 'control' | 'S3')
   | ('instance' | InstanceView['role']);
 
 /** How an act is offered, wherever acts are: menus, the inspector, the palette, and with a key everywhere. */
-export type Offer = {
+export type ActionProvider = {
   readonly id: string;
   readonly group: 'Workload' | 'Fault' | 'Change';
-  readonly to: readonly Kind[];
-} & (Keyed | Unkeyed);
+  readonly targets: readonly ActionTargetKind[];
+} & (ProviderWithShortcut | ProviderWithoutShortcut);
 
 /** A command, too: for whatever is selected, or for nothing. */
-interface Keyed {
+interface ProviderWithShortcut {
   readonly keys: string;
   /** What people call it who do not know its name. */
-  readonly others: readonly string[];
+  readonly synonyms: readonly string[];
   action(view: ClusterView, id: string | null): Deed;
 }
 
-interface Unkeyed {
+interface ProviderWithoutShortcut {
   readonly keys?: undefined;
   /** Null where there is nothing that it could be done to. */
   action(view: ClusterView, id: string): Deed | null;
 }
 
 /** A kind of act, told once: links, checks, menus, keys, the palette, flags and sentences read this. */
-export interface ActKind<A extends Act> {
+export interface ActDefinition<A extends Act> {
   /** Its fields, in the order in which links list them. */
-  readonly takes: { readonly [F in Exclude<keyof A, 'op'>]: Field };
+  readonly fields: { readonly [F in Exclude<keyof A, 'op'>]: ActFieldSpec };
   /** What was done: "B2 killed". */
-  done(act: A, nameOf: (actor: ActorId) => string): string;
+  describe(act: A, nameOf: (actor: ActorId) => string): string;
   /** Two or three words beside its flag on the timeline. */
-  flag(act: A): string;
+  flagText(act: A): string;
   /** Whether it breaks something, and does not mend it or ask for it. */
-  breaks?(act: A): boolean;
+  isFault?(act: A): boolean;
   /** Why the mirrored database has nothing of the kind, in words that follow a colon. */
-  alone?(act: A): string;
-  readonly offers?: readonly Offer[];
+  whyNoCounterpart?(act: A): string;
+  readonly providers?: readonly ActionProvider[];
 }
 
 /** Acts of some kinds; all of them together have to be complete. */
-export type ActKinds = { readonly [O in Act['op']]: ActKind<Extract<Act, { readonly op: O }>> };
+export type ActDefinitions = {
+  readonly [O in Act['op']]: ActDefinition<Extract<Act, { readonly op: O }>>;
+};
 
 /** Why nothing can be done to a machine that does not run. */
-export const notUp = (view: ClusterView, node: NodeOrInstanceView): string =>
-  `${nameNow(view, node.id)} is ${nodeStatus(node).label}.`;
+export const notRunningReason = (view: ClusterView, node: NodeOrInstanceView): string =>
+  `${currentDisplayName(view, node.id)} is ${nodeStatus(node).label}.`;
 
-export const can = (title: string, act: Act, on = false): Deed => ({
+export const enabledAction = (title: string, act: Act, on = false): Deed => ({
   title,
   act,
   on,
   reason: null,
 });
 
-export const cannot = (title: string, reason: string, on = false): Deed => ({
+export const disabledAction = (title: string, reason: string, on = false): Deed => ({
   title,
   reason,
   on,
@@ -97,15 +99,15 @@ export const cannot = (title: string, reason: string, on = false): Deed => ({
 });
 
 /** A deed that may have to wait for something: then it says so. */
-export const unless = (reason: string | null, action: Deed): Deed =>
+export const disableIfBlocked = (reason: string | null, action: Deed): Deed =>
   reason === null ? action : { ...action, reason, act: null };
 
 /** Whatever the control plane decides waits for it. */
-export const controlAway = (view: ClusterView): string | null =>
+export const controlPlaneDownReason = (view: ClusterView): string | null =>
   isControlUp(view) ? null : 'This needs the control plane, which is down.';
 
 /** Storage nodes and instances. */
-export const NODE_OR_INSTANCE: readonly Aim[] = ['host', 'instance'];
+export const NODE_OR_INSTANCE: readonly ActTargetType[] = ['host', 'instance'];
 
-export const NOTHING_SELECTED = 'Select a storage node or an instance first.';
-export const NO_ZONE = 'Select an Availability Zone, or a node in one, first.';
+export const NO_SELECTION_MESSAGE = 'Select a storage node or an instance first.';
+export const NO_ZONE_SELECTED_MESSAGE = 'Select an Availability Zone, or a node in one, first.';

@@ -1,17 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { flagText, isFault, OPS, takesOf } from './acts.ts';
+import { ACT_OPS, actFieldSpecs, isFault, timelineFlagText } from './acts.ts';
 
 it('a flag says in words what was done, to whom, and which way', () => {
   expect([
-    flagText({ op: 'lose', target: 'C2' }),
-    flagText({ op: 'restore-volume', toUs: 900_000 }),
-    flagText({ op: 'extended-loss', az: 'C', on: true }),
-    flagText({ op: 'partition', from: ['W'], to: ['control'], on: false }),
-    flagText({ op: 'promote', target: null }),
-    flagText({ op: 'write', count: 20 }),
-    flagText({ op: 'loss', ppm: 20_000 }),
+    timelineFlagText({ op: 'lose', target: 'C2' }),
+    timelineFlagText({ op: 'restore-volume', toUs: 900_000 }),
+    timelineFlagText({ op: 'extended-loss', az: 'C', on: true }),
+    timelineFlagText({ op: 'partition', from: ['W'], to: ['control'], on: false }),
+    timelineFlagText({ op: 'promote', target: null }),
+    timelineFlagText({ op: 'write', count: 20 }),
+    timelineFlagText({ op: 'loss', ppm: 20_000 }),
   ]).toEqual([
     'C2 destroyed',
     'restore to 900.000 ms',
@@ -45,6 +45,6 @@ it('docs/scenario.md lists every act with what it takes', () => {
       const [, ops, fields] = line.split('|');
       return named(ops).map((op) => [op, named(fields)]);
     });
-  const told = OPS.map((op) => [op, Object.keys(takesOf(op as Act['op']))]);
+  const told = ACT_OPS.map((op) => [op, Object.keys(actFieldSpecs(op as Act['op']))]);
   expect(Object.fromEntries(listed.slice(1))).toEqual(Object.fromEntries(told));
 });

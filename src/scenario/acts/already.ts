@@ -9,16 +9,16 @@ import {
   isUp,
 } from '../../status/components/machines.ts';
 import { zoneIn } from '../../status/components/zones.ts';
-import { controlAway } from './act-kind.ts';
-import { nameNow } from './name-now.ts';
-import { whyNoRestart } from './press.ts';
+import { controlPlaneDownReason } from './act-kind.ts';
+import { currentDisplayName } from './name-now.ts';
+import { whyCannotRestart } from './press.ts';
 
 /** Only one group is added at a time. */
-export const growsAlready = ({ control }: ClusterView): string | null =>
+export const whyCannotGrow = ({ control }: ClusterView): string | null =>
   control.growing && 'A protection group is already being added.';
 
 /** Why an instance takes no patch; null for all else. */
-export function unpatchable(view: ClusterView, id: string): string | null {
+export function whyCannotPatchInstance(view: ClusterView, id: string): string | null {
   const instance = instanceIn(view, id);
   if (!instance) return null;
   if (instance.patching || instance.patch?.phase === 'waiting')
@@ -27,30 +27,32 @@ export function unpatchable(view: ClusterView, id: string): string | null {
 }
 
 /** Why no instance can be created in a zone; null if one can. */
-export function whyNoNewInstance(view: ClusterView, az: Az): string | null {
+export function whyCannotAddInstance(view: ClusterView, az: Az): string | null {
   if (zoneIn(view, az)?.unavailable) return `Availability Zone ${az} is unavailable.`;
   if (zoneIn(view, az)?.isFull)
     return `Availability Zone ${az} already has the maximum of five replicas.`;
-  return controlAway(view);
+  return controlPlaneDownReason(view);
 }
 
 /** Why an act would change nothing, since things stand so already; null for all else, which need no `getView`. */
-export function alreadySo(getView: () => ClusterView, act: Act): string | null {
+export function whyActIsNoOp(getView: () => ClusterView, act: Act): string | null {
   switch (act.op) {
     case 'crash': {
       const view = getView();
       const node = findNodeOrInstance(view, act.target);
-      return node && isOff(node) ? `${nameNow(view, act.target)} is already down.` : null;
+      return node && isOff(node)
+        ? `${currentDisplayName(view, act.target)} is already down.`
+        : null;
     }
     case 'crash-zone': {
       const { hosts, instances } = getView();
-      const here = [...hosts, ...instances].filter(({ az }) => az === act.az);
-      return here.every(isOff) ? `Availability Zone ${act.az} is already down.` : null;
+      const inZone = [...hosts, ...instances].filter(({ az }) => az === act.az);
+      return inZone.every(isOff) ? `Availability Zone ${act.az} is already down.` : null;
     }
     case 'restore':
-      return whyNoRestart(getView(), act.target);
+      return whyCannotRestart(getView(), act.target);
     case 'add-instance':
-      return whyNoNewInstance(getView(), act.az);
+      return whyCannotAddInstance(getView(), act.az);
     case 'lose':
       return hostIn(getView(), act.target)?.state === 'lost'
         ? `${act.target} is already destroyed.`
@@ -58,13 +60,13 @@ export function alreadySo(getView: () => ClusterView, act: Act): string | null {
     case 'isolate': {
       const view = getView();
       return act.on && findNodeOrInstance(view, act.target)?.isolated
-        ? `${nameNow(view, act.target)} is already partitioned.`
+        ? `${currentDisplayName(view, act.target)} is already partitioned.`
         : null;
     }
     case 'patch':
-      return unpatchable(getView(), act.target);
+      return whyCannotPatchInstance(getView(), act.target);
     case 'grow':
-      return growsAlready(getView());
+      return whyCannotGrow(getView());
     default:
       return null;
   }

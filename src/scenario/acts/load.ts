@@ -3,99 +3,111 @@ import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../sim/aurora/volume/
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { instanceIn, isUp, openReplicas } from '../../status/components/machines.ts';
 import { capitalize, formatCount, spellCount } from '../../text/format.ts';
-import { type ActKinds, type Aim, can, cannot, type Deed, notUp } from './act-kind.ts';
+import {
+  type ActDefinitions,
+  type ActTargetType,
+  type Deed,
+  disabledAction,
+  enabledAction,
+  notRunningReason,
+} from './act-kind.ts';
 
-const ENDPOINT: readonly Aim[] = ['instance', 'endpoint'];
+const ENDPOINT_TARGETS: readonly ActTargetType[] = ['instance', 'endpoint'];
 
-const BURST = 20;
+const BURST_SIZE = 20;
 
 /** One read: at the instance selected, else at a replica, else at the writer. */
-function readAt(view: ClusterView, selected: ActorId | null): Deed {
+function readAction(view: ClusterView, selected: ActorId | null): Deed {
   const title = 'Read a row';
   const selectedInstance = instanceIn(view, selected);
   if (selectedInstance && !isUp(selectedInstance))
-    return cannot(title, notUp(view, selectedInstance));
+    return disabledAction(title, notRunningReason(view, selectedInstance));
   const instance = selectedInstance ?? openReplicas(view)[0] ?? view.instances.find(isUp);
-  if (!instance) return cannot(title, 'No instance is available to read from.');
-  const where = instance.role === 'writer' ? 'the writer' : instance.id;
-  return { ...can(`${title} from ${where}`, { op: 'read', target: instance.id }), short: title };
+  if (!instance) return disabledAction(title, 'No instance is available to read from.');
+  const targetName = instance.role === 'writer' ? 'the writer' : instance.id;
+  return {
+    ...enabledAction(`${title} from ${targetName}`, { op: 'read', target: instance.id }),
+    shortTitle: title,
+  };
 }
 
-function writes(view: ClusterView, count: number): Deed {
+function writeAction(view: ClusterView, count: number): Deed {
   const title = `Write ${spellCount(count, 'transaction')}`;
   const up = view.instances.some((each) => each.role === 'writer' && isUp(each));
-  const action = up ? can(title, { op: 'write', count }) : cannot(title, 'The writer is down.');
-  return { ...action, short: 'Write' };
+  const action = up
+    ? enabledAction(title, { op: 'write', count })
+    : disabledAction(title, 'The writer is down.');
+  return { ...action, shortTitle: 'Write' };
 }
 
 /** The object of "sent to". */
-function receiver(target: ActorId, nameOf: (actor: ActorId) => string): string {
+function describeRecipient(target: ActorId, nameOf: (actor: ActorId) => string): string {
   if (target === RESTORED_INSTANCE_ID) return 'the restored volume';
   return target === CLUSTER_ENDPOINT || nameOf(target) !== target ? 'the writer' : target;
 }
 
-const counted = (n: number, one: string): string => (n > 1 ? formatCount(n, one) : one);
+const countLabel = (n: number, noun: string): string => (n > 1 ? formatCount(n, noun) : noun);
 
 /** What is asked of the database. */
-export const LOAD_ACTS = {
+export const WORKLOAD_ACTS = {
   write: {
-    takes: { count: { from: 1, to: 10_000 } },
-    done: ({ count }) => `${capitalize(spellCount(count, 'write'))} sent`,
-    flag: ({ count }) => counted(count, 'write'),
-    offers: [
+    fields: { count: { min: 1, max: 10_000 } },
+    describe: ({ count }) => `${capitalize(spellCount(count, 'write'))} sent`,
+    flagText: ({ count }) => countLabel(count, 'write'),
+    providers: [
       {
         id: 'write',
         group: 'Workload',
-        to: ['writer'],
+        targets: ['writer'],
         keys: 'W',
-        others: ['insert', 'add a row', 'commit'],
-        action: (view) => writes(view, 1),
+        synonyms: ['insert', 'add a row', 'commit'],
+        action: (view) => writeAction(view, 1),
       },
       {
         id: 'burst',
         group: 'Workload',
-        to: [],
+        targets: [],
         keys: 'B',
-        others: [],
-        action: (view) => writes(view, BURST),
+        synonyms: [],
+        action: (view) => writeAction(view, BURST_SIZE),
       },
     ],
   },
   read: {
-    takes: { target: ENDPOINT },
-    done: ({ target }, nameOf) => `One read sent to ${receiver(target, nameOf)}`,
-    flag: () => 'read',
-    offers: [
+    fields: { target: ENDPOINT_TARGETS },
+    describe: ({ target }, nameOf) => `One read sent to ${describeRecipient(target, nameOf)}`,
+    flagText: () => 'read',
+    providers: [
       {
         id: 'read',
         group: 'Workload',
-        to: ['instance'],
+        targets: ['instance'],
         keys: 'R',
-        others: ['select', 'query'],
-        action: readAt,
+        synonyms: ['select', 'query'],
+        action: readAction,
       },
     ],
   },
   sql: {
-    takes: {
-      session: { from: 1, to: 1_000_000 },
-      endpoint: ENDPOINT,
+    fields: {
+      session: { min: 1, max: 1_000_000 },
+      endpoint: ENDPOINT_TARGETS,
       statements: 'statements',
       text: 'text',
     },
-    done: ({ endpoint }, nameOf) => `SQL sent to ${receiver(endpoint, nameOf)}`,
-    flag: () => 'SQL',
-    alone: () => 'console SQL goes only to Aurora’s instances',
+    describe: ({ endpoint }, nameOf) => `SQL sent to ${describeRecipient(endpoint, nameOf)}`,
+    flagText: () => 'SQL',
+    whyNoCounterpart: () => 'console SQL goes only to Aurora’s instances',
   },
   records: {
-    takes: { groups: 'groups' },
-    done: ({ groups }) => `${capitalize(spellCount(groups.length, 'redo record'))} written`,
-    flag: ({ groups }) => counted(groups.length, 'record'),
-    alone: () => 'it accepts statements, not raw redo records',
+    fields: { groups: 'groups' },
+    describe: ({ groups }) => `${capitalize(spellCount(groups.length, 'redo record'))} written`,
+    flagText: ({ groups }) => countLabel(groups.length, 'record'),
+    whyNoCounterpart: () => 'it accepts statements, not raw redo records',
   },
   workload: {
-    takes: { workload: 'workload' },
-    done: ({ workload }) => `Steady workload turned ${workload.on ? 'on' : 'off'}`,
-    flag: ({ workload }) => `workload ${workload.on ? 'on' : 'off'}`,
+    fields: { workload: 'workload' },
+    describe: ({ workload }) => `Steady workload turned ${workload.on ? 'on' : 'off'}`,
+    flagText: ({ workload }) => `workload ${workload.on ? 'on' : 'off'}`,
   },
-} satisfies Partial<ActKinds>;
+} satisfies Partial<ActDefinitions>;

@@ -6,174 +6,189 @@ import { findNodeOrInstance, isOff, isUp } from '../../status/components/machine
 import { hostsOfZone, zoneIn } from '../../status/components/zones.ts';
 import { formatList } from '../../text/format.ts';
 import {
-  type ActKinds,
-  can,
-  cannot,
+  type ActDefinitions,
+  type ActFieldSpec,
   type Deed,
-  type Field,
-  NO_ZONE,
+  disabledAction,
+  enabledAction,
+  NO_SELECTION_MESSAGE,
+  NO_ZONE_SELECTED_MESSAGE,
   NODE_OR_INSTANCE,
-  NOTHING_SELECTED,
-  notUp,
+  notRunningReason,
 } from './act-kind.ts';
-import { nameNow } from './name-now.ts';
+import { currentDisplayName } from './name-now.ts';
 
 /** Any machine can be kept from hearing the next message; of a node it is known whether it will be. */
-function dropNext(view: ClusterView, target: ActorId | null): Deed {
+function dropNextAction(view: ClusterView, target: ActorId | null): Deed {
   const title = 'Drop the next message';
-  if (target === null) return cannot(title, NOTHING_SELECTED);
-  const name = nameNow(view, target);
-  const toWhom = `${title} to ${name}`;
+  if (target === null) return disabledAction(title, NO_SELECTION_MESSAGE);
+  const name = currentDisplayName(view, target);
+  const fullTitle = `${title} to ${name}`;
   const node = findNodeOrInstance(view, target);
-  const short = 'Drop a message';
-  if (node && isOff(node)) return { ...cannot(toWhom, notUp(view, node)), short };
+  const shortTitle = 'Drop a message';
+  if (node && isOff(node))
+    return { ...disabledAction(fullTitle, notRunningReason(view, node)), shortTitle };
   return node && 'dropNext' in node && node.dropNext
     ? {
-        ...cannot(toWhom, `The next message to ${name} is already marked to be dropped.`, true),
-        short,
+        ...disabledAction(
+          fullTitle,
+          `The next message to ${name} is already marked to be dropped.`,
+          true,
+        ),
+        shortTitle,
       }
-    : { ...can(toWhom, { op: 'drop-next', target }), short };
+    : { ...enabledAction(fullTitle, { op: 'drop-next', target }), shortTitle };
 }
 
-export function isolation(view: ClusterView, target: ActorId | null): Deed {
+export function togglePartitionAction(view: ClusterView, target: ActorId | null): Deed {
   const node = findNodeOrInstance(view, target);
-  if (!node) return cannot('Partition', NOTHING_SELECTED);
+  if (!node) return disabledAction('Partition', NO_SELECTION_MESSAGE);
   const { id, isolated } = node;
-  if ('segments' in node && !isUp(node)) return cannot('Partition', notUp(view, node));
+  if ('segments' in node && !isUp(node))
+    return disabledAction('Partition', notRunningReason(view, node));
   return {
-    ...can(
+    ...enabledAction(
       isolated ? `Reconnect ${id}` : `Partition ${id} from the network`,
       { op: 'isolate', target: id, on: !isolated },
       isolated,
     ),
-    short: isolated ? 'Reconnect' : 'Partition',
+    shortTitle: isolated ? 'Reconnect' : 'Partition',
     description: isolated
       ? 'It can send and receive messages again.'
       : 'It keeps running, but cannot send or receive messages.',
   };
 }
 
-export function zoneIsolation(view: ClusterView, id: string | null): Deed {
+export function toggleZonePartitionAction(view: ClusterView, id: string | null): Deed {
   const az = zoneIn(view, id)?.az;
-  if (!az) return cannot('Partition an Availability Zone', NO_ZONE);
-  const cut = hostsOfZone(view, az).every(({ isolated }) => isolated);
+  if (!az) return disabledAction('Partition an Availability Zone', NO_ZONE_SELECTED_MESSAGE);
+  const isPartitioned = hostsOfZone(view, az).every(({ isolated }) => isolated);
   return {
-    ...can(
-      `${cut ? 'Reconnect' : 'Partition'} Availability Zone ${az}`,
-      { op: 'isolate-zone', az, on: !cut },
-      cut,
+    ...enabledAction(
+      `${isPartitioned ? 'Reconnect' : 'Partition'} Availability Zone ${az}`,
+      { op: 'isolate-zone', az, on: !isPartitioned },
+      isPartitioned,
     ),
-    short: cut ? 'Reconnect' : 'Partition',
-    description: cut
+    shortTitle: isPartitioned ? 'Reconnect' : 'Partition',
+    description: isPartitioned
       ? 'Its nodes can reach the other AZs again, and catch up.'
       : 'Its nodes keep running and can reach each other, but not the other AZs.',
   };
 }
 
 /** Heartbeats go one way, so that way is all that has to be cut. */
-function silence({ instances }: ClusterView, id: ActorId): Deed | null {
+function toggleControlPartitionAction({ instances }: ClusterView, id: ActorId): Deed | null {
   const instance = instances.find((each) => each.id === id);
   if (!instance) return null;
-  const cut = instance.cutFrom.includes(CONTROL_PLANE_ID);
+  const isPartitioned = instance.cutFrom.includes(CONTROL_PLANE_ID);
   return {
-    ...can(
-      cut ? `Reconnect ${id} to the control plane` : `Partition ${id} from the control plane`,
-      { op: 'partition', from: [instance.id], to: [CONTROL_PLANE_ID], on: !cut },
-      cut,
+    ...enabledAction(
+      isPartitioned
+        ? `Reconnect ${id} to the control plane`
+        : `Partition ${id} from the control plane`,
+      { op: 'partition', from: [instance.id], to: [CONTROL_PLANE_ID], on: !isPartitioned },
+      isPartitioned,
     ),
-    short: cut ? 'Reconnect to control plane' : 'Partition from control plane',
-    description: cut
+    shortTitle: isPartitioned ? 'Reconnect to control plane' : 'Partition from control plane',
+    description: isPartitioned
       ? 'The control plane receives its heartbeats again.'
       : 'The control plane considers it down, although it can still reach its clients and storage.',
   };
 }
 
 /** In parts per million. */
-const RATE: Field = { from: 0, to: 1_000_000 };
+const RATE_PPM_FIELD: ActFieldSpec = { min: 0, max: 1_000_000 };
 
-const rate = (what: string, ppm: number): string =>
-  ppm === 0 ? `${what} turned off` : `${what} set to ${formatPpmAsPercent(ppm)}`;
+const describeRateChange = (label: string, ppm: number): string =>
+  ppm === 0 ? `${label} turned off` : `${label} set to ${formatPpmAsPercent(ppm)}`;
 
-const listed = (names: readonly ActorId[], nameOf: (actor: ActorId) => string): string =>
+const formatActorList = (names: readonly ActorId[], nameOf: (actor: ActorId) => string): string =>
   formatList(names.map(nameOf));
 
-const losesNothing = (): string => 'its network faults are not simulated';
+const noNetworkFaultsReason = (): string => 'its network faults are not simulated';
 
 /** What gets through. */
 export const NETWORK_ACTS = {
   'drop-next': {
-    takes: { target: ['host', 'instance', 'segment'] },
-    done: ({ target }, nameOf) => `Next message to ${nameOf(target)} marked to be dropped`,
-    flag: ({ target }) => `drop message to ${target}`,
-    breaks: () => true,
-    alone: losesNothing,
-    offers: [
+    fields: { target: ['host', 'instance', 'segment'] },
+    describe: ({ target }, nameOf) => `Next message to ${nameOf(target)} marked to be dropped`,
+    flagText: ({ target }) => `drop message to ${target}`,
+    isFault: () => true,
+    whyNoCounterpart: noNetworkFaultsReason,
+    providers: [
       {
         id: 'drop',
         group: 'Fault',
-        to: ['node'],
+        targets: ['node'],
         keys: 'D',
-        others: ['packet loss', 'lose a message'],
-        action: dropNext,
+        synonyms: ['packet loss', 'lose a message'],
+        action: dropNextAction,
       },
     ],
   },
   isolate: {
-    takes: { target: NODE_OR_INSTANCE, on: 'switch' },
-    done: ({ target, on }, nameOf) =>
+    fields: { target: NODE_OR_INSTANCE, on: 'switch' },
+    describe: ({ target, on }, nameOf) =>
       `${nameOf(target)} ${on ? 'partitioned from the network' : 'reconnected'}`,
-    flag: ({ target, on }) => `${target} ${on ? 'partitioned' : 'reconnected'}`,
-    breaks: ({ on }) => on,
-    alone: losesNothing,
-    offers: [
+    flagText: ({ target, on }) => `${target} ${on ? 'partitioned' : 'reconnected'}`,
+    isFault: ({ on }) => on,
+    whyNoCounterpart: noNetworkFaultsReason,
+    providers: [
       {
         id: 'isolate',
         group: 'Fault',
-        to: ['node', 'instance'],
+        targets: ['node', 'instance'],
         keys: 'I',
-        others: ['partition', 'isolate', 'disconnect'],
-        action: isolation,
+        synonyms: ['partition', 'isolate', 'disconnect'],
+        action: togglePartitionAction,
       },
     ],
   },
   'isolate-zone': {
-    takes: { az: 'zone', on: 'switch' },
-    done: ({ az, on }) => `Availability Zone ${az} ${on ? 'partitioned' : 'reconnected'}`,
-    flag: ({ az, on }) => `AZ ${az} ${on ? 'partitioned' : 'reconnected'}`,
-    breaks: ({ on }) => on,
-    alone: losesNothing,
-    offers: [
+    fields: { az: 'zone', on: 'switch' },
+    describe: ({ az, on }) => `Availability Zone ${az} ${on ? 'partitioned' : 'reconnected'}`,
+    flagText: ({ az, on }) => `AZ ${az} ${on ? 'partitioned' : 'reconnected'}`,
+    isFault: ({ on }) => on,
+    whyNoCounterpart: noNetworkFaultsReason,
+    providers: [
       {
         id: 'isolate-zone',
         group: 'Fault',
-        to: ['zone'],
+        targets: ['zone'],
         keys: 'Shift+I',
-        others: ['network partition', 'split', 'zone unreachable'],
-        action: zoneIsolation,
+        synonyms: ['network partition', 'split', 'zone unreachable'],
+        action: toggleZonePartitionAction,
       },
     ],
   },
   partition: {
-    takes: { from: 'machines', to: 'machines', on: 'switch' },
-    done: ({ from, to, on }, nameOf) =>
-      `${listed(from, nameOf)} ${on ? 'partitioned from' : 'reconnected to'} ${listed(to, nameOf)}`,
-    flag: ({ from, on }) => `${from[0] ?? ''} ${on ? 'partitioned' : 'reconnected'}`,
-    breaks: ({ on }) => on,
-    alone: losesNothing,
-    offers: [{ id: 'cut-control', group: 'Fault', to: ['instance'], action: silence }],
+    fields: { from: 'machines', to: 'machines', on: 'switch' },
+    describe: ({ from, to, on }, nameOf) =>
+      `${formatActorList(from, nameOf)} ${on ? 'partitioned from' : 'reconnected to'} ${formatActorList(to, nameOf)}`,
+    flagText: ({ from, on }) => `${from[0] ?? ''} ${on ? 'partitioned' : 'reconnected'}`,
+    isFault: ({ on }) => on,
+    whyNoCounterpart: noNetworkFaultsReason,
+    providers: [
+      {
+        id: 'cut-control',
+        group: 'Fault',
+        targets: ['instance'],
+        action: toggleControlPartitionAction,
+      },
+    ],
   },
   loss: {
-    takes: { ppm: RATE },
-    done: ({ ppm }) => rate('Message loss', ppm),
-    flag: ({ ppm }) => `${formatPpmAsPercent(ppm)} message loss`,
-    breaks: ({ ppm }) => ppm > 0,
-    alone: losesNothing,
+    fields: { ppm: RATE_PPM_FIELD },
+    describe: ({ ppm }) => describeRateChange('Message loss', ppm),
+    flagText: ({ ppm }) => `${formatPpmAsPercent(ppm)} message loss`,
+    isFault: ({ ppm }) => ppm > 0,
+    whyNoCounterpart: noNetworkFaultsReason,
   },
   duplicate: {
-    takes: { ppm: RATE },
-    done: ({ ppm }) => rate('Message duplication', ppm),
-    flag: ({ ppm }) => `${formatPpmAsPercent(ppm)} duplicates`,
-    breaks: ({ ppm }) => ppm > 0,
-    alone: losesNothing,
+    fields: { ppm: RATE_PPM_FIELD },
+    describe: ({ ppm }) => describeRateChange('Message duplication', ppm),
+    flagText: ({ ppm }) => `${formatPpmAsPercent(ppm)} duplicates`,
+    isFault: ({ ppm }) => ppm > 0,
+    whyNoCounterpart: noNetworkFaultsReason,
   },
-} satisfies Partial<ActKinds>;
+} satisfies Partial<ActDefinitions>;

@@ -11,206 +11,220 @@ import {
 import { isControlUp } from '../../status/components/services.ts';
 import { zoneIn } from '../../status/components/zones.ts';
 import {
-  type ActKinds,
-  can,
-  cannot,
-  controlAway,
+  type ActDefinitions,
+  controlPlaneDownReason,
   type Deed,
-  NO_ZONE,
+  disabledAction,
+  disableIfBlocked,
+  enabledAction,
+  NO_SELECTION_MESSAGE,
+  NO_ZONE_SELECTED_MESSAGE,
   NODE_OR_INSTANCE,
-  NOTHING_SELECTED,
-  notUp,
-  unless,
+  notRunningReason,
 } from './act-kind.ts';
-import { whyNoNewInstance } from './already.ts';
-import { nameNow } from './name-now.ts';
-import { pressPower, pressZonePower } from './press.ts';
+import { whyCannotAddInstance } from './already.ts';
+import { currentDisplayName } from './name-now.ts';
+import { togglePower, toggleZonePower } from './press.ts';
 
-export function power(view: ClusterView, target: ActorId | null): Deed {
+export function killOrRestartAction(view: ClusterView, target: ActorId | null): Deed {
   const node = findNodeOrInstance(view, target);
-  if (!node) return cannot('Kill', NOTHING_SELECTED);
-  const name = nameNow(view, node.id);
-  const pressed = pressPower(view, node);
-  const isEmpty = nodeStatus(node).name === 'lost';
-  const short = pressed.on ? 'Restart' : 'Kill';
-  return { title: `${short} ${name}${isEmpty ? ' with an empty disk' : ''}`, short, ...pressed };
+  if (!node) return disabledAction('Kill', NO_SELECTION_MESSAGE);
+  const name = currentDisplayName(view, node.id);
+  const toggle = togglePower(view, node);
+  const isDiskLost = nodeStatus(node).name === 'lost';
+  const shortTitle = toggle.on ? 'Restart' : 'Kill';
+  return {
+    title: `${shortTitle} ${name}${isDiskLost ? ' with an empty disk' : ''}`,
+    shortTitle,
+    ...toggle,
+  };
 }
 
-export function zonePower(view: ClusterView, id: string | null): Deed {
+export function killOrRestartZoneAction(view: ClusterView, id: string | null): Deed {
   const zone = zoneIn(view, id);
-  if (!zone) return cannot('Kill an Availability Zone', NO_ZONE);
-  const pressed = pressZonePower(view, zone);
-  const short = pressed.on ? 'Restart' : 'Kill';
-  return { title: `${short} Availability Zone ${zone.az}`, short, ...pressed };
+  if (!zone) return disabledAction('Kill an Availability Zone', NO_ZONE_SELECTED_MESSAGE);
+  const toggle = toggleZonePower(view, zone);
+  const shortTitle = toggle.on ? 'Restart' : 'Kill';
+  return { title: `${shortTitle} Availability Zone ${zone.az}`, shortTitle, ...toggle };
 }
 
-export function slowness(view: ClusterView, target: ActorId | null): Deed {
+export function toggleSlowAction(view: ClusterView, target: ActorId | null): Deed {
   const title = 'Slow down';
   const host = hostIn(view, target);
-  if (!host) return cannot(title, 'Select a storage node first.');
+  if (!host) return disabledAction(title, 'Select a storage node first.');
   const { id, slow } = host;
-  if (!isUp(host)) return { ...cannot(title, notUp(view, host)), short: title };
+  if (!isUp(host))
+    return { ...disabledAction(title, notRunningReason(view, host)), shortTitle: title };
   const name = slow ? `Restore speed of ${id}` : `Slow down ${id} (10×)`;
-  const short = slow ? 'Restore speed' : title;
-  return { ...can(name, { op: 'slow', target: id, on: !slow }, slow), short };
+  const shortTitle = slow ? 'Restore speed' : title;
+  return { ...enabledAction(name, { op: 'slow', target: id, on: !slow }, slow), shortTitle };
 }
 
-function controlPower(view: ClusterView): Deed {
+function killOrRestartControlAction(view: ClusterView): Deed {
   const up = isControlUp(view);
   return {
-    ...can(
+    ...enabledAction(
       up ? 'Kill the control plane' : 'Restart the control plane',
       { op: 'control', on: !up },
       !up,
     ),
-    short: up ? 'Kill' : 'Restart',
+    shortTitle: up ? 'Kill' : 'Restart',
     description: up
       ? 'Reads and writes continue, but failover, repair and volume growth wait until it restarts.'
       : 'Pending failovers, repairs and volume growth resume.',
   };
 }
 
-const promotion = (view: ClusterView, id: ActorId): Deed => ({
-  ...unless(
+const promoteAction = (view: ClusterView, id: ActorId): Deed => ({
+  ...disableIfBlocked(
     openReplicas(view).some((each) => each.id === id)
-      ? controlAway(view)
+      ? controlPlaneDownReason(view)
       : `${id} is not a running replica.`,
-    can(`Promote ${id} to writer`, { op: 'promote', target: id }),
+    enabledAction(`Promote ${id} to writer`, { op: 'promote', target: id }),
   ),
-  short: 'Promote',
+  shortTitle: 'Promote',
   description:
     'The replica opens the volume in a new epoch and keeps its buffer cache. No data is copied.',
 });
 
 /** The control plane creates a writer only in the zone of the first one. */
-const whyNoFailover = (view: ClusterView): string | null =>
+const whyCannotFailOver = (view: ClusterView): string | null =>
   zoneIn(view, view.instances[0]?.az ?? null)?.unavailable &&
   view.instances.every((each) => isOff(each) || each.isolated)
     ? 'No instance is available. Restart or reconnect the Availability Zone, or create an instance in another one.'
     : null;
 
-const failover = (view: ClusterView): Deed => ({
-  ...unless(
-    controlAway(view) ?? whyNoFailover(view),
-    can('Fail over', { op: 'promote', target: null }),
+const failoverAction = (view: ClusterView): Deed => ({
+  ...disableIfBlocked(
+    controlPlaneDownReason(view) ?? whyCannotFailOver(view),
+    enabledAction('Fail over', { op: 'promote', target: null }),
   ),
-  short: 'Fail over',
+  shortTitle: 'Fail over',
   description:
     openReplicas(view).length > 0
       ? 'The lowest-numbered replica opens the volume in a new epoch, which fences the old writer.'
       : 'With no replica to promote, the control plane creates a new instance, which takes longer.',
 });
 
-function addition(view: ClusterView, id: string): Deed | null {
+function addInstanceAction(view: ClusterView, id: string): Deed | null {
   const zone = zoneIn(view, id);
   if (!zone) return null;
   const { az } = zone;
   return {
-    ...unless(
-      whyNoNewInstance(view, az),
-      can(`Create an instance in Availability Zone ${az}`, { op: 'add-instance', az }),
+    ...disableIfBlocked(
+      whyCannotAddInstance(view, az),
+      enabledAction(`Create an instance in Availability Zone ${az}`, { op: 'add-instance', az }),
     ),
-    short: 'Create instance',
+    shortTitle: 'Create instance',
     description:
       'This takes much longer than a failover. The instance starts as a replica, or as the writer if the cluster has none.',
   };
 }
 
-const noTwin = ({ target }: { readonly target: ActorId }): string =>
+const noCounterpartReason = ({ target }: { readonly target: ActorId }): string =>
   /^[WR]/.test(target) ? 'it has no such instance' : 'it has nothing in AZ C';
-const noZoneC = (): string => 'it has nothing in AZ C';
-const noControl = (): string => 'it has no control plane';
+const noZoneCReason = (): string => 'it has nothing in AZ C';
+const noControlPlaneReason = (): string => 'it has no control plane';
 
 /** Who is up, how fast, and who writes. */
 export const POWER_ACTS = {
   crash: {
-    takes: { target: NODE_OR_INSTANCE },
-    done: ({ target }, nameOf) => `${nameOf(target)} killed`,
-    flag: ({ target }) => `${target} killed`,
-    breaks: () => true,
-    alone: noTwin,
-    offers: [
+    fields: { target: NODE_OR_INSTANCE },
+    describe: ({ target }, nameOf) => `${nameOf(target)} killed`,
+    flagText: ({ target }) => `${target} killed`,
+    isFault: () => true,
+    whyNoCounterpart: noCounterpartReason,
+    providers: [
       {
         id: 'crash',
         group: 'Fault',
-        to: ['node', 'instance'],
+        targets: ['node', 'instance'],
         keys: 'X',
-        others: ['crash', 'kill', 'restart', 'bring back', 'break something', 'chaos'],
-        action: power,
+        synonyms: ['crash', 'kill', 'restart', 'bring back', 'break something', 'chaos'],
+        action: killOrRestartAction,
       },
     ],
   },
   restore: {
-    takes: { target: NODE_OR_INSTANCE },
-    done: ({ target }, nameOf) => `${nameOf(target)} restarted`,
-    flag: ({ target }) => `${target} restarted`,
-    alone: noTwin,
+    fields: { target: NODE_OR_INSTANCE },
+    describe: ({ target }, nameOf) => `${nameOf(target)} restarted`,
+    flagText: ({ target }) => `${target} restarted`,
+    whyNoCounterpart: noCounterpartReason,
   },
   'crash-zone': {
-    takes: { az: 'zone' },
-    done: ({ az }) => `Availability Zone ${az} killed`,
-    flag: ({ az }) => `AZ ${az} killed`,
-    breaks: () => true,
-    alone: noZoneC,
-    offers: [
+    fields: { az: 'zone' },
+    describe: ({ az }) => `Availability Zone ${az} killed`,
+    flagText: ({ az }) => `AZ ${az} killed`,
+    isFault: () => true,
+    whyNoCounterpart: noZoneCReason,
+    providers: [
       {
         id: 'crash-zone',
         group: 'Fault',
-        to: ['zone'],
+        targets: ['zone'],
         keys: 'Shift+X',
-        others: ['kill a zone', 'take down', 'outage'],
-        action: zonePower,
+        synonyms: ['kill a zone', 'take down', 'outage'],
+        action: killOrRestartZoneAction,
       },
     ],
   },
   'restore-zone': {
-    takes: { az: 'zone' },
-    done: ({ az }) => `Availability Zone ${az} restarted`,
-    flag: ({ az }) => `AZ ${az} restarted`,
-    alone: noZoneC,
+    fields: { az: 'zone' },
+    describe: ({ az }) => `Availability Zone ${az} restarted`,
+    flagText: ({ az }) => `AZ ${az} restarted`,
+    whyNoCounterpart: noZoneCReason,
   },
   slow: {
-    takes: { target: NODE_OR_INSTANCE, on: 'switch' },
-    done: ({ target, on }, nameOf) =>
+    fields: { target: NODE_OR_INSTANCE, on: 'switch' },
+    describe: ({ target, on }, nameOf) =>
       `${nameOf(target)} ${on ? 'slowed down 10×' : 'restored to normal speed'}`,
-    flag: ({ target, on }) => `${target} ${on ? 'slowed down' : 'speed restored'}`,
-    breaks: ({ on }) => on,
-    alone: noTwin,
-    offers: [
+    flagText: ({ target, on }) => `${target} ${on ? 'slowed down' : 'speed restored'}`,
+    isFault: ({ on }) => on,
+    whyNoCounterpart: noCounterpartReason,
+    providers: [
       {
         id: 'slow',
         group: 'Fault',
-        to: ['node'],
+        targets: ['node'],
         keys: 'Z',
-        others: ['delay', 'lag'],
-        action: slowness,
+        synonyms: ['delay', 'lag'],
+        action: toggleSlowAction,
       },
     ],
   },
   control: {
-    takes: { on: 'switch' },
-    done: ({ on }) => `Control plane ${on ? 'restarted' : 'killed'}`,
-    flag: ({ on }) => `control plane ${on ? 'restarted' : 'killed'}`,
-    breaks: ({ on }) => !on,
-    alone: noControl,
-    offers: [{ id: 'control', group: 'Fault', to: ['control'], action: controlPower }],
+    fields: { on: 'switch' },
+    describe: ({ on }) => `Control plane ${on ? 'restarted' : 'killed'}`,
+    flagText: ({ on }) => `control plane ${on ? 'restarted' : 'killed'}`,
+    isFault: ({ on }) => !on,
+    whyNoCounterpart: noControlPlaneReason,
+    providers: [
+      { id: 'control', group: 'Fault', targets: ['control'], action: killOrRestartControlAction },
+    ],
   },
   promote: {
-    takes: { target: ['instance', 'anybody'] },
-    done: ({ target }, nameOf) =>
+    fields: { target: ['instance', 'anybody'] },
+    describe: ({ target }, nameOf) =>
       `Failover ${target === null ? '' : `to ${nameOf(target)} `}started`,
-    flag: ({ target }) => (target === null ? 'failover' : `promote ${target}`),
-    alone: noControl,
-    offers: [
-      { id: 'promote', group: 'Change', to: ['replica'], action: promotion },
-      { id: 'fail-over', group: 'Change', to: ['writer', 'zombie', 'control'], action: failover },
+    flagText: ({ target }) => (target === null ? 'failover' : `promote ${target}`),
+    whyNoCounterpart: noControlPlaneReason,
+    providers: [
+      { id: 'promote', group: 'Change', targets: ['replica'], action: promoteAction },
+      {
+        id: 'fail-over',
+        group: 'Change',
+        targets: ['writer', 'zombie', 'control'],
+        action: failoverAction,
+      },
     ],
   },
   'add-instance': {
-    takes: { az: 'zone' },
-    done: ({ az }) => `New instance requested in Availability Zone ${az}`,
-    flag: ({ az }) => `new instance in AZ ${az}`,
-    alone: noControl,
-    offers: [{ id: 'add-instance', group: 'Change', to: ['zone'], action: addition }],
+    fields: { az: 'zone' },
+    describe: ({ az }) => `New instance requested in Availability Zone ${az}`,
+    flagText: ({ az }) => `new instance in AZ ${az}`,
+    whyNoCounterpart: noControlPlaneReason,
+    providers: [
+      { id: 'add-instance', group: 'Change', targets: ['zone'], action: addInstanceAction },
+    ],
   },
-} satisfies Partial<ActKinds>;
+} satisfies Partial<ActDefinitions>;

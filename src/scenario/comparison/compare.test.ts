@@ -2,13 +2,13 @@ import { expect, it, vi } from 'vitest';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { millis, seconds } from '../../sim/engine/time.ts';
-import { openingOf } from '../openings.ts';
-import { DEFAULT_RUN, presetOf } from '../presets.ts';
-import { compare, type SystemComparison } from './compare.ts';
-import { baselineConfigOf, counterpartOf } from './counterpart.ts';
+import { findPresetRun } from '../openings.ts';
+import { DEFAULT_RUN, findPreset } from '../presets.ts';
+import { compareWithMysql, type SystemComparison } from './compare.ts';
+import { toMysqlAct, toMysqlConfig } from './counterpart.ts';
 import { manyPagesRun } from './many-pages.testkit.ts';
-import { PAPER_LOAD } from './paper-load.ts';
-import { recount } from './recount.testkit.ts';
+import { PAPER_LOAD_DEMO } from './paper-load.ts';
+import { countIosFromMessages } from './recount.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -19,13 +19,13 @@ function compared(
   untilUs: number,
   acts: readonly (readonly [number, Act])[] = [],
 ): SystemComparison {
-  const scenario = presetOf(preset) ?? DEFAULT_RUN.scenario;
+  const scenario = findPreset(preset) ?? DEFAULT_RUN.scenario;
   const run = {
     scenario: { ...scenario, config: { ...scenario.config, ...changes } },
     seed: 41,
     interventions: acts.map(([timeUs, act]) => ({ at: { timeUs, n: 0 }, act })),
   };
-  return compare(run, untilUs);
+  return compareWithMysql(run, untilUs);
 }
 
 const WRITES = {
@@ -77,7 +77,7 @@ it('I/Os for a transaction fall below one on Aurora as the load rises, at no cos
 });
 
 it('at the published load the sender is never idle, and the two come out about even at this size', () => {
-  const { aurora, mysql } = compare(PAPER_LOAD.run, millis(200));
+  const { aurora, mysql } = compareWithMysql(PAPER_LOAD_DEMO.run, millis(200));
   // Table 1: 27,378,000 transactions of 0.95 I/Os in 1,800 s.
   expect(aurora.ios / 0.2 / ((27_378_000 * 0.95) / 1_800)).toBeCloseTo(1, 1);
   expect(aurora.iosPerTransaction).toBeLessThan(1.1);
@@ -86,11 +86,11 @@ it('at the published load the sender is never idle, and the two come out about e
 });
 
 it('the redo log is to the pages of a group as 256 MB are to 10 GB', () => {
-  const { config } = presetOf('busy')!;
+  const { config } = findPreset('busy')!;
   const { aurora } = compared('busy', { workload: WRITES }, millis(300));
   // Six copies of three records.
   const recordBytes = aurora.bytesPerTransaction / 6 / 3;
-  const logBytes = baselineConfigOf(config).logCapacity * recordBytes;
+  const logBytes = toMysqlConfig(config).logCapacity * recordBytes;
   expect(logBytes / (config.pagesPerGroup * 16_384) / 0.0256).toBeCloseTo(1, 1);
 });
 
@@ -107,9 +107,9 @@ it('for the same transactions mirrored MySQL writes many times the bytes, and an
 });
 
 it('where each transaction changes several pages Aurora needs fewer I/Os, as published; a small one, more', () => {
-  const { run } = openingOf('many-pages')!;
+  const { run } = findPresetRun('many-pages')!;
   for (const seed of [1, 2, 3]) {
-    const { aurora, mysql } = compare({ ...run, seed }, run.scenario.lengthUs);
+    const { aurora, mysql } = compareWithMysql({ ...run, seed }, run.scenario.lengthUs);
     expect(aurora.transactions).toBe(24);
     expect(mysql.transactions).toBe(24);
     expect(aurora.iosPerTransaction).toBeLessThan(0.8 * mysql.iosPerTransaction);
@@ -120,8 +120,8 @@ it('where each transaction changes several pages Aurora needs fewer I/Os, as pub
 
 it('the many-pages result holds over a longer run, and a count of messages agrees', () => {
   const run = manyPagesRun({ seed: 1, transactions: 160 });
-  const { aurora, mysql } = compare(run, run.scenario.lengthUs);
-  expect(recount(run, run.scenario.lengthUs)).toEqual({
+  const { aurora, mysql } = compareWithMysql(run, run.scenario.lengthUs);
+  expect(countIosFromMessages(run, run.scenario.lengthUs)).toEqual({
     aurora: { transactions: 160, ios: aurora.ios },
     mysql: { transactions: 160, ios: mysql.ios },
   });
@@ -131,7 +131,7 @@ it('the many-pages result holds over a longer run, and a count of messages agree
 
 it('at the same rate but one transaction at a time, Aurora needs more I/Os than MySQL', () => {
   const run = manyPagesRun({ seed: 1, transactions: 80, sessions: 1, everyMs: 30 });
-  const { aurora, mysql } = compare(run, run.scenario.lengthUs);
+  const { aurora, mysql } = compareWithMysql(run, run.scenario.lengthUs);
   expect(aurora.iosPerTransaction).toBeGreaterThan(1.2 * mysql.iosPerTransaction);
 });
 
@@ -177,5 +177,5 @@ it('every act that means something to a pair of mirrored instances has its count
     ],
     [{ op: 'isolate', target: 'W', on: true }, null],
   ];
-  for (const [act, counterpart] of rows) expect(counterpartOf(act)).toEqual(counterpart);
+  for (const [act, counterpart] of rows) expect(toMysqlAct(act)).toEqual(counterpart);
 });

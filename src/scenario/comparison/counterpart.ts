@@ -18,7 +18,7 @@ const hasScaledLog = ({ engine, source }: ClusterConfig): boolean =>
   source === 'sql' && engineHasRule(engine, 'scaled redo log');
 
 /** The same database, cache, load and disks as a cluster's, on mirrored volumes. */
-export const baselineConfigOf = (config: ClusterConfig): BaselineConfig => ({
+export const toMysqlConfig = (config: ClusterConfig): BaselineConfig => ({
   ...BASELINE_DEFAULTS,
   source: config.source,
   // A volume of a fixed size has all its room from the start.
@@ -40,7 +40,7 @@ export const baselineConfigOf = (config: ClusterConfig): BaselineConfig => ({
 });
 
 /** Which part of the pair stands for an instance or a storage host of the cluster; null for none. */
-function matching(target: string): string | null {
+function mysqlTargetFor(target: string): string | null {
   if (target === 'W') return INSTANCE_IDS.A;
   if (target.startsWith('A')) return target === 'A1' ? VOLUME_IDS.A : MIRROR_IDS.A;
   if (target.startsWith('B')) return target === 'B1' ? VOLUME_IDS.B : MIRROR_IDS.B;
@@ -48,15 +48,15 @@ function matching(target: string): string | null {
 }
 
 /** What a person's act means for the mirrored database; null where it has nothing of the kind. */
-export function counterpartOf(act: Act): BaselineAct | null {
+export function toMysqlAct(act: Act): BaselineAct | null {
   switch (act.op) {
     case 'crash':
     case 'restore': {
-      const target = matching(act.target);
+      const target = mysqlTargetFor(act.target);
       return target === null ? null : { op: act.op, target };
     }
     case 'slow': {
-      const target = matching(act.target);
+      const target = mysqlTargetFor(act.target);
       return target === null ? null : { op: 'slow', target, on: act.on };
     }
     case 'crash-zone':

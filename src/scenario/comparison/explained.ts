@@ -1,39 +1,39 @@
 import { type EngineVersion, engineHasRule } from '../../sim/aurora/settings/engine-version.ts';
 import { formatNumber } from '../../text/format.ts';
-import { PUBLISHED } from './compare.ts';
+import { PUBLISHED_IO_RESULTS } from './compare.ts';
 
 /** What decides between the two systems, at any load and size. */
-export const DECIDES =
+export const KEY_DIFFERENCE_TEXT =
   'A commit waits for one parallel round trip on Aurora, but for a chain of sequential hops on mirrored MySQL.';
 
 const PUBLISHED_SECONDS = 30 * 60;
 const SEGMENTS_PER_GROUP = 6;
-const perSecond = PUBLISHED.aurora.transactions / PUBLISHED_SECONDS;
+const transactionsPerSecond = PUBLISHED_IO_RESULTS.aurora.transactions / PUBLISHED_SECONDS;
 const batchesPerSecond = Math.round(
-  (perSecond * PUBLISHED.aurora.iosPerTransaction) / SEGMENTS_PER_GROUP,
+  (transactionsPerSecond * PUBLISHED_IO_RESULTS.aurora.iosPerTransaction) / SEGMENTS_PER_GROUP,
 );
 
 /** What has to be said wherever simulated I/Os for a transaction stand beside the published ones. */
-export interface AboutIos {
+export interface IoComparisonCaveats {
   readonly putIn: string;
   readonly left: string;
 }
 
-export const aboutIos = (engine: EngineVersion): AboutIos => ({
+export const ioComparisonCaveats = (engine: EngineVersion): IoComparisonCaveats => ({
   putIn: engineHasRule(engine, 'one sender')
     ? `Aurora’s I/Os per commit are calibrated, not predicted: at every load they follow from a limit of ${formatNumber(batchesPerSecond)} batches per second, taken from the paper.`
     : `This run uses engine version ${engine}, which does not limit Aurora’s batch rate and gives MySQL far too large a redo log.`,
-  left: `The remaining difference comes from load and size. In the paper, ${formatNumber(perSecond)} transactions per second filled Aurora’s batches, and with 100 GB of data MySQL’s commits rarely shared a page write.`,
+  left: `The remaining difference comes from load and size. In the paper, ${formatNumber(transactionsPerSecond)} transactions per second filled Aurora’s batches, and with 100 GB of data MySQL’s commits rarely shared a page write.`,
 });
 
 /** A count of commits is easily mistaken for a benchmark result. */
-export const OFFERED_LOAD =
+export const OFFERED_LOAD_CAVEAT =
   'Commit counts are capped by the offered load: they do not measure capacity.';
 
 /** Which figures of a comparison are inputs of the model, or follow directly from them, by field name. */
-export const calibrationOf = (engine: EngineVersion) => ({
-  transactions: `${OFFERED_LOAD} MySQL’s limit depends on the size chosen for its redo log.`,
-  iosPerTransaction: aboutIos(engine).putIn,
+export const calibrationCaveats = (engine: EngineVersion) => ({
+  transactions: `${OFFERED_LOAD_CAVEAT} MySQL’s limit depends on the size chosen for its redo log.`,
+  iosPerTransaction: ioComparisonCaveats(engine).putIn,
   commitUs: 'Network and disk delays are calibrated estimates, not measurements on AWS.',
   synchronousHops: 'Fixed by each design, not measured in this run.',
 });

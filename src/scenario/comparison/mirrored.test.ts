@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { millis } from '../../sim/engine/time.ts';
-import { whyNoCounterpart } from '../acts/acts.ts';
-import { PRESETS, presetOf } from '../presets.ts';
+import { whyNoMysqlCounterpart } from '../acts/acts.ts';
+import { findPreset, PRESETS } from '../presets.ts';
 import type { Run } from '../run.ts';
-import { mirroredActs, openMirrored, withoutCounterpart } from './mirrored.ts';
+import { auroraOnlyInterventions, mysqlInterventions, openMysqlTimeline } from './mirrored.ts';
 
 const done = (ms: number, act: Act): Intervention => ({ at: { timeUs: millis(ms), n: 2 }, act });
 const runOf = (interventions: readonly Intervention[]): Run => ({
-  scenario: presetOf('first-write')!,
+  scenario: findPreset('first-write')!,
   seed: 7,
   interventions,
 });
@@ -20,43 +20,45 @@ const CRASH = done(16, { op: 'crash', target: 'W' });
 
 it('every act is either done there at the same place of the run, or told to have no counterpart', () => {
   const run = runOf([SLOW, ISOLATE, ZONE, CRASH]);
-  expect(mirroredActs(run)).toEqual([
+  expect(mysqlInterventions(run)).toEqual([
     { at: SLOW.at, act: { op: 'slow', target: 'ebsB', on: true } },
     { at: CRASH.at, act: { op: 'crash', target: 'mysqlA' } },
   ]);
-  expect(withoutCounterpart(run)).toEqual([ISOLATE, ZONE]);
+  expect(auroraOnlyInterventions(run)).toEqual([ISOLATE, ZONE]);
 });
 
 it('says why, for everything that has no counterpart', () => {
-  expect(whyNoCounterpart(ISOLATE.act)).toBe('its network faults are not simulated');
-  expect(whyNoCounterpart(ZONE.act)).toBe('it has nothing in AZ C');
-  expect(whyNoCounterpart({ op: 'slow', target: 'C2', on: true })).toBe('it has nothing in AZ C');
-  expect(whyNoCounterpart({ op: 'crash', target: 'R1' })).toBe('it has no such instance');
-  expect(whyNoCounterpart({ op: 'promote', target: null })).toBe('it has no control plane');
-  expect(whyNoCounterpart({ op: 'records', groups: [0] })).toBe(
+  expect(whyNoMysqlCounterpart(ISOLATE.act)).toBe('its network faults are not simulated');
+  expect(whyNoMysqlCounterpart(ZONE.act)).toBe('it has nothing in AZ C');
+  expect(whyNoMysqlCounterpart({ op: 'slow', target: 'C2', on: true })).toBe(
+    'it has nothing in AZ C',
+  );
+  expect(whyNoMysqlCounterpart({ op: 'crash', target: 'R1' })).toBe('it has no such instance');
+  expect(whyNoMysqlCounterpart({ op: 'promote', target: null })).toBe('it has no control plane');
+  expect(whyNoMysqlCounterpart({ op: 'records', groups: [0] })).toBe(
     'it accepts statements, not raw redo records',
   );
-  expect(whyNoCounterpart({ op: 'grow' })).toMatch(/^its volumes/);
+  expect(whyNoMysqlCounterpart({ op: 'grow' })).toMatch(/^its volumes/);
 });
 
 it('what two runs have in common stays computed: the same acts are the same there', () => {
-  const [first] = mirroredActs(runOf([SLOW]));
+  const [first] = mysqlInterventions(runOf([SLOW]));
   const forked = runOf([SLOW, CRASH]);
-  expect(mirroredActs(forked)[0]).toBe(first);
-  const timeline = openMirrored(runOf([SLOW, ISOLATE]));
+  expect(mysqlInterventions(forked)[0]).toBe(first);
+  const timeline = openMysqlTimeline(runOf([SLOW, ISOLATE]));
   timeline.seek({ timeUs: millis(60), n: 0 });
-  timeline.setInterventions(mirroredActs(forked));
+  timeline.setInterventions(mysqlInterventions(forked));
   // Up to the crash nothing has to be forgotten.
   expect(timeline.position.timeUs).toBeLessThanOrEqual(CRASH.at.timeUs);
   timeline.seek({ timeUs: millis(60), n: 0 });
-  const anew = openMirrored(forked);
+  const anew = openMysqlTimeline(forked);
   anew.seek({ timeUs: millis(60), n: 0 });
   expect(timeline.hash()).toBe(anew.hash());
 });
 
 it('every preset has its twin', () => {
   for (const scenario of PRESETS) {
-    const timeline = openMirrored({ scenario, seed: 1, interventions: [] });
+    const timeline = openMysqlTimeline({ scenario, seed: 1, interventions: [] });
     timeline.seek({ timeUs: millis(20), n: 0 });
     expect(timeline.position.timeUs).toBe(millis(20));
   }
@@ -65,16 +67,16 @@ it('every preset has its twin', () => {
 it('as large a volume as there can be is no hindrance', () => {
   const { scenario } = runOf([]);
   const config = { ...scenario.config, groups: 13_108, maxGroups: 13_108 };
-  const timeline = openMirrored({ ...runOf([]), scenario: { ...scenario, config } });
+  const timeline = openMysqlTimeline({ ...runOf([]), scenario: { ...scenario, config } });
   timeline.seek({ timeUs: millis(20), n: 0 });
   expect(timeline.count).toBeGreaterThan(50);
 });
 
 it('runs of older engines keep their mirrored side, with its large redo log', () => {
-  const busy = presetOf('busy')!;
+  const busy = findPreset('busy')!;
   const isAsRecorded = ([2, 3, 4, 5] as const).map((engine) => {
     const scenario = { ...busy, config: { ...busy.config, engine } };
-    const timeline = openMirrored({ scenario, seed: 41, interventions: [] });
+    const timeline = openMysqlTimeline({ scenario, seed: 41, interventions: [] });
     for (let i = 0; i < 5_000; i++) timeline.stepForward();
     return timeline.hash() === '47467f9b2bbfba33';
   });

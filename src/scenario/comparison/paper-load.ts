@@ -1,10 +1,10 @@
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
-import { BASE, GENTLE } from '../demonstrations/base-config.ts';
-import type { Opening } from '../openings.ts';
+import { BASE_CONFIG, LIGHT_WORKLOAD } from '../demonstrations/base-config.ts';
+import type { PositionedRun } from '../openings.ts';
 import { DEFAULT_RUN } from '../presets.ts';
 
 /** As many transactions a second as in SIGMOD'17 Table 1, with the connections, cache and undo that so many need. */
-export const PAPER_LOAD: Opening = {
+export const PAPER_LOAD_DEMO: PositionedRun = {
   run: {
     ...DEFAULT_RUN,
     scenario: {
@@ -12,11 +12,11 @@ export const PAPER_LOAD: Opening = {
       title: 'The paper’s load',
       says: 'The write rate from Table 1 of the 2017 paper. At this load, each batch carries many redo records.',
       config: {
-        ...BASE,
+        ...BASE_CONFIG,
         connections: 64,
         cachePages: 256,
         undoEntries: 512,
-        workload: { ...GENTLE, perSecond: 15_210, readPermille: 0, skewPermille: 0 },
+        workload: { ...LIGHT_WORKLOAD, perSecond: 15_210, readPermille: 0, skewPermille: 0 },
       },
       lengthUs: millis(300),
     },

@@ -2,12 +2,12 @@
 
 import type { Micros } from '../../sim/engine/time.ts';
 import { VOLUME_IDS } from '../../sim/mysql/places.ts';
-import { traceLine } from '../files/trace.ts';
-import { openWorld } from '../open.ts';
+import { formatTraceLine } from '../files/trace.ts';
+import { createWorld } from '../open.ts';
 import type { Run } from '../run.ts';
-import { openMirrored } from './mirrored.ts';
+import { openMysqlTimeline } from './mirrored.ts';
 
-interface Count {
+interface IoCounts {
   readonly ios: number;
   readonly transactions: number;
 }
@@ -16,11 +16,11 @@ interface Count {
 const PAGES_PER_IO = 16;
 
 /** From the trace file: batches that arrive at segments, and replies that arrive at clients. */
-function recountAurora(run: Run, untilUs: Micros): Count {
-  const world = openWorld(run);
+function recountAurora(run: Run, untilUs: Micros): IoCounts {
+  const world = createWorld(run);
   const count = { ios: 0, transactions: 0 };
   for (let event = world.step(); event && event.timeUs <= untilUs; event = world.step()) {
-    const { type } = JSON.parse(traceLine(event)) as { readonly type: string };
+    const { type } = JSON.parse(formatTraceLine(event)) as { readonly type: string };
     if (type === 'WRITE') count.ios++;
     if (type === 'REPLY') count.transactions++;
   }
@@ -28,8 +28,8 @@ function recountAurora(run: Run, untilUs: Micros): Count {
 }
 
 /** Blocks that arrive at the active instance's volume, and replies that arrive at clients. */
-function recountMysql(run: Run, untilUs: Micros): Count {
-  const { kernel } = openMirrored(run);
+function recountMysql(run: Run, untilUs: Micros): IoCounts {
+  const { kernel } = openMysqlTimeline(run);
   const count = { ios: 0, transactions: 0 };
   for (let event = kernel.step(); event && event.timeUs <= untilUs; event = kernel.step()) {
     const { message, to } = event.envelope;
@@ -42,7 +42,7 @@ function recountMysql(run: Run, untilUs: Micros): Count {
 }
 
 /** For a run of single-statement write transactions that is idle by `untilUs`. */
-export const recount = (run: Run, untilUs: Micros) => ({
+export const countIosFromMessages = (run: Run, untilUs: Micros) => ({
   aurora: recountAurora(run, untilUs),
   mysql: recountMysql(run, untilUs),
 });

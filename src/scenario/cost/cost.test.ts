@@ -4,11 +4,11 @@ import type { WriteBatchMessage } from '../../sim/aurora/messages/messages.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import { millis, seconds } from '../../sim/engine/time.ts';
-import { openTimeline } from '../open.ts';
+import { createTimeline } from '../open.ts';
 import { DEFAULT_RUN } from '../presets.ts';
-import { billOf } from './bill.ts';
-import { isPrice, PRICE_NAMES, PUBLISHED_PRICES, pricesWith } from './prices.ts';
-import { Usage, writeIosOf } from './usage.ts';
+import { estimateMonthlyBill } from './bill.ts';
+import { isValidPrice, PRICE_NAMES, PUBLISHED_PRICES, pricesWithOverrides } from './prices.ts';
+import { billedWriteIos, UsageMeter } from './usage.ts';
 
 /** A redo record of so many bytes: its header takes 50 of them. */
 const record = (lsn: number, bytes: number): LogRecord =>
@@ -27,15 +27,15 @@ function event(records: readonly LogRecord[], { group = 0, copies = 6, notes = [
   return { count: 1, timeUs: 0, notes, sent } as unknown as AuroraEvent;
 }
 
-function used(...events: readonly AuroraEvent[]): Usage {
-  const usage = new Usage();
+function used(...events: readonly AuroraEvent[]): UsageMeter {
+  const usage = new UsageMeter();
   for (const each of events) usage.read(each);
   return usage;
 }
 
 describe('write I/Os', () => {
   it('are units of 4 KB: one for anything up to that, more for more', () => {
-    expect([0, 1, 1_024, 4_096, 4_097, 8_192, 10_000].map(writeIosOf)).toEqual([
+    expect([0, 1, 1_024, 4_096, 4_097, 8_192, 10_000].map(billedWriteIos)).toEqual([
       0, 1, 1, 1, 2, 2, 3,
     ]);
   });
@@ -64,8 +64,8 @@ it('read I/Os are pages that came from storage, to whichever instance', () => {
 });
 
 it('what a run used is what its events say, each instance and copy included', () => {
-  const timeline = openTimeline(DEFAULT_RUN);
-  const usage = new Usage();
+  const timeline = createTimeline(DEFAULT_RUN);
+  const usage = new UsageMeter();
   let batches = 0;
   let bytes = 0;
   while ((timeline.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(100)) {
@@ -87,12 +87,15 @@ it('what a run used is what its events say, each instance and copy included', ()
 describe('a month like the run', () => {
   const nothing = { fromUs: 0, writeIos: 0, readIos: 0, logBytes: 0 };
   const cluster = { usage: nothing, untilUs: seconds(1), volumeBytes: 100e9, instances: 2 };
-  const prices = pricesWith({});
+  const prices = pricesWithOverrides({});
 
   it('has 730 hours of its rate, at 0.20 dollars a million, or none', () => {
     // 100 and 50 in 2 s: 50 and 25 a second, for 2,628,000 s.
     const usage = { ...nothing, writeIos: 100, readIos: 50 };
-    const { writes, reads } = billOf({ ...cluster, usage, untilUs: seconds(2) }, prices).lines;
+    const { writes, reads } = estimateMonthlyBill(
+      { ...cluster, usage, untilUs: seconds(2) },
+      prices,
+    ).lines;
     expect(writes.amount).toBeCloseTo(131_400_000);
     expect(writes.standard).toBeCloseTo(26.28);
     expect(reads.standard).toBeCloseTo(13.14);
@@ -101,12 +104,15 @@ describe('a month like the run', () => {
 
   it('counts from where its accounts begin', () => {
     const usage = { ...nothing, fromUs: seconds(4), writeIos: 100 };
-    const { writes } = billOf({ ...cluster, usage, untilUs: seconds(5) }, prices).lines;
+    const { writes } = estimateMonthlyBill(
+      { ...cluster, usage, untilUs: seconds(5) },
+      prices,
+    ).lines;
     expect(writes.amount).toBeCloseTo(262_800_000);
   });
 
   it('costs 0.10 or 0.225 dollars for each GB, and 30 % more for instances', () => {
-    const { lines, total } = billOf(cluster, prices);
+    const { lines, total } = estimateMonthlyBill(cluster, prices);
     const { storage, instances } = lines;
     expect(storage.standard).toBeCloseTo(10);
     expect(storage.optimized).toBeCloseTo(22.5);
@@ -121,7 +127,7 @@ describe('a month like the run', () => {
     // 0.5 MB a second are 43.2 GB a day.
     const usage = { ...nothing, logBytes: 500_000 };
     const kept = (backupDays: number, changed = usage) =>
-      billOf({ ...cluster, usage: changed }, { ...prices, backupDays }).lines.backup;
+      estimateMonthlyBill({ ...cluster, usage: changed }, { ...prices, backupDays }).lines.backup;
     expect(kept(1).amount).toBe(0);
     expect(kept(2).amount).toBe(0);
     // 7 × 43.2 − 100.
@@ -133,15 +139,16 @@ describe('a month like the run', () => {
   });
 
   it('is free of nonsense before anything has happened', () => {
-    const { total } = billOf({ ...cluster, untilUs: 0 }, prices);
+    const { total } = estimateMonthlyBill({ ...cluster, untilUs: 0 }, prices);
     expect(total.standard).toBeCloseTo(389.6);
   });
 });
 
 it('what a person typed takes the place of a published price, if it can be one', () => {
-  expect(pricesWith({ ios: 0.24, storage: -1, backupDays: 40, nonsense: 3 })).toEqual({
-    ...pricesWith({}),
+  expect(pricesWithOverrides({ ios: 0.24, storage: -1, backupDays: 40, nonsense: 3 })).toEqual({
+    ...pricesWithOverrides({}),
     ios: 0.24,
   });
-  for (const name of PRICE_NAMES) expect(isPrice(name, PUBLISHED_PRICES[name].value)).toBe(true);
+  for (const name of PRICE_NAMES)
+    expect(isValidPrice(name, PUBLISHED_PRICES[name].value)).toBe(true);
 });

@@ -17,13 +17,13 @@ export interface Prices {
 
 export type PriceName = keyof Prices;
 
-interface Page {
+interface SourcePage {
   readonly title: string;
   readonly url: string;
 }
 
 /** A price as AWS publishes it, and what may stand in its place. */
-interface Published {
+interface PublishedPrice {
   readonly value: number;
   readonly title: string;
   readonly unit: string;
@@ -31,26 +31,31 @@ interface Published {
   readonly max: number;
   /** After the point. */
   readonly digits: number;
-  readonly page: Page;
+  readonly page: SourcePage;
 }
 
-const TOOLKIT =
+const TOOLKIT_URL =
   'https://github.com/aws/agent-toolkit-for-aws/blob/main/skills/specialized-skills/database-skills/amazon-aurora-mysql/references';
 
-const STORAGE_PAGE: Page = {
+const STORAGE_PAGE: SourcePage = {
   title: 'Aurora storage pricing',
-  url: `${TOOLKIT}/io-optimized-pricing.md`,
+  url: `${TOOLKIT_URL}/io-optimized-pricing.md`,
 };
-const TABLES_PAGE: Page = {
+const TABLES_PAGE: SourcePage = {
   title: 'Aurora pricing tables',
-  url: `${TOOLKIT}/serverless-advisory-formulas-and-examples.md`,
+  url: `${TOOLKIT_URL}/serverless-advisory-formulas-and-examples.md`,
 };
-const BACKUP_PAGE: Page = {
+const BACKUP_PAGE: SourcePage = {
   title: 'Aurora User Guide, backups',
   url: 'https://docs.aws.amazon.com/AmazonRDS/latest/AuroraUserGuide/Aurora.Managing.Backups.html',
 };
 
-const price = (value: number, title: string, unit: string, page: Page): Published => ({
+const publishedPrice = (
+  value: number,
+  title: string,
+  unit: string,
+  page: SourcePage,
+): PublishedPrice => ({
   value,
   title,
   unit,
@@ -63,40 +68,40 @@ const price = (value: number, title: string, unit: string, page: Page): Publishe
 const GB_MONTH = '$ per GB-month';
 
 /** On-demand prices in us-east-1, as they stood on the day below. */
-export const PUBLISHED_PRICES: Readonly<Record<PriceName, Published>> = {
-  storage: price(0.1, 'Storage, Standard', GB_MONTH, STORAGE_PAGE),
-  optimizedStorage: price(0.225, 'Storage, I/O-Optimized', GB_MONTH, STORAGE_PAGE),
-  ios: price(0.2, 'I/Os, Standard', '$ per million', STORAGE_PAGE),
-  instance: price(0.26, 'Instance, db.r6g.large', '$ per hour', TABLES_PAGE),
-  optimizedInstance: price(30, 'Instances, I/O-Optimized', '% more', STORAGE_PAGE),
-  backup: price(0.021, 'Backup storage', GB_MONTH, TABLES_PAGE),
+export const PUBLISHED_PRICES: Readonly<Record<PriceName, PublishedPrice>> = {
+  storage: publishedPrice(0.1, 'Storage, Standard', GB_MONTH, STORAGE_PAGE),
+  optimizedStorage: publishedPrice(0.225, 'Storage, I/O-Optimized', GB_MONTH, STORAGE_PAGE),
+  ios: publishedPrice(0.2, 'I/Os, Standard', '$ per million', STORAGE_PAGE),
+  instance: publishedPrice(0.26, 'Instance, db.r6g.large', '$ per hour', TABLES_PAGE),
+  optimizedInstance: publishedPrice(30, 'Instances, I/O-Optimized', '% more', STORAGE_PAGE),
+  backup: publishedPrice(0.021, 'Backup storage', GB_MONTH, TABLES_PAGE),
   backupDays: {
-    ...price(1, 'Backup retention', 'days', BACKUP_PAGE),
+    ...publishedPrice(1, 'Backup retention', 'days', BACKUP_PAGE),
     min: 1,
     max: 35,
     digits: 0,
   },
 };
 
-const READ_ON = '2026-12-21';
+const PRICES_AS_OF = '2026-12-21';
 
 export const PRICE_NAMES = Object.keys(PUBLISHED_PRICES) as readonly PriceName[];
 
 /** Whether a price can be that. */
-export const isPrice = (name: PriceName, value: number | undefined): value is number =>
+export const isValidPrice = (name: PriceName, value: number | undefined): value is number =>
   value !== undefined && value >= PUBLISHED_PRICES[name].min && value <= PUBLISHED_PRICES[name].max;
 
 /** The published prices, and in their place what a person typed. */
-export const pricesWith = (typed: Readonly<Record<string, number>>): Prices =>
+export const pricesWithOverrides = (overrides: Readonly<Record<string, number>>): Prices =>
   Object.fromEntries(
     PRICE_NAMES.map((name) => {
-      const override = typed[name];
-      return [name, isPrice(name, override) ? override : PUBLISHED_PRICES[name].value];
+      const override = overrides[name];
+      return [name, isValidPrice(name, override) ? override : PUBLISHED_PRICES[name].value];
     }),
   ) as Record<PriceName, number>;
 
 /** Where the prices of a bill come from. */
-export function priceSource(typed: Readonly<Record<string, number>>): string {
-  const published = `published by AWS for us-east-1 as of ${READ_ON}`;
-  return Object.keys(typed).length > 0 ? `some edited, the rest ${published}` : published;
+export function describePriceSource(overrides: Readonly<Record<string, number>>): string {
+  const published = `published by AWS for us-east-1 as of ${PRICES_AS_OF}`;
+  return Object.keys(overrides).length > 0 ? `some edited, the rest ${published}` : published;
 }

@@ -1,21 +1,21 @@
 import { expect, it } from 'vitest';
 import { testConfig } from '../../sim/aurora/integration/trial.testkit.ts';
-import { typedInto } from '../../sql/integration/cluster.testkit.ts';
-import { Usage, volumeBytesOf } from './usage.ts';
+import { createScriptedCluster } from '../../sql/integration/cluster.testkit.ts';
+import { billedVolumeBytes, UsageMeter } from './usage.ts';
 
 it.each(['DROP TABLE orders', 'TRUNCATE orders'])(
   'after %s the pages given back are not billed, until they are taken again',
   async (removal) => {
-    const { cluster } = await typedInto([
+    const { cluster } = await createScriptedCluster([
       [100, removal],
       [2_000, 'CREATE TABLE t (id INT PRIMARY KEY)'],
     ]);
-    const usage = new Usage();
+    const usage = new UsageMeter();
     cluster.watch((event) => usage.read(event));
     const { groups, segmentBytes, pagesPerGroup } = testConfig();
     const pagesAt = (ms: number): number => {
       cluster.runTo(ms);
-      return (volumeBytesOf(usage, groups, testConfig()) / segmentBytes) * pagesPerGroup;
+      return (billedVolumeBytes(usage, groups, testConfig()) / segmentBytes) * pagesPerGroup;
     };
     const [before, after] = [pagesAt(99), pagesAt(1_999)];
     const freed = cluster.notesOf('pages-freed').flatMap(({ pages }) => pages).length;

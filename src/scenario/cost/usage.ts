@@ -11,14 +11,14 @@ import type { Micros } from '../../sim/engine/time.ts';
 const WRITE_IO_BYTES = 4_096;
 
 /** The write I/Os of log that leaves at one moment: small records share a unit, and what is larger takes several. */
-export const writeIosOf = (bytes: number): number => Math.ceil(bytes / WRITE_IO_BYTES);
+export const billedWriteIos = (bytes: number): number => Math.ceil(bytes / WRITE_IO_BYTES);
 
 /** What a run used of what AWS bills by use, counted event by event. */
-export class Usage {
+export class UsageMeter {
   /** Up to here each group's log is counted: copies, and what is sent again, are not billed again. */
-  readonly #counted = new Map<GroupId, number>();
+  readonly #countedLsn = new Map<GroupId, number>();
   /** Pages that tables have given back, and that none has taken again. */
-  readonly #freed = new Set<PageNo>();
+  readonly #freedPages = new Set<PageNo>();
   #fromUs: Micros | null = null;
   #writeIos = 0;
   #readIos = 0;
@@ -41,38 +41,38 @@ export class Usage {
   }
 
   get freedPages(): number {
-    return this.#freed.size;
+    return this.#freedPages.size;
   }
 
   read({ count, timeUs, notes, sent }: AuroraEvent): void {
     this.#fromUs ??= count > 1 ? timeUs : 0;
-    for (const { type, message } of sent) if (type === 'WRITE') this.#written(message);
+    for (const { type, message } of sent) if (type === 'WRITE') this.#countWrite(message);
     for (const { type } of notes) if (type === 'page-admitted') this.#readIos++;
   }
 
-  #written({ group, records }: WriteBatchMessage): void {
+  #countWrite({ group, records }: WriteBatchMessage): void {
     const last = records.at(-1);
-    const counted = this.#counted.get(group) ?? 0;
-    if (last === undefined || last.lsn <= counted) return;
-    this.#counted.set(group, last.lsn);
-    const fresh = records.filter(({ lsn }) => lsn > counted);
-    for (const { page, delta } of fresh) {
-      if (delta.kind === 'use-page') this.#freed.delete(page + delta.index);
+    const countedLsn = this.#countedLsn.get(group) ?? 0;
+    if (last === undefined || last.lsn <= countedLsn) return;
+    this.#countedLsn.set(group, last.lsn);
+    const newRecords = records.filter(({ lsn }) => lsn > countedLsn);
+    for (const { page, delta } of newRecords) {
+      if (delta.kind === 'use-page') this.#freedPages.delete(page + delta.index);
       if (delta.kind === 'free-pages')
-        for (const i of pageIndexesInBitmap(delta.freed)) this.#freed.add(page + i);
+        for (const i of pageIndexesInBitmap(delta.freed)) this.#freedPages.add(page + i);
     }
-    const bytes = bytesOf(fresh);
+    const bytes = totalRecordBytes(newRecords);
     this.#logBytes += bytes;
-    this.#writeIos += writeIosOf(bytes);
+    this.#writeIos += billedWriteIos(bytes);
   }
 }
 
 /** The storage that is billed: every group, less what DROP and TRUNCATE have given back. */
-export const volumeBytesOf = (
-  { freedPages }: Usage,
+export const billedVolumeBytes = (
+  { freedPages }: UsageMeter,
   groups: number,
   { segmentBytes, pagesPerGroup }: ClusterConfig,
 ): number => (groups - freedPages / pagesPerGroup) * segmentBytes;
 
-const bytesOf = (records: readonly LogRecord[]): number =>
+const totalRecordBytes = (records: readonly LogRecord[]): number =>
   records.reduce((sum, record) => sum + recordBytes(record), 0);

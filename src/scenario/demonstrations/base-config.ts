@@ -4,7 +4,7 @@ import { DEFAULT_LAYOUT, DEFAULT_VOLUME } from '../../sim/database/volume.ts';
 import type { WorkloadConfig } from '../../sim/database/workload.ts';
 
 /** One write every 2.5 ms: at the usual pace, one on screen every 2.5 seconds. */
-export const GENTLE: WorkloadConfig = {
+export const LIGHT_WORKLOAD: WorkloadConfig = {
   on: true,
   perSecond: 400,
   readPermille: 100,
@@ -12,7 +12,7 @@ export const GENTLE: WorkloadConfig = {
   statementsPerTransaction: 1,
 };
 
-export const BASE: ClusterConfig = {
+export const BASE_CONFIG: ClusterConfig = {
   engine: ENGINE_VERSION,
   source: 'sql',
   ...DEFAULT_LAYOUT,
@@ -27,9 +27,12 @@ export const BASE: ClusterConfig = {
   lossPpm: 0,
   tailPpm: 0,
   tailUs: 0,
-  workload: GENTLE,
+  workload: LIGHT_WORKLOAD,
   volume: DEFAULT_VOLUME,
 };
 
 /** The same without any load. */
-export const QUIET: ClusterConfig = { ...BASE, workload: { ...GENTLE, on: false } };
+export const IDLE_CONFIG: ClusterConfig = {
+  ...BASE_CONFIG,
+  workload: { ...LIGHT_WORKLOAD, on: false },
+};

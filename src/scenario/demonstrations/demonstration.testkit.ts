@@ -4,27 +4,27 @@ import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { endOfInstant, type Micros, millis } from '../../sim/engine/time.ts';
 import type { Timeline } from '../../sim/engine/timeline.ts';
-import { openTimeline } from '../open.ts';
-import { openingOf } from '../openings.ts';
+import { createTimeline } from '../open.ts';
+import { findPresetRun } from '../openings.ts';
 import type { Run } from '../run.ts';
 
 export type TimedNote<T extends NoteType> = NoteOf<T> & { readonly atUs: Micros };
 
 /** A demonstration played headless, as far as a test wants it. */
-export class Shown {
+export class DemonstrationRunner {
   readonly run: Run;
   readonly timeline: Timeline<AuroraSystem>;
   readonly events: AuroraEvent[] = [];
 
-  constructor(id: string, instead: Partial<Run> = {}) {
-    const opening = openingOf(id);
+  constructor(id: string, overrides: Partial<Run> = {}) {
+    const opening = findPresetRun(id);
     if (opening === undefined) throw new Error(`no demonstration ${id}`);
-    this.run = { ...opening.run, ...instead };
-    this.timeline = openTimeline(this.run);
+    this.run = { ...opening.run, ...overrides };
+    this.timeline = createTimeline(this.run);
   }
 
   /** Plays on up to a moment, in milliseconds. */
-  to(ms: number): this {
+  runToMs(ms: number): this {
     const until = millis(ms);
     for (let next = this.timeline.nextUs(); next !== null && next <= until; ) {
       const event = this.timeline.stepForward();
@@ -50,5 +50,5 @@ export class Shown {
 }
 
 /** The number at a share of a list's length, in order. */
-export const quantile = (values: readonly number[], share: number): number =>
-  values.toSorted((a, b) => a - b)[Math.floor(values.length * share)] ?? Number.NaN;
+export const quantile = (values: readonly number[], fraction: number): number =>
+  values.toSorted((a, b) => a - b)[Math.floor(values.length * fraction)] ?? Number.NaN;

@@ -17,56 +17,59 @@ export interface Demonstration {
 }
 
 /** What a demonstration is made of: `config` says what differs from a quiet cluster. */
-export interface Script {
+export interface DemonstrationScript {
   readonly id: string;
   readonly title: string;
   readonly says: string;
-  readonly config?: (quiet: ClusterConfig) => Partial<ClusterConfig>;
+  readonly config?: (idleConfig: ClusterConfig) => Partial<ClusterConfig>;
   readonly seed?: number;
   readonly acts: readonly (readonly [ms: number, act: Act])[];
   /** Where it opens, in milliseconds. */
-  readonly atMs: number;
+  readonly openAtMs: number;
   readonly lengthUs: Micros;
 }
 
 /** The demonstration of a script, on top of the configuration of a quiet cluster. */
-export function demonstration(quiet: ClusterConfig, script: Script): Demonstration {
-  const { id, title, says, config, seed = 1, acts, atMs, lengthUs } = script;
-  const overrides = config?.(quiet) ?? {};
+export function buildDemonstration(
+  idleConfig: ClusterConfig,
+  script: DemonstrationScript,
+): Demonstration {
+  const { id, title, says, config, seed = 1, acts, openAtMs, lengthUs } = script;
+  const overrides = config?.(idleConfig) ?? {};
   return {
-    scenario: { id, title, says, config: { ...quiet, ...overrides }, lengthUs },
+    scenario: { id, title, says, config: { ...idleConfig, ...overrides }, lengthUs },
     seed,
-    interventions: acts.map(([ms, act]) => ({ at: endOfInstant(fine(ms)), act })),
-    at: endOfInstant(fine(atMs)),
+    interventions: acts.map(([ms, act]) => ({ at: endOfInstant(toWholeMicros(ms)), act })),
+    at: endOfInstant(toWholeMicros(openAtMs)),
   };
 }
 
 /** Scripts give times to the microsecond. */
-const fine = (ms: number): Micros => Math.round(millis(ms));
+const toWholeMicros = (ms: number): Micros => Math.round(millis(ms));
 
 /** A person's own connection, by number from 1. */
-export const you = (number: number): number => 100 + number;
+export const userSessionId = (number: number): number => 100 + number;
 
-export const orders = { database: 'shop', table: 'orders' } as const;
+export const ORDERS_TABLE = { database: 'shop', table: 'orders' } as const;
 
-export const insert = (id: number, item: string): Statement => ({
+export const insertOrderStatement = (id: number, item: string): Statement => ({
   kind: 'insert',
-  table: orders,
+  table: ORDERS_TABLE,
   columns: null,
   rows: [[id, item]],
   onDuplicate: [],
 });
 
-export const update = (id: number, item: string): Statement => ({
+export const updateOrderStatement = (id: number, item: string): Statement => ({
   kind: 'update',
-  table: orders,
+  table: ORDERS_TABLE,
   set: [{ column: 'item', value: item }],
   where: [{ column: 'id', is: '=', value: id }],
 });
 
-export const selectAll = (): Statement => ({
+export const selectAllOrdersStatement = (): Statement => ({
   kind: 'select',
-  table: orders,
+  table: ORDERS_TABLE,
   columns: 'all',
   where: [],
   limit: null,
@@ -76,24 +79,27 @@ export const BEGIN: Statement = { kind: 'begin' };
 export const COMMIT: Statement = { kind: 'commit' };
 
 /** Statements on one connection, one after the other. */
-export const sql = (
+export const sqlAct = (
   session: number,
   endpoint: string,
   ...statements: readonly Statement[]
 ): Act => ({ op: 'sql', session, endpoint, statements, text: '' });
 
 /** A steady load of writes and some reads. */
-export const load = (perSecond: number, more: Partial<WorkloadConfig> = {}): WorkloadConfig => ({
+export const steadyWorkload = (
+  perSecond: number,
+  overrides: Partial<WorkloadConfig> = {},
+): WorkloadConfig => ({
   on: true,
   perSecond,
   readPermille: 100,
   skewPermille: 200,
   statementsPerTransaction: 1,
-  ...more,
+  ...overrides,
 });
 
 /** Failures are noticed and dealt with ten times as fast as in life, so that one can wait for it. */
-export const TENFOLD = {
+export const FAST_FAILURE_DETECTION = {
   detection: {
     on: true,
     heartbeatUs: DEFAULT_CLUSTER_TUNING.detection.heartbeatUs / 10,
@@ -104,4 +110,6 @@ export const TENFOLD = {
 } as const;
 
 /** Failures are dealt with only when somebody asks for it. */
-export const BY_HAND = { detection: { ...DEFAULT_CLUSTER_TUNING.detection, on: false } } as const;
+export const NO_FAILURE_DETECTION = {
+  detection: { ...DEFAULT_CLUSTER_TUNING.detection, on: false },
+} as const;

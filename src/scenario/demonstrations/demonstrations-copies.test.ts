@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { quantile, Shown } from './demonstration.testkit.ts';
+import { DemonstrationRunner, quantile } from './demonstration.testkit.ts';
 
 /** Commits answered between two moments, in milliseconds. */
-const commitsIn = (shown: Shown, fromMs: number, toMs: number) =>
+const commitsIn = (shown: DemonstrationRunner, fromMs: number, toMs: number) =>
   shown
     .notesOfType('commit-returned')
     .filter(({ atUs }) => atUs > fromMs * 1_000 && atUs <= toMs * 1_000);
 
 describe('a zone is lost', () => {
   it('and commits go on, at the pace of the slowest of four', () => {
-    const shown = new Shown('zone-lost').to(1_500);
+    const shown = new DemonstrationRunner('zone-lost').runToMs(1_500);
     const waits = (fromMs: number, toMs: number) =>
       commitsIn(shown, fromMs, toMs).map(({ waitedUs }) => waitedUs);
     expect(waits(510, 1_500).length).toBeGreaterThan(100);
@@ -18,7 +18,7 @@ describe('a zone is lost', () => {
 });
 
 describe('a zone and one more', () => {
-  const shown = new Shown('zone-and-one').to(5_000);
+  const shown = new DemonstrationRunner('zone-and-one').runToMs(5_000);
 
   it('stops writes, not reads, until a repair brings them back', () => {
     const [regained] = shown.notesOfType('write-quorum-regained');
@@ -33,12 +33,12 @@ describe('a zone and one more', () => {
 });
 
 /** Steps of the membership changes of group 0, with their epochs. */
-const steps = (shown: Shown) =>
+const steps = (shown: DemonstrationRunner) =>
   shown.notesOfType('membership').map(({ epoch, step, write }) => [epoch, step, write]);
 
 describe('a suspect', () => {
   it('that comes back keeps its place', () => {
-    const shown = new Shown('suspect-returns').to(3_000);
+    const shown = new DemonstrationRunner('suspect-returns').runToMs(3_000);
     expect(steps(shown).map(([epoch, , write]) => [epoch, write])).toEqual([
       [2, '4/6 of abcdef AND 4/6 of abcdeg'],
       [3, '4/6 of abcdef'],
@@ -46,7 +46,7 @@ describe('a suspect', () => {
   });
 
   it('that is lost gives it to the new copy once that is filled', () => {
-    const shown = new Shown('suspect-replaced').to(3_000);
+    const shown = new DemonstrationRunner('suspect-replaced').runToMs(3_000);
     expect(steps(shown).map(([epoch, , write]) => [epoch, write])).toEqual([
       [2, '4/6 of abcdef AND 4/6 of abcdeg'],
       [3, '4/6 of abcdeg'],
@@ -58,12 +58,12 @@ describe('a suspect', () => {
   });
 
   it('has a successor that counts as a copy only once it is filled', () => {
-    const shown = new Shown('suspect-replaced').to(600);
+    const shown = new DemonstrationRunner('suspect-replaced').runToMs(600);
     const places = () => shown.view.groups[0]?.places ?? [];
     const labels = new Set<string>();
     const acked = new Set<number>();
     for (let ms = 601; ms < 700; ms++) {
-      const { flights, groups } = shown.to(ms).view;
+      const { flights, groups } = shown.runToMs(ms).view;
       for (const { kind, label } of flights) if (kind === 'ack') labels.add(label);
       acked.add(groups[0]?.meter?.acked ?? 0);
     }
@@ -71,11 +71,11 @@ describe('a suspect', () => {
     expect([...labels].filter((label) => !/^([1-5] of 6)?$/.test(label))).toEqual([]);
     expect(Math.max(...acked)).toBe(5);
     expect(shown.view.groups[0]?.healthy).toBe(5);
-    expect(shown.to(3_000).view.groups[0]?.healthy).toBe(6);
+    expect(shown.runToMs(3_000).view.groups[0]?.healthy).toBe(6);
   });
 
   it('may be followed by a second: four quorums at once, and writes go on', () => {
-    const shown = new Shown('second-failure').to(4_000);
+    const shown = new DemonstrationRunner('second-failure').runToMs(4_000);
     const dual = shown
       .notesOfType('membership')
       .filter(({ write }) => write.split('AND').length === 4);
@@ -89,7 +89,7 @@ describe('a suspect', () => {
 
 describe('a hot disk', () => {
   it('loses its copy to a colder node by the same steps', () => {
-    const shown = new Shown('hot-disk').to(3_000);
+    const shown = new DemonstrationRunner('hot-disk').runToMs(3_000);
     expect(steps(shown)).toHaveLength(2);
     expect(shown.view.groups[0]?.segments.map(({ host }) => host)).toContain('B3');
   });
@@ -97,7 +97,7 @@ describe('a hot disk', () => {
 
 describe('a zone is patched', () => {
   it('one node after another, and no commit waits for it', () => {
-    const shown = new Shown('patched-zone').to(3_000);
+    const shown = new DemonstrationRunner('patched-zone').runToMs(3_000);
     const order = shown.notesOfType('patch').map(({ host, state }) => `${host} ${state}`);
     expect(order).toEqual(['B1 begun', 'B1 done', 'B2 begun', 'B2 done', 'B3 begun', 'B3 done']);
     expect(
@@ -108,14 +108,14 @@ describe('a zone is patched', () => {
 
 describe('full and tail copies', () => {
   it('write on without a zone, and only full ones are asked for pages', () => {
-    const shown = new Shown('full-and-tail').to(1_000);
+    const shown = new DemonstrationRunner('full-and-tail').runToMs(1_000);
     expect(commitsIn(shown, 310, 1_000).length).toBeGreaterThan(80);
     const asked = new Set(shown.notesOfType('page-answered').map(({ segment }) => segment));
     expect([...asked].every((segment) => ['0/a', '0/c', '0/e'].includes(segment))).toBe(true);
   });
 
   it('cannot be read without the three full ones', () => {
-    const shown = new Shown('full-copies-lost').to(1_000);
+    const shown = new DemonstrationRunner('full-copies-lost').runToMs(1_000);
     expect(shown.notesOfType('read-quorum-lost').map(({ group }) => group)).toEqual([0]);
     expect(shown.notesOfType('write-quorum-lost').map(({ group }) => group)).toEqual([0]);
     expect(shown.notesOfType('commit-returned')).toEqual([]);
@@ -123,7 +123,7 @@ describe('full and tail copies', () => {
 });
 
 describe('a zone is given up for long', () => {
-  const shown = new Shown('zone-given-up').to(3_000);
+  const shown = new DemonstrationRunner('zone-given-up').runToMs(3_000);
 
   it('once the other four are complete; then three of four are enough', () => {
     expect(shown.notesOfType('membership').map(({ write }) => write)).toEqual([

@@ -1,14 +1,14 @@
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { seconds } from '../../sim/engine/time.ts';
 import {
-  BY_HAND,
-  insert,
-  load,
-  type Script,
-  selectAll,
-  sql,
-  TENFOLD,
-  you,
+  type DemonstrationScript,
+  FAST_FAILURE_DETECTION,
+  insertOrderStatement,
+  NO_FAILURE_DETECTION,
+  selectAllOrdersStatement,
+  sqlAct,
+  steadyWorkload,
+  userSessionId,
 } from './demonstration.ts';
 
 /** One group of copies on two of three hosts in each zone, so that a lost copy has somewhere to go. */
@@ -18,99 +18,103 @@ const ONE_GROUP: Partial<ClusterConfig> = {
   hostsPerZone: 3,
   maxGroups: 1,
   replicas: 1,
-  workload: load(200),
+  workload: steadyWorkload(200),
 };
 
 /** Copying 10 GB in 0.8 s and failures noticed ten times as fast: a repair to watch. */
-const SOON: Partial<ClusterConfig> = { ...ONE_GROUP, ...TENFOLD, copyMbps: 100_000 };
+const FAST_REPAIR: Partial<ClusterConfig> = {
+  ...ONE_GROUP,
+  ...FAST_FAILURE_DETECTION,
+  copyMbps: 100_000,
+};
 
 /** Six copies: what may be lost, and how it is mended. */
-export const SEGMENT_DEMO_SCRIPTS: readonly Script[] = [
+export const SEGMENT_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
   {
     id: 'zone-lost',
     title: 'An Availability Zone fails',
     says: 'Availability Zone C goes down, taking two of the six segments. Writes continue, but each now needs an ack from all four remaining segments.',
-    config: () => ({ ...ONE_GROUP, ...BY_HAND }),
+    config: () => ({ ...ONE_GROUP, ...NO_FAILURE_DETECTION }),
     acts: [
       [500, { op: 'crash-zone', az: 'C' }],
       [1_500, { op: 'restore-zone', az: 'C' }],
     ],
-    atMs: 500,
+    openAtMs: 500,
     lengthUs: seconds(2),
   },
   {
     id: 'zone-and-one',
     title: 'AZ+1: an AZ and one more node fail',
     says: 'Availability Zone C and node B1 fail, leaving 3 of 6 segments. Writes stop and reads continue. Watch repair build a fourth segment, which lets writes resume.',
-    config: () => SOON,
+    config: () => FAST_REPAIR,
     acts: [
       [200, { op: 'crash-zone', az: 'C' }],
       [400, { op: 'lose', target: 'B1' }],
     ],
-    atMs: 400,
+    openAtMs: 400,
     lengthUs: seconds(5),
   },
   {
     id: 'suspect-returns',
     title: 'An unresponsive segment returns',
     says: 'C2 is partitioned, so a membership change starts to replace its segment. C2 reconnects before the new segment is complete, so the membership change is rolled back.',
-    config: () => SOON,
+    config: () => FAST_REPAIR,
     acts: [
       [200, { op: 'isolate', target: 'C2', on: true }],
       [700, { op: 'isolate', target: 'C2', on: false }],
     ],
-    atMs: 200,
+    openAtMs: 200,
     lengthUs: seconds(3),
   },
   {
     id: 'suspect-replaced',
     title: 'A lost segment is replaced',
     says: 'C2 is destroyed, and a new segment copies its data from peers. Writes continue during this membership change, and need a quorum of both the old and the new members.',
-    config: () => SOON,
+    config: () => FAST_REPAIR,
     acts: [[200, { op: 'lose', target: 'C2' }]],
-    atMs: 200,
+    openAtMs: 200,
     lengthUs: seconds(3),
   },
   {
     id: 'second-failure',
     title: 'A second failure during repair',
     says: 'C1 is destroyed while the segment on C2 is still being replaced. Each write must now reach a quorum in four overlapping sets of segments, and writes still continue.',
-    config: () => ({ ...SOON, hostsPerZone: 4 }),
+    config: () => ({ ...FAST_REPAIR, hostsPerZone: 4 }),
     acts: [
       [200, { op: 'lose', target: 'C2' }],
       [700, { op: 'lose', target: 'C1' }],
     ],
-    atMs: 200,
+    openAtMs: 200,
     lengthUs: seconds(4),
   },
   {
     id: 'hot-disk',
     title: 'A segment moves off a hot disk',
     says: 'B2 is overloaded, so its segment moves to a less busy storage node. The move uses the same membership change as a repair, and writes continue.',
-    config: () => ({ ...SOON, ...BY_HAND }),
+    config: () => ({ ...FAST_REPAIR, ...NO_FAILURE_DETECTION }),
     acts: [
       [100, { op: 'slow', target: 'B2', on: true }],
       [300, { op: 'replace', target: '0/d', reason: 'hot' }],
     ],
-    atMs: 300,
+    openAtMs: 300,
     lengthUs: seconds(3),
   },
   {
     id: 'patched-zone',
     title: 'Patching an Availability Zone',
     says: 'The storage nodes in Availability Zone B restart one at a time. A protection group never has two segments down at once, so commits do not wait.',
-    config: () => ({ ...ONE_GROUP, ...BY_HAND }),
+    config: () => ({ ...ONE_GROUP, ...NO_FAILURE_DETECTION }),
     acts: [[200, { op: 'patch', target: 'B' }]],
-    atMs: 200,
+    openAtMs: 200,
     lengthUs: seconds(3),
   },
   {
     id: 'full-and-tail',
     title: 'Full and tail segments',
     says: 'Three full segments store pages and redo records; three tail segments store only redo records. This needs about half the storage, and writes still survive the loss of Availability Zone C.',
-    config: () => ({ ...ONE_GROUP, ...BY_HAND, quorumModel: 'full-tail' }),
+    config: () => ({ ...ONE_GROUP, ...NO_FAILURE_DETECTION, quorumModel: 'full-tail' }),
     acts: [[300, { op: 'crash-zone', az: 'C' }]],
-    atMs: 1,
+    openAtMs: 1,
     lengthUs: seconds(1),
   },
   {
@@ -119,33 +123,33 @@ export const SEGMENT_DEMO_SCRIPTS: readonly Script[] = [
     says: 'The three full segments go down, leaving three tail segments, which store no pages. Writes stop, and so does any read that misses the buffer cache.',
     config: () => ({
       ...ONE_GROUP,
-      ...BY_HAND,
+      ...NO_FAILURE_DETECTION,
       quorumModel: 'full-tail',
       cachePages: 16,
-      workload: load(200, { on: false }),
+      workload: steadyWorkload(200, { on: false }),
     }),
     acts: [
       [100, { op: 'crash', target: 'A1' }],
       [100, { op: 'crash', target: 'B1' }],
       [100, { op: 'crash', target: 'C1' }],
-      [200, sql(you(1), 'cluster', insert(5, 'tea'))],
-      [300, sql(you(2), 'cluster', selectAll())],
+      [200, sqlAct(userSessionId(1), 'cluster', insertOrderStatement(5, 'tea'))],
+      [300, sqlAct(userSessionId(2), 'cluster', selectAllOrdersStatement())],
     ],
-    atMs: 100,
+    openAtMs: 100,
     lengthUs: seconds(1),
   },
   {
     id: 'zone-given-up',
     title: 'A long Availability Zone outage',
     says: 'Availability Zone C stays down. Once the four remaining segments are up to date, the write quorum changes to 3 of 4, so writes continue when B1 fails too.',
-    config: () => ({ ...SOON, ...BY_HAND }),
+    config: () => ({ ...FAST_REPAIR, ...NO_FAILURE_DETECTION }),
     acts: [
       [200, { op: 'crash-zone', az: 'C' }],
       [600, { op: 'extended-loss', az: 'C', on: true }],
       [1_500, { op: 'crash', target: 'B1' }],
       [2_000, { op: 'restore', target: 'B1' }],
     ],
-    atMs: 600,
+    openAtMs: 600,
     lengthUs: seconds(3),
   },
 ];

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { Shown } from './demonstration.testkit.ts';
+import { DemonstrationRunner } from './demonstration.testkit.ts';
 
 describe('a replica that falls behind', () => {
-  const shown = new Shown('fallen-behind').to(7_500);
+  const shown = new DemonstrationRunner('fallen-behind').runToMs(7_500);
 
   it('keeps its cache after a moment, and loses it after two seconds', () => {
     const [resumed] = shown.notesOfType('stream-resumed').filter(({ replica }) => replica === 'R1');

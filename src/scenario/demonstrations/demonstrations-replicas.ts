@@ -1,27 +1,31 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { seconds } from '../../sim/engine/time.ts';
-import { BY_HAND, load, type Script } from './demonstration.ts';
+import { type DemonstrationScript, NO_FAILURE_DETECTION, steadyWorkload } from './demonstration.ts';
 
 /** The writer and one replica hear nothing of each other; both reach storage and their clients. */
-const parted = (ms: number, on: boolean): readonly (readonly [number, Act])[] => [
+const partitionReplicaActs = (ms: number, on: boolean): readonly (readonly [number, Act])[] => [
   [ms, { op: 'partition', from: ['W'], to: ['R1'], on }],
   [ms, { op: 'partition', from: ['R1'], to: ['W'], on }],
 ];
 
 /** Replicas: what they miss, and how they come back. */
-export const ON_REPLICAS: readonly Script[] = [
+export const REPLICA_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
   {
     id: 'fallen-behind',
     title: 'A read replica falls behind',
     says: 'R1 is partitioned from the writer twice. After a 200 ms partition, R1 catches up on the redo records it missed. After a two-second partition, it is too far behind and must restart.',
-    config: () => ({ ...BY_HAND, workload: load(200), replicaBehindUs: seconds(1) }),
+    config: () => ({
+      ...NO_FAILURE_DETECTION,
+      workload: steadyWorkload(200),
+      replicaBehindUs: seconds(1),
+    }),
     acts: [
-      ...parted(100, true),
-      ...parted(300, false),
-      ...parted(2_500, true),
-      ...parted(4_600, false),
+      ...partitionReplicaActs(100, true),
+      ...partitionReplicaActs(300, false),
+      ...partitionReplicaActs(2_500, true),
+      ...partitionReplicaActs(4_600, false),
     ],
-    atMs: 95,
+    openAtMs: 95,
     lengthUs: seconds(8),
   },
 ];

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { Shown } from './demonstration.testkit.ts';
+import { DemonstrationRunner } from './demonstration.testkit.ts';
 
 describe('growth', () => {
-  const shown = new Shown('growth');
+  const shown = new DemonstrationRunner('growth');
 
   it('adds groups under load, and no statement fails', () => {
     expect(shown.view.groups).toHaveLength(2);
-    shown.to(3_000);
+    shown.runToMs(3_000);
     expect(shown.view.groups.length).toBeGreaterThan(3);
     expect(shown.notesOfType('statement-failed')).toEqual([]);
     expect(shown.notesOfType('commit-returned').length).toBeGreaterThanOrEqual(480);
@@ -24,7 +24,7 @@ describe('growth', () => {
 });
 
 describe('a damaged page', () => {
-  const shown = new Shown('damaged-page').to(3_000);
+  const shown = new DemonstrationRunner('damaged-page').runToMs(3_000);
 
   it('is found by its checksum, fetched from a peer and never answered', () => {
     const [damaged] = shown.notesOfType('block-damaged');
@@ -46,7 +46,7 @@ describe('a damaged page', () => {
 });
 
 describe('back to a point in time', () => {
-  const shown = new Shown('restore').to(5_000);
+  const shown = new DemonstrationRunner('restore').runToMs(5_000);
 
   it('gives a volume of its own without what was committed later', () => {
     const [restored] = shown.notesOfType('volume-restored');

@@ -1,9 +1,17 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { orderItemName, type VolumeSpec } from '../../sim/database/volume.ts';
 import { seconds } from '../../sim/engine/time.ts';
-import { BY_HAND, insert, load, type Script, selectAll, sql, you } from './demonstration.ts';
+import {
+  type DemonstrationScript,
+  insertOrderStatement,
+  NO_FAILURE_DETECTION,
+  selectAllOrdersStatement,
+  sqlAct,
+  steadyWorkload,
+  userSessionId,
+} from './demonstration.ts';
 
-const tableOf = (database: string, table: string, rows: number) => ({
+const tableSpec = (database: string, table: string, rows: number) => ({
   create: {
     kind: 'create-table',
     name: { database, table },
@@ -18,52 +26,52 @@ const tableOf = (database: string, table: string, rows: number) => ({
 });
 
 /** Three databases whose pages share the groups of one volume. */
-export const THREE_DATABASES: VolumeSpec = {
+export const THREE_DATABASE_VOLUME: VolumeSpec = {
   databases: [
-    { name: 'shop', tables: [tableOf('shop', 'orders', 24)] },
-    { name: 'blog', tables: [tableOf('blog', 'posts', 16)] },
-    { name: 'bank', tables: [tableOf('bank', 'accounts', 16)] },
+    { name: 'shop', tables: [tableSpec('shop', 'orders', 24)] },
+    { name: 'blog', tables: [tableSpec('blog', 'posts', 16)] },
+    { name: 'bank', tables: [tableSpec('bank', 'accounts', 16)] },
   ],
 };
 
 /** New rows of one table, on a connection of its own. */
-export const rowsFor = (
+export const insertRowsAct = (
   session: number,
   database: string,
   table: string,
-  from: number,
+  firstId: number,
   count = 40,
 ): Act =>
-  sql(
+  sqlAct(
     session,
     'cluster',
     ...Array.from({ length: count }, (_, i) => ({
       ...({ kind: 'insert', table: { database, table }, columns: null } as const),
-      rows: [[from + i, orderItemName(i)]],
+      rows: [[firstId + i, orderItemName(i)]],
       onDuplicate: [],
     })),
   );
 
 /** The volume: how it grows, is kept whole, and comes back as it was. */
-export const ON_THE_VOLUME: readonly Script[] = [
+export const VOLUME_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
   {
     id: 'growth',
     title: 'The volume grows',
     says: 'Inserts into three databases fill a small volume. Watch the control plane add protection groups while writes continue.',
     config: () => ({
-      ...BY_HAND,
+      ...NO_FAILURE_DETECTION,
       groups: 2,
       pagesPerGroup: 12,
       maxGroups: 16,
-      volume: THREE_DATABASES,
+      volume: THREE_DATABASE_VOLUME,
       cachePages: 48,
     }),
     acts: [20, 300, 600, 900].flatMap((ms, i): readonly (readonly [number, Act])[] => [
-      [ms, rowsFor(you(1), 'shop', 'orders', 5_000 + 100 * i)],
-      [ms, rowsFor(you(2), 'blog', 'posts', 5_000 + 100 * i)],
-      [ms, rowsFor(you(3), 'bank', 'accounts', 5_000 + 100 * i)],
+      [ms, insertRowsAct(userSessionId(1), 'shop', 'orders', 5_000 + 100 * i)],
+      [ms, insertRowsAct(userSessionId(2), 'blog', 'posts', 5_000 + 100 * i)],
+      [ms, insertRowsAct(userSessionId(3), 'bank', 'accounts', 5_000 + 100 * i)],
     ]),
-    atMs: 20,
+    openAtMs: 20,
     lengthUs: seconds(3),
   },
   {
@@ -71,29 +79,34 @@ export const ON_THE_VOLUME: readonly Script[] = [
     title: 'A corrupt page',
     says: 'A page is corrupted on the disk of one storage node. Watch the node detect the checksum mismatch and fetch a good copy from a peer.',
     config: () => ({
-      ...BY_HAND,
+      ...NO_FAILURE_DETECTION,
       groups: 1,
       pagesPerGroup: 31,
       hostsPerZone: 2,
       maxGroups: 1,
       scrubEveryUs: 500_000,
-      workload: load(100),
+      workload: steadyWorkload(100),
     }),
     acts: [[200, { op: 'corrupt', target: '0/c', page: 4 }]],
-    atMs: 200,
+    openAtMs: 200,
     lengthUs: seconds(3),
   },
   {
     id: 'restore',
     title: 'Point-in-time restore',
     says: 'An unwanted INSERT commits at 1 s. A new volume is then restored from the continuous backup as of 0.9 s, and a query shows that the new volume does not contain the row.',
-    config: () => ({ ...BY_HAND, backupEveryUs: 200_000, copyMbps: 100_000, workload: load(200) }),
+    config: () => ({
+      ...NO_FAILURE_DETECTION,
+      backupEveryUs: 200_000,
+      copyMbps: 100_000,
+      workload: steadyWorkload(200),
+    }),
     acts: [
-      [1_000, sql(you(1), 'cluster', insert(7, 'regretted'))],
+      [1_000, sqlAct(userSessionId(1), 'cluster', insertOrderStatement(7, 'regretted'))],
       [2_000, { op: 'restore-volume', toUs: 900_000 }],
-      [4_000, sql(you(2), 'restored', selectAll())],
+      [4_000, sqlAct(userSessionId(2), 'restored', selectAllOrdersStatement())],
     ],
-    atMs: 1_000,
+    openAtMs: 1_000,
     lengthUs: seconds(5),
   },
 ];

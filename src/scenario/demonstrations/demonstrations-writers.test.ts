@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
-import { Shown } from './demonstration.testkit.ts';
+import { DemonstrationRunner } from './demonstration.testkit.ts';
 
 /** Answers that a connection of a person got, in order. */
-const answersTo = (shown: Shown, client: string): readonly QueryReply[] =>
+const answersTo = (shown: DemonstrationRunner, client: string): readonly QueryReply[] =>
   shown.events.flatMap(({ envelope }) =>
     envelope.type === 'REPLY' && envelope.to === client && envelope.lost === null
       ? [envelope.message]
@@ -15,7 +15,7 @@ const keysOf = (reply: QueryReply | undefined): readonly unknown[] =>
   reply?.result?.kind === 'rows' ? reply.result.rows.map(([id]) => id) : [];
 
 describe('the writer crashes', () => {
-  const shown = new Shown('crash-recovery').to(2_000);
+  const shown = new DemonstrationRunner('crash-recovery').runToMs(2_000);
   const [points] = shown.notesOfType('recovery-points');
   const [range] = shown.notesOfType('range-recorded');
 
@@ -48,7 +48,9 @@ describe('the writer crashes', () => {
           records.filter(({ kind }) => kind === 'clr').map(({ lsn }) => lsn),
         ),
     );
-    const marked = new Shown('crash-recovery').to((undone?.atUs ?? 0) / 1_000 + 1).view.groups;
+    const marked = new DemonstrationRunner('crash-recovery').runToMs(
+      (undone?.atUs ?? 0) / 1_000 + 1,
+    ).view.groups;
     const undoes = marked.flatMap(({ segments }) => segments.flatMap((each) => each.undoes));
     expect(undoes.length).toBeGreaterThan(0);
     expect(undoes.filter((lsn) => !compensating.has(lsn))).toEqual([]);
@@ -60,7 +62,7 @@ describe('the writer crashes', () => {
 });
 
 describe('failover', () => {
-  const shown = new Shown('failover').to(3_000);
+  const shown = new DemonstrationRunner('failover').runToMs(3_000);
 
   it('goes through its phases in order and moves the endpoint to R1', () => {
     const steps = shown.notesOfType('failover').map(({ step }) => step);
@@ -83,11 +85,11 @@ describe('failover', () => {
 
 describe('failover without a replica', () => {
   it('starts a new instance, which takes longer', () => {
-    const shown = new Shown('failover-alone').to(20_000);
+    const shown = new DemonstrationRunner('failover-alone').runToMs(20_000);
     const [opened] = shown.notesOfType('volume-opened');
     expect(opened?.instance).toBe('W2');
     expect(shown.notesOfType('endpoint').map(({ writer }) => writer)).toEqual(['W2']);
-    const [other] = new Shown('failover').to(3_000).notesOfType('volume-opened');
+    const [other] = new DemonstrationRunner('failover').runToMs(3_000).notesOfType('volume-opened');
     expect(opened?.atUs).toBeGreaterThan(5 * (other?.atUs ?? 0));
     expect(
       shown.notesOfType('commit-returned').some(({ atUs }) => atUs > (opened?.atUs ?? 0)),
@@ -96,7 +98,7 @@ describe('failover without a replica', () => {
 });
 
 describe('the old writer that lives on', () => {
-  const shown = new Shown('zombie').to(3_000);
+  const shown = new DemonstrationRunner('zombie').runToMs(3_000);
   const [raised] = shown.notesOfType('epoch-raised');
 
   it('is refused by storage and fenced; it commits nothing under its old epoch', () => {
@@ -117,7 +119,7 @@ describe('the old writer that lives on', () => {
 
 describe('a replica that lags', () => {
   it('shows an older moment than the other, and whole mini-transactions only', () => {
-    const shown = new Shown('replica-lag').to(260);
+    const shown = new DemonstrationRunner('replica-lag').runToMs(260);
     const lag = (replica: string) =>
       shown
         .notesOfType('read-view')
@@ -136,13 +138,13 @@ describe('a replica that lags', () => {
 
 describe('a long query on a replica', () => {
   it('holds the read point of the whole volume, and lets it go when it ends', () => {
-    const shown = new Shown('long-query').to(4_900);
+    const shown = new DemonstrationRunner('long-query').runToMs(4_900);
     const held = shown.view.volume;
     expect(held.vdl - held.pgmrpl).toBeGreaterThan(500);
     const floors = (view: typeof shown.view) =>
       Math.max(...view.groups.flatMap(({ segments }) => segments.map(({ floor }) => floor)));
     expect(floors(shown.view)).toBeLessThanOrEqual(held.pgmrpl);
-    shown.to(8_000);
+    shown.runToMs(8_000);
     const after = shown.view.volume;
     expect(after.vdl - after.pgmrpl).toBeLessThan(200);
     expect(floors(shown.view)).toBeGreaterThan(held.pgmrpl);
@@ -151,7 +153,7 @@ describe('a long query on a replica', () => {
 
 describe('written here, not yet seen there', () => {
   it('a replica may answer without a row whose commit was returned before', () => {
-    const shown = new Shown('unread-own-write').to(900);
+    const shown = new DemonstrationRunner('unread-own-write').runToMs(900);
     const commit = shown.notesOfType('commit-returned').find(({ session }) => session === 101);
     const asked = shown.notesOfType('statement').find(({ session }) => session === 102);
     expect(commit?.atUs).toBeLessThan(asked?.atUs ?? 0);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { quantile, Shown } from './demonstration.testkit.ts';
+import { DemonstrationRunner, quantile } from './demonstration.testkit.ts';
 
 describe('one transaction, two groups', () => {
-  const shown = new Shown('two-groups').to(100);
+  const shown = new DemonstrationRunner('two-groups').runToMs(100);
 
   it('is answered once both groups have four copies of everything', () => {
     const groups = new Set(
@@ -29,7 +29,7 @@ describe('one transaction, two groups', () => {
 });
 
 describe('a lost packet', () => {
-  const shown = new Shown('lost-packet').to(900);
+  const shown = new DemonstrationRunner('lost-packet').runToMs(900);
 
   it('costs the commit nothing, and gossip mends the copy', () => {
     expect(shown.events.filter(({ envelope }) => envelope.lost !== null)).toHaveLength(1);
@@ -47,7 +47,7 @@ function figure(id: string): {
   readonly vcl: number;
   readonly scl: number[][];
 } {
-  const shown = new Shown(id).to(30);
+  const shown = new DemonstrationRunner(id).runToMs(30);
   const first = shown.notesOfType('mtr-closed')[0]?.records[0]?.lsn ?? 0;
   const printed = (lsn: number): number => (lsn < first ? 0 : lsn - first + 100);
   const { groups, volume } = shown.view;
@@ -77,14 +77,16 @@ describe('Figure 3 of the 2018 paper', () => {
 
 describe('complete, not durable', () => {
   it('stops VDL at the last consistency point below VCL, with the numbers of its title', () => {
-    const { volume } = new Shown('complete-not-durable').to(20).view;
+    const { volume } = new DemonstrationRunner('complete-not-durable').runToMs(20).view;
     expect(volume).toMatchObject({ vcl: 1007, vdl: 1000, allocated: 1100 });
   });
 });
 
 describe('a slow node', () => {
   it('leaves commits as fast as they were', () => {
-    const commits = new Shown('slow-node').to(1_000).notesOfType('commit-returned');
+    const commits = new DemonstrationRunner('slow-node')
+      .runToMs(1_000)
+      .notesOfType('commit-returned');
     const waits = (slow: boolean) =>
       commits.filter(({ atUs }) => atUs > 100_000 === slow).map(({ waitedUs }) => waitedUs);
     expect(waits(true).length).toBeGreaterThan(100);
@@ -93,10 +95,10 @@ describe('a slow node', () => {
 });
 
 describe('the allocation limit', () => {
-  const shown = new Shown('allocation-limit');
+  const shown = new DemonstrationRunner('allocation-limit');
 
   it('stops the writer twenty records above the durable point', () => {
-    const { volume } = shown.to(399).view;
+    const { volume } = shown.runToMs(399).view;
     expect(shown.notesOfType('allocation-stalled').length).toBeGreaterThan(0);
     expect(volume.allocated - volume.vdl).toBeGreaterThan(15);
     expect(volume.allocated - volume.vdl).toBeLessThanOrEqual(20);
@@ -104,7 +106,7 @@ describe('the allocation limit', () => {
   });
 
   it('lets it go on when the copies are back', () => {
-    shown.to(1_000);
+    shown.runToMs(1_000);
     expect(shown.notesOfType('commit-returned').length).toBeGreaterThan(50);
     expect(shown.notesOfType('allocation-resumed').length).toBeGreaterThan(0);
   });

@@ -5,22 +5,26 @@ import { DEFAULT_KEYS } from '../../sim/database/volume.ts';
 import { seconds } from '../../sim/engine/time.ts';
 import {
   BEGIN,
-  BY_HAND,
   COMMIT,
-  insert,
-  load,
-  orders,
-  type Script,
-  sql,
-  you,
+  type DemonstrationScript,
+  insertOrderStatement,
+  NO_FAILURE_DETECTION,
+  ORDERS_TABLE,
+  sqlAct,
+  steadyWorkload,
+  userSessionId,
 } from './demonstration.ts';
 
 /** Which of a group's six members take a record, in slot order: x has it, a dot loses it. */
-type Cells = string;
+type DeliveryPattern = string;
 
 /** One record for a group, lost on its way to the members with a dot. */
-function record(ms: number, group: number, cells: Cells): readonly (readonly [number, Act])[] {
-  const lost = [...'abcdef'].filter((_, i) => cells[i] === '.');
+function recordActs(
+  ms: number,
+  group: number,
+  pattern: DeliveryPattern,
+): readonly (readonly [number, Act])[] {
+  const lost = [...'abcdef'].filter((_, i) => pattern[i] === '.');
   const drops = lost.map((slot): readonly [number, Act] => [
     ms,
     { op: 'drop-next', target: `${group}/${slot}` },
@@ -29,8 +33,8 @@ function record(ms: number, group: number, cells: Cells): readonly (readonly [nu
 }
 
 /** A log of bare records, nothing else going on, and groups enough for the figures of the papers. */
-const BARE: Partial<ClusterConfig> = {
-  ...BY_HAND,
+const RAW_RECORDS_CONFIG: Partial<ClusterConfig> = {
+  ...NO_FAILURE_DETECTION,
   source: 'records',
   groups: 3,
   hostsPerZone: 4,
@@ -41,83 +45,109 @@ const BARE: Partial<ClusterConfig> = {
 
 /** Figure 3 of the 2018 paper, cell by cell: even records in group 2, odd ones in group 1. */
 const FIGURE_3 = [
-  ...record(1, 2, 'xxxxxx'),
-  ...record(4, 1, 'xxxxxx'),
-  ...record(7, 2, 'x.x.xx'),
-  ...record(10, 1, '.xxxx.'),
-  ...record(13, 2, 'xx.x.x'),
-  ...record(16, 1, 'xxx...'),
-  ...record(19, 2, 'xx...x'),
-  ...record(22, 1, '..xxxx'),
+  ...recordActs(1, 2, 'xxxxxx'),
+  ...recordActs(4, 1, 'xxxxxx'),
+  ...recordActs(7, 2, 'x.x.xx'),
+  ...recordActs(10, 1, '.xxxx.'),
+  ...recordActs(13, 2, 'xx.x.x'),
+  ...recordActs(16, 1, 'xxx...'),
+  ...recordActs(19, 2, 'xx...x'),
+  ...recordActs(22, 1, '..xxxx'),
 ];
 
 /** Sessions that write at the same moments, far enough apart for both systems to come to rest. */
-export const WIDE = { turns: 6, everyMs: 120, sessions: 4, rows: 4 } as const;
+export const MULTI_PAGE_WORKLOAD = { rounds: 6, everyMs: 120, sessions: 4, rows: 4 } as const;
 
 /** One statement that changes rows all over the table: no two of a turn lie on the same page, or hardly any. */
-export function wideWrite(turn: number, session: number, item = 'tea'): Act {
+export function multiPageWriteAct(round: number, session: number, item = 'tea'): Act {
   const { count, first, step } = DEFAULT_KEYS;
-  const rows = Array.from({ length: WIDE.rows }, (_, i) => {
-    const place = (i * WIDE.sessions + session) / (WIDE.rows * WIDE.sessions);
-    return [first + step * ((Math.floor(place * count) + turn) % count), item];
+  const rows = Array.from({ length: MULTI_PAGE_WORKLOAD.rows }, (_, i) => {
+    const fraction =
+      (i * MULTI_PAGE_WORKLOAD.sessions + session) /
+      (MULTI_PAGE_WORKLOAD.rows * MULTI_PAGE_WORKLOAD.sessions);
+    return [first + step * ((Math.floor(fraction * count) + round) % count), item];
   });
   const onDuplicate = [{ column: 'item', value: item }];
-  const statement: Statement = { kind: 'insert', table: orders, columns: null, rows, onDuplicate };
-  return sql(you(session + 1), 'cluster', statement);
+  const statement: Statement = {
+    kind: 'insert',
+    table: ORDERS_TABLE,
+    columns: null,
+    rows,
+    onDuplicate,
+  };
+  return sqlAct(userSessionId(session + 1), 'cluster', statement);
 }
 
-const wideWrites = Array.from({ length: WIDE.turns * WIDE.sessions }, (_, i) => {
-  const turn = Math.floor(i / WIDE.sessions);
-  return [1 + turn * WIDE.everyMs, wideWrite(turn, i % WIDE.sessions)] as const;
-});
+const multiPageWrites = Array.from(
+  { length: MULTI_PAGE_WORKLOAD.rounds * MULTI_PAGE_WORKLOAD.sessions },
+  (_, i) => {
+    const round = Math.floor(i / MULTI_PAGE_WORKLOAD.sessions);
+    return [
+      1 + round * MULTI_PAGE_WORKLOAD.everyMs,
+      multiPageWriteAct(round, i % MULTI_PAGE_WORKLOAD.sessions),
+    ] as const;
+  },
+);
 
 /** Writes: how redo becomes durable, and what does not disturb it. */
-export const ON_WRITES: readonly Script[] = [
+export const WRITE_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
   {
     id: 'two-groups',
     title: 'One transaction, two protection groups',
     says: 'A transaction changes pages in two protection groups. Its commit waits for a write quorum (4 of 6) in both.',
-    config: () => BY_HAND,
-    acts: [[1, sql(you(1), 'cluster', BEGIN, insert(1005, 'tea'), insert(2195, 'pot'), COMMIT)]],
-    atMs: 1,
+    config: () => NO_FAILURE_DETECTION,
+    acts: [
+      [
+        1,
+        sqlAct(
+          userSessionId(1),
+          'cluster',
+          BEGIN,
+          insertOrderStatement(1005, 'tea'),
+          insertOrderStatement(2195, 'pot'),
+          COMMIT,
+        ),
+      ],
+    ],
+    openAtMs: 1,
     lengthUs: seconds(1),
   },
   {
     id: 'lost-packet',
     title: 'A lost packet',
     says: 'One segment misses a redo record. The other segments still form a write quorum, so the commit is not delayed, and gossip fills the gap later.',
-    config: () => BY_HAND,
+    config: () => NO_FAILURE_DETECTION,
     acts: [
       [1, { op: 'drop-next', target: '1/c' }],
-      [1, sql(you(1), 'cluster', insert(5, 'tea'))],
-      [20, sql(you(1), 'cluster', insert(6, 'pot'))],
+      [1, sqlAct(userSessionId(1), 'cluster', insertOrderStatement(5, 'tea'))],
+      [20, sqlAct(userSessionId(1), 'cluster', insertOrderStatement(6, 'pot'))],
     ],
-    atMs: 1,
+    openAtMs: 1,
     lengthUs: seconds(1),
   },
   {
     id: 'figure-3',
     title: 'Figure 3 of the 2018 paper',
     says: 'Eight redo records reach the segments with the gaps shown in the figure. As in the paper’s text, a segment counts toward a quorum only up to its first gap, at its segment complete LSN (SCL).',
-    config: () => BARE,
+    config: () => RAW_RECORDS_CONFIG,
     acts: FIGURE_3,
-    atMs: 30,
+    openAtMs: 30,
     lengthUs: seconds(1),
   },
   {
     id: 'figure-3-counted',
     title: 'Figure 3, counted per record',
     says: 'The same gaps as in Figure 3 of the 2018 paper, counted as the figure shows: any redo record with four acks counts, even past a gap. The volume complete LSN (VCL) ends up one higher.',
-    config: () => ({ ...BARE, pgclRule: 'perRecord' }),
+    config: () => ({ ...RAW_RECORDS_CONFIG, pgclRule: 'perRecord' }),
     acts: FIGURE_3,
-    atMs: 30,
+    openAtMs: 30,
     lengthUs: seconds(1),
   },
   {
     id: 'complete-not-durable',
     title: 'Complete to LSN 1007, durable to 1000',
     says: 'Only the first seven redo records of a mini-transaction reach a write quorum. The volume complete LSN (VCL) advances to 1007, but the durable LSN (VDL) stays at 1000.',
-    config: () => BARE,
+    config: () => RAW_RECORDS_CONFIG,
     // The volume begins durable to 1000, and the mini-transaction ends at 1100: the figures of the 2017 paper.
     acts: [
       ...[...'abc'].map((slot): readonly [number, Act] => [
@@ -126,16 +156,19 @@ export const ON_WRITES: readonly Script[] = [
       ]),
       [10, { op: 'records', groups: [...Array<number>(7).fill(0), ...Array<number>(93).fill(1)] }],
     ],
-    atMs: 20,
+    openAtMs: 20,
     lengthUs: seconds(1),
   },
   {
     id: 'slow-node',
     title: 'A slow storage node',
     says: 'Storage node B2 becomes ten times slower. Commit latency barely changes, because a write quorum needs only the fastest 4 of 6 acks.',
-    config: (quiet) => ({ ...BY_HAND, workload: { ...quiet.workload, ...load(400) } }),
+    config: (idleConfig) => ({
+      ...NO_FAILURE_DETECTION,
+      workload: { ...idleConfig.workload, ...steadyWorkload(400) },
+    }),
     acts: [[100, { op: 'slow', target: 'B2', on: true }]],
-    atMs: 100,
+    openAtMs: 100,
     lengthUs: seconds(1),
   },
   {
@@ -143,7 +176,7 @@ export const ON_WRITES: readonly Script[] = [
     title: 'Back-pressure stalls the writer',
     says: 'Three storage nodes are partitioned, so the durable LSN (VDL) stops advancing. The writer may run only 20 LSNs ahead of the VDL, so it soon stalls. It resumes when the nodes reconnect.',
     config: () => ({
-      ...BY_HAND,
+      ...NO_FAILURE_DETECTION,
       allocationLimit: 20,
       connections: 16,
       groups: 1,
@@ -155,22 +188,28 @@ export const ON_WRITES: readonly Script[] = [
         10,
         { op: 'isolate', target, on: true },
       ]),
-      [10, { op: 'workload', workload: load(400) }],
+      [10, { op: 'workload', workload: steadyWorkload(400) }],
       ...['A1', 'B1', 'C1'].map((target): readonly [number, Act] => [
         400,
         { op: 'isolate', target, on: false },
       ]),
     ],
-    atMs: 10,
+    openAtMs: 10,
     lengthUs: seconds(1),
   },
   {
     id: 'many-pages',
     title: 'Many pages per transaction',
     says: 'Four concurrent transactions change four pages each. Open Compare to see Aurora send only redo records, while MySQL writes both its log and the pages.',
-    config: () => ({ ...BY_HAND, groups: 1, pagesPerGroup: 31, hostsPerZone: 2, cachePages: 31 }),
-    acts: wideWrites,
-    atMs: 1 + (WIDE.turns - 1) * WIDE.everyMs,
+    config: () => ({
+      ...NO_FAILURE_DETECTION,
+      groups: 1,
+      pagesPerGroup: 31,
+      hostsPerZone: 2,
+      cachePages: 31,
+    }),
+    acts: multiPageWrites,
+    openAtMs: 1 + (MULTI_PAGE_WORKLOAD.rounds - 1) * MULTI_PAGE_WORKLOAD.everyMs,
     lengthUs: seconds(1),
   },
 ];

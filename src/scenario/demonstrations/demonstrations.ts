@@ -1,16 +1,16 @@
-import { QUIET } from './base-config.ts';
-import { type Demonstration, demonstration } from './demonstration.ts';
+import { IDLE_CONFIG } from './base-config.ts';
+import { buildDemonstration, type Demonstration } from './demonstration.ts';
 import { SEGMENT_DEMO_SCRIPTS } from './demonstrations-copies.ts';
-import { ON_REPLICAS } from './demonstrations-replicas.ts';
-import { ON_THE_VOLUME } from './demonstrations-volume.ts';
-import { ON_WRITERS } from './demonstrations-writers.ts';
-import { ON_WRITES } from './demonstrations-writes.ts';
+import { REPLICA_DEMO_SCRIPTS } from './demonstrations-replicas.ts';
+import { VOLUME_DEMO_SCRIPTS } from './demonstrations-volume.ts';
+import { INSTANCE_DEMO_SCRIPTS } from './demonstrations-writers.ts';
+import { WRITE_DEMO_SCRIPTS } from './demonstrations-writes.ts';
 
 /** Every demonstration, in the order of the story they tell. */
 export const DEMONSTRATIONS: readonly Demonstration[] = [
-  ...ON_WRITES,
-  ...ON_WRITERS,
-  ...ON_REPLICAS,
+  ...WRITE_DEMO_SCRIPTS,
+  ...INSTANCE_DEMO_SCRIPTS,
+  ...REPLICA_DEMO_SCRIPTS,
   ...SEGMENT_DEMO_SCRIPTS,
-  ...ON_THE_VOLUME,
-].map((script) => demonstration(QUIET, script));
+  ...VOLUME_DEMO_SCRIPTS,
+].map((script) => buildDemonstration(IDLE_CONFIG, script));

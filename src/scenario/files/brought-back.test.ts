@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { encodeLink } from '../links/link.ts';
 import { DEFAULT_RUN } from '../presets.ts';
 import type { Run } from '../run.ts';
-import { parseFile, printFile } from './file.ts';
-import { traceHeader } from './trace.ts';
+import { parseScenarioFile, serializeScenarioFile } from './file.ts';
+import { formatTraceHeader } from './trace.ts';
 
 const { scenario } = DEFAULT_RUN;
 const RUN: Run = {
@@ -15,14 +15,18 @@ const AT = { timeUs: 12_850, n: 0 };
 const LINK = `https://example.org/redoscope/${encodeLink({ run: RUN, at: AT, play: false, title: '', ui: {} })}`;
 
 describe('a file that somebody has edited', () => {
-  const text = printFile(RUN, '', { at: null, rateUs: null, page: 'https://example.org/*a*/,}' });
+  const text = serializeScenarioFile(RUN, '', {
+    at: null,
+    rateUs: null,
+    page: 'https://example.org/*a*/,}',
+  });
 
   it('opens with comments and a comma after the last', () => {
     const edited = `// Mine\n${text}`
       .replace('"B1"', '"B1", /* or B2, "C1" */')
       .replace('"seed": 7,', '"seed": 7, // lucky');
-    expect(parseFile(edited)).toEqual(parseFile(text));
-    expect(parseFile(edited).ok).toBe(true);
+    expect(parseScenarioFile(edited)).toEqual(parseScenarioFile(text));
+    expect(parseScenarioFile(edited).ok).toBe(true);
   });
 
   it.each([
@@ -32,18 +36,20 @@ describe('a file that somebody has edited', () => {
     ['"seed": 7,', '"seed" 7,'],
   ])('has its line named where %s became %s', (was, is) => {
     const line = text.split('\n').findIndex((each) => each.includes(was)) + 1;
-    expect(parseFile(text.replace(was, is))).toEqual({
+    expect(parseScenarioFile(text.replace(was, is))).toEqual({
       ok: false,
       problem: expect.stringContaining(`at line ${line}.`),
     });
   });
 
   it('is refused where a text never ends', () => {
-    expect(parseFile(`{"format": "redoscope-scenario", ${'"\\'.repeat(300_000)}`).ok).toBe(false);
+    expect(parseScenarioFile(`{"format": "redoscope-scenario", ${'"\\'.repeat(300_000)}`).ok).toBe(
+      false,
+    );
   });
 
   it('is told which field is missing', () => {
-    expect(parseFile(text.replace('"target"', '"tagret"'))).toEqual({
+    expect(parseScenarioFile(text.replace('"target"', '"tagret"'))).toEqual({
       ok: false,
       problem: 'Action 1 is missing "target".',
     });
@@ -52,8 +58,8 @@ describe('a file that somebody has edited', () => {
 
 describe('an export that is brought back opens its run', () => {
   it('a trace, however long', () => {
-    const trace = `${traceHeader(RUN)}\r\n${'{"i":1}\n'.repeat(200_000)}`;
-    expect(parseFile(trace)).toMatchObject({ value: { run: RUN, at: null } });
+    const trace = `${formatTraceHeader(RUN)}\r\n${'{"i":1}\n'.repeat(200_000)}`;
+    expect(parseScenarioFile(trace)).toMatchObject({ value: { run: RUN, at: null } });
   });
 
   it.each([
@@ -65,6 +71,6 @@ describe('an export that is brought back opens its run', () => {
     ['a shortcut', `[InternetShortcut]\r\nURL=${LINK}\r\nIconIndex=0\r\n`],
     ['SVG', `<svg><a href="#g1"/><dc:source>${LINK.replaceAll('&', '&amp;')}</dc:source></svg>`],
   ])('%s', (_, text) => {
-    expect(parseFile(text)).toMatchObject({ value: { run: RUN, at: AT } });
+    expect(parseScenarioFile(text)).toMatchObject({ value: { run: RUN, at: AT } });
   });
 });

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { run } from '../run.testkit.ts';
-import { parseFile, printFile } from './file.ts';
-import { fileText } from './file-text.ts';
+import { arbitraryRun } from '../run.testkit.ts';
+import { parseScenarioFile, serializeScenarioFile } from './file.ts';
+import { decodeFileText } from './file-text.ts';
 
 const utf8 = (text: string): Buffer => Buffer.from(text, 'utf8');
 const little = (text: string): Buffer => Buffer.from(text, 'utf16le');
@@ -30,9 +30,12 @@ const ENCODINGS: Readonly<Record<string, (text: string) => Buffer>> = {
 describe('a scenario file opens whatever an editor has saved it in', () => {
   it.each(Object.keys(ENCODINGS))('%s', (name) => {
     fc.assert(
-      fc.property(run, fc.constantFrom('\n', '\r\n', '\r'), (given, lineEnd) => {
-        const bytes = ENCODINGS[name]!(printFile(given).replaceAll('\n', lineEnd));
-        expect(parseFile(fileText(bytes).text)).toMatchObject({ ok: true, value: { run: given } });
+      fc.property(arbitraryRun, fc.constantFrom('\n', '\r\n', '\r'), (given, lineEnd) => {
+        const bytes = ENCODINGS[name]!(serializeScenarioFile(given).replaceAll('\n', lineEnd));
+        expect(parseScenarioFile(decodeFileText(bytes).text)).toMatchObject({
+          ok: true,
+          value: { run: given },
+        });
       }),
       { numRuns: 25 },
     );
@@ -40,13 +43,13 @@ describe('a scenario file opens whatever an editor has saved it in', () => {
 
   it('Windows-1252, with its own quotes and letters', () => {
     const bytes = Buffer.from('7b2274223a22446fe9c020932096a0802094227d', 'hex');
-    expect(fileText(bytes)).toEqual({
+    expect(decodeFileText(bytes)).toEqual({
       text: '{"t":"DoéÀ “ –\u00a0€ ”"}',
       adjusted: [expect.stringMatching(/not UTF-8/)],
     });
   });
 
   it.each([true, false])('four bytes a character, little end first: %s', (littleEnd) => {
-    expect(fileText(wide(`${MARK}{"t":"é"}`, littleEnd)).text).toBe('{"t":"é"}');
+    expect(decodeFileText(wide(`${MARK}{"t":"é"}`, littleEnd)).text).toBe('{"t":"é"}');
   });
 });

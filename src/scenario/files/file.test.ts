@@ -4,13 +4,13 @@ import { describe, expect, it } from 'vitest';
 import { clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { parseSql } from '../../sql/parse-sql.ts';
-import { fromPayload } from '../links/payload.ts';
+import { parseLinkPayload } from '../links/payload.ts';
 import { DEFAULT_RUN } from '../presets.ts';
-import { run } from '../run.testkit.ts';
-import { parseFile, printFile } from './file.ts';
+import { arbitraryRun } from '../run.testkit.ts';
+import { parseScenarioFile, serializeScenarioFile } from './file.ts';
 
 const parsed = (file: unknown) => {
-  const result = parseFile(typeof file === 'string' ? file : JSON.stringify(file));
+  const result = parseScenarioFile(typeof file === 'string' ? file : JSON.stringify(file));
   return result.ok ? result.value : result.problem;
 };
 
@@ -20,8 +20,8 @@ const min = { format: 'redoscope-scenario', version: 1, preset: 'first-write' };
 describe('a scenario file', () => {
   it('gives back the run it was made of, and what the laboratory is asked about it', () => {
     fc.assert(
-      fc.property(run, fc.string({ maxLength: 80 }), (given, lab) => {
-        expect(parsed(printFile(given, lab))).toEqual({
+      fc.property(arbitraryRun, fc.string({ maxLength: 80 }), (given, lab) => {
+        expect(parsed(serializeScenarioFile(given, lab))).toEqual({
           run: given,
           adjusted: [],
           madeWith: given.scenario.config.engine,
@@ -42,14 +42,16 @@ describe('a scenario file', () => {
       at: { timeUs: 5_000 * k, n: 0 },
       act,
     }));
-    expect(parsed(printFile({ ...DEFAULT_RUN, interventions }))).toMatchObject({ adjusted: [] });
+    expect(parsed(serializeScenarioFile({ ...DEFAULT_RUN, interventions }))).toMatchObject({
+      adjusted: [],
+    });
   });
 
   it('says only what differs from its preset, in words a person can change', () => {
     const { scenario } = DEFAULT_RUN;
     const config = { ...scenario.config, replicas: 1 };
     const at = { timeUs: 12_850, n: 3 };
-    const file = printFile({
+    const file = serializeScenarioFile({
       scenario: { ...scenario, title: 'Mine', config },
       seed: 7,
       interventions: [{ at, act: { op: 'crash', target: 'B2' } }],
@@ -83,7 +85,7 @@ describe('a scenario file', () => {
     const old = parsed({ ...min, engine: 2 });
     if (typeof old === 'string') throw new Error(old);
     expect(old.run.scenario.config.engine).toBe(2);
-    expect(JSON.parse(printFile(old.run))).toMatchObject({ engine: 2 });
+    expect(JSON.parse(serializeScenarioFile(old.run))).toMatchObject({ engine: 2 });
     expect(parsed({ ...min, config: { engine: 2 } })).toMatch(/"engine"/);
   });
 
@@ -142,7 +144,7 @@ describe('docs/scenario.md', () => {
     const [, file = ''] = /```json\n([\s\S]*?)```/.exec(text) ?? [];
     const [, payload = ''] = /`(\{"sc":.*?\})`\./.exec(text) ?? [];
     const fromFile = parsed(file);
-    const fromLink = fromPayload(JSON.parse(payload));
+    const fromLink = parseLinkPayload(JSON.parse(payload));
     expect(typeof fromFile).toBe('object');
     expect(fromLink).toMatchObject({ value: { run: (fromFile as { run: object }).run } });
   });

@@ -1,30 +1,33 @@
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 
-const TEXT = String.raw`"(?:[^"\\\n]|\\.)*"`;
+const STRING_PATTERN = String.raw`"(?:[^"\\\n]|\\.)*"`;
 // A text that is not closed ends with its line: else it would be searched anew from each quote in it.
-const COMMENTS = new RegExp(String.raw`${TEXT}?|//[^\n]*|/\*[^]*?(?:\*/|$)`, 'g');
-const LAST_COMMAS = new RegExp(String.raw`${TEXT}?|,(?=\s*[\]}])`, 'g');
+const COMMENTS = new RegExp(String.raw`${STRING_PATTERN}?|//[^\n]*|/\*[^]*?(?:\*/|$)`, 'g');
+const TRAILING_COMMAS = new RegExp(String.raw`${STRING_PATTERN}?|,(?=\s*[\]}])`, 'g');
 
-const blank = (part: string): string => (part.startsWith('"') ? part : part.replace(/[^\n]/g, ' '));
+const blankUnlessString = (part: string): string =>
+  part.startsWith('"') ? part : part.replace(/[^\n]/g, ' ');
 
 /** JSON as people edit it, with comments and a comma after the last. Where it is none, its line if that can be told. */
-export function lenientJson(text: string): Result<unknown> {
-  const strictJson = text.replace(COMMENTS, blank).replace(LAST_COMMAS, blank);
+export function parseLenientJson(text: string): Result<unknown> {
+  const strictJson = text
+    .replace(COMMENTS, blankUnlessString)
+    .replace(TRAILING_COMMAS, blankUnlessString);
   try {
     return ok(JSON.parse(strictJson));
   } catch {
     return err(
-      `line ${strictJson.slice(0, readableUpTo(strictJson)).trimEnd().split('\n').length}`,
+      `line ${strictJson.slice(0, findErrorOffset(strictJson)).trimEnd().split('\n').length}`,
     );
   }
 }
 
 const TOKEN = new RegExp(
-  String.raw`\s*(?:([{}[\],:])|(${TEXT})|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)`,
+  String.raw`\s*(?:([{}[\],:])|(${STRING_PATTERN})|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)`,
   'y',
 );
 /** What may follow what: `v` is a value but a text, `t` a text, and `^` the beginning. */
-const FOLLOWS: Readonly<Record<string, string>> = {
+const ALLOWED_NEXT_TOKENS: Readonly<Record<string, string>> = {
   '^': '{[',
   '{': 't}',
   '[': 'tv{[]',
@@ -37,13 +40,13 @@ const FOLLOWS: Readonly<Record<string, string>> = {
 };
 
 /** Browsers do not agree on how they tell the place of an error, and not all of them do. */
-function readableUpTo(text: string): number {
-  let [before, at] = ['^', 0];
+function findErrorOffset(text: string): number {
+  let [previous, offset] = ['^', 0];
   TOKEN.lastIndex = 0;
-  for (let found = TOKEN.exec(text); found; found = TOKEN.exec(text)) {
-    const kind = found[1] ?? (found[2] ? 't' : 'v');
-    if (!FOLLOWS[before]?.includes(kind)) return at;
-    [before, at] = [kind, TOKEN.lastIndex];
+  for (let match = TOKEN.exec(text); match; match = TOKEN.exec(text)) {
+    const kind = match[1] ?? (match[2] ? 't' : 'v');
+    if (!ALLOWED_NEXT_TOKENS[previous]?.includes(kind)) return offset;
+    [previous, offset] = [kind, TOKEN.lastIndex];
   }
-  return at + (/^\s*\S?/.exec(text.slice(at))?.[0].length ?? 0);
+  return offset + (/^\s*\S?/.exec(text.slice(offset))?.[0].length ?? 0);
 }

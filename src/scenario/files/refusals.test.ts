@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
-import { parseFile } from './file.ts';
+import { parseScenarioFile } from './file.ts';
 
 const refusalOf = (act: object): string => {
   const file = { format: 'redoscope-scenario', version: 1, preset: 'quiet' };
-  const read = parseFile(JSON.stringify({ ...file, interventions: [{ at: '1ms', ...act }] }));
+  const read = parseScenarioFile(
+    JSON.stringify({ ...file, interventions: [{ at: '1ms', ...act }] }),
+  );
   return read.ok ? 'taken' : read.problem;
 };
 

@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_RUN } from '../presets.ts';
-import { run } from '../run.testkit.ts';
-import { parseFile, printFile, printPage } from './file.ts';
-import { fileInPage, pageWith, publishedIn } from './run-page.ts';
+import { arbitraryRun } from '../run.testkit.ts';
+import { buildStandalonePage, parseScenarioFile, serializeScenarioFile } from './file.ts';
+import { embedScenarioInHtml, extractScenarioFromHtml, findPublicBaseUrl } from './run-page.ts';
 
 const EMPTY = readFileSync('src/web/standalone/standalone.html', 'utf8');
 const sight = { at: { timeUs: 12_850, n: 3 }, rateUs: 500.5, page: 'https://host/path/' };
@@ -17,9 +17,15 @@ const titled = (title: string) => ({
 describe('a run in a web page', () => {
   it('is read as it was written, with its moment, by whatever line ends the page came', () => {
     fc.assert(
-      fc.property(run, fc.constantFrom('\n', '\r\n', '\r'), (given, lineEnd) => {
-        const page = pageWith(EMPTY, printFile(given, '', sight)).replaceAll('\n', lineEnd);
-        expect(parseFile(page)).toMatchObject({ ok: true, value: { run: given, ...sight } });
+      fc.property(arbitraryRun, fc.constantFrom('\n', '\r\n', '\r'), (given, lineEnd) => {
+        const page = embedScenarioInHtml(EMPTY, serializeScenarioFile(given, '', sight)).replaceAll(
+          '\n',
+          lineEnd,
+        );
+        expect(parseScenarioFile(page)).toMatchObject({
+          ok: true,
+          value: { run: given, ...sight },
+        });
       }),
     );
   });
@@ -32,26 +38,26 @@ describe('a run in a web page', () => {
     '\u2028\u2029 “é” 漢字 😀 \ud800',
     '__ICON__ /* script */',
   ])('keeps a text in its place: %s', (title) => {
-    const page = pageWith(EMPTY, printFile(titled(title)));
-    expect(parseFile(page)).toMatchObject({ value: { run: titled(title) } });
-    const [before, after] = page.split(fileInPage(page));
+    const page = embedScenarioInHtml(EMPTY, serializeScenarioFile(titled(title)));
+    expect(parseScenarioFile(page)).toMatchObject({ value: { run: titled(title) } });
+    const [before, after] = page.split(extractScenarioFromHtml(page));
     expect(`${before}\n${after}`.replace(/\s/g, '')).toBe(EMPTY.replace(/\s/g, ''));
-    expect(fileInPage(page)).toMatch(/^[\n -;=-~]+$/);
+    expect(extractScenarioFromHtml(page)).toMatch(/^[\n -;=-~]+$/);
   });
 
   it('is not written where it could not be opened', () => {
     const text = '漢'.repeat(200_000);
     const act = { op: 'sql', session: 101, endpoint: 'cluster', statements: [], text } as const;
     const large = { ...DEFAULT_RUN, interventions: [{ at: sight.at, act }] };
-    expect(printPage(EMPTY, large, sight)).toMatchObject({
+    expect(buildStandalonePage(EMPTY, large, sight)).toMatchObject({
       problem: expect.stringMatching(/too large/),
     });
   });
 
   it('takes the place of another', () => {
-    const first = pageWith(EMPTY, printFile(titled('One')));
-    expect(pageWith(first, printFile(titled('Two')))).toBe(
-      pageWith(EMPTY, printFile(titled('Two'))),
+    const first = embedScenarioInHtml(EMPTY, serializeScenarioFile(titled('One')));
+    expect(embedScenarioInHtml(first, serializeScenarioFile(titled('Two')))).toBe(
+      embedScenarioInHtml(EMPTY, serializeScenarioFile(titled('Two'))),
     );
   });
 
@@ -59,7 +65,7 @@ describe('a run in a web page', () => {
     ['another web page', '<!doctype html><title>Shop</title>'],
     ['the page without a run', EMPTY],
   ])('is missed in %s', (_, page) => {
-    expect(parseFile(page)).toMatchObject({
+    expect(parseScenarioFile(page)).toMatchObject({
       ok: false,
       problem: expect.stringMatching(/^This HTML file contains no run/),
     });
@@ -77,5 +83,5 @@ it.each([
   ['#v1.d.abc', null],
   ['https://', null],
 ])('the page of "%s" is published at %s', (text, page) => {
-  expect(publishedIn(text)).toBe(page);
+  expect(findPublicBaseUrl(text)).toBe(page);
 });

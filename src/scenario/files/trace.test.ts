@@ -2,33 +2,33 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { millis, START_POSITION, endOfInstant as wholeMicrosecond } from '../../sim/engine/time.ts';
-import { openTimeline } from '../open.ts';
-import { openingOf } from '../openings.ts';
-import { DEFAULT_RUN, presetOf } from '../presets.ts';
+import { createTimeline } from '../open.ts';
+import { findPresetRun } from '../openings.ts';
+import { DEFAULT_RUN, findPreset } from '../presets.ts';
 import type { Run } from '../run.ts';
-import { type Points, Recomputed, type TraceEvent } from './recompute.testkit.ts';
-import { traceHeader, traceLine } from './trace.ts';
+import { type ConsistencyPoints, type TraceEvent, TraceRecomputer } from './recompute.testkit.ts';
+import { formatTraceHeader, formatTraceLine } from './trace.ts';
 
 const at = (ms: number, act: Act): Intervention => ({ at: wholeMicrosecond(millis(ms)), act });
 
 function runOf(preset: string, interventions: readonly Intervention[] = []): Run {
-  const scenario = presetOf(preset) ?? DEFAULT_RUN.scenario;
+  const scenario = findPreset(preset) ?? DEFAULT_RUN.scenario;
   return { scenario, seed: 7, interventions };
 }
 
 /** A demonstration with everything that is done in it. */
 function demonstrated(id: string): Run {
-  const opening = openingOf(id);
+  const opening = findPresetRun(id);
   if (opening === undefined) throw new Error(`no demonstration ${id}`);
   return opening.run;
 }
 
 /** A run's trace, as an outsider gets it. */
 function linesOf(run: Run, untilMs: number): readonly string[] {
-  const timeline = openTimeline(run);
+  const timeline = createTimeline(run);
   timeline.seek(wholeMicrosecond(millis(untilMs)));
   const events = timeline.eventsBetween(START_POSITION, timeline.position);
-  return [traceHeader(run), ...events.map(traceLine)];
+  return [formatTraceHeader(run), ...events.map(formatTraceLine)];
 }
 
 const eventsOf = (lines: readonly string[]): readonly TraceEvent[] =>
@@ -51,7 +51,7 @@ class Claimed {
   }
 
   /** What it says otherwise than somebody who recomputed everything. */
-  differences({ pgcl, vcl, vdl }: Points): readonly string[] {
+  differences({ pgcl, vcl, vdl }: ConsistencyPoints): readonly string[] {
     const groups = Object.keys(this.pgcl).map(Number);
     const wrong = groups
       .filter((group) => this.pgcl[group] !== pgcl[group])
@@ -67,15 +67,15 @@ const DECIDES = ['pgcl', 'vcl', 'vdl', 'commit-returned', 'acked'];
 /** Every disagreement between what a trace claims and what follows from it. */
 function disagreements(lines: readonly string[]): readonly string[] {
   const wrong: string[] = [];
-  const own = new Recomputed();
+  const own = new TraceRecomputer();
   const claimed = new Claimed();
   for (const event of eventsOf(lines)) {
-    wrong.push(...own.take(event));
+    wrong.push(...own.applyEvent(event));
     claimed.take(event);
     if (!event.notes.some(({ type }) => DECIDES.includes(type))) continue;
     const points = own.points();
     wrong.push(...claimed.differences(points).map((what) => `event ${event.i}: ${what}`));
-    wrong.push(...own.due(points.vdl).map((txn) => `event ${event.i}: ${txn} still waits`));
+    wrong.push(...own.dueCommits(points.vdl).map((txn) => `event ${event.i}: ${txn} still waits`));
   }
   if (claimed.returned === 0) wrong.push('no commit was returned');
   return wrong;
@@ -115,7 +115,7 @@ describe('a trace', () => {
 
   it('begins with everything that decides what follows', () => {
     const run = runOf('first-write', node);
-    expect(JSON.parse(traceHeader(run))).toEqual({
+    expect(JSON.parse(formatTraceHeader(run))).toEqual({
       format: 'redoscope-trace',
       version: 1,
       engine: 7,

@@ -7,7 +7,7 @@ export const TRACE_FORMAT = 'redoscope-trace';
 const TRACE_VERSION = 1;
 
 /** The first line of a trace: everything that decides what follows. */
-export function traceHeader({ scenario, seed, interventions }: Run): string {
+export function formatTraceHeader({ scenario, seed, interventions }: Run): string {
   const header = {
     format: TRACE_FORMAT,
     version: TRACE_VERSION,
@@ -20,7 +20,7 @@ export function traceHeader({ scenario, seed, interventions }: Run): string {
 }
 
 /** One event as one line of JSON, complete enough to check every decision without our code. */
-export function traceLine(event: AuroraEvent): string {
+export function formatTraceLine(event: AuroraEvent): string {
   const { count, timeUs, n, envelope, accepted, notes, sent } = event;
   const line = {
     i: count,
@@ -34,32 +34,32 @@ export function traceLine(event: AuroraEvent): string {
     ...(envelope.timer === null ? {} : { timer: envelope.timer }),
     ...(envelope.lost === null ? {} : { lost: envelope.lost }),
     accepted,
-    carries: carriedBy(envelope),
+    carries: summarizePayload(envelope),
     notes,
-    sent: sent.map(sentLine),
+    sent: sent.map(sentMessageEntry),
   };
   return JSON.stringify(line);
 }
 
 /** A message on its way, told where it is sent; its arrival is an event of its own with the same id. */
-const sentLine = (envelope: AuroraEnvelope): object => ({
+const sentMessageEntry = (envelope: AuroraEnvelope): object => ({
   id: envelope.order,
   type: envelope.type,
   to: envelope.to,
   at: envelope.atUs,
   ...(envelope.lost === null ? {} : { lost: envelope.lost }),
-  carries: carriedBy(envelope),
+  carries: summarizePayload(envelope),
 });
 
 /**
  * A message without what the notes tell in full: its plain fields, and of records their LSNs only.
  * Every record stands once in the trace, in the `mtr-closed` note that issued it.
  */
-function carriedBy({ message }: AuroraEnvelope): object {
+function summarizePayload({ message }: AuroraEnvelope): object {
   const fields: Readonly<Record<string, unknown>> = { ...message };
-  const carried = Object.entries(fields).flatMap(([name, value]) => {
+  const entries = Object.entries(fields).flatMap(([name, value]) => {
     if (name === 'type') return [];
-    const projection = Array.isArray(value) ? LISTS[name] : undefined;
+    const projection = Array.isArray(value) ? LIST_PROJECTIONS[name] : undefined;
     if (projection !== undefined && Array.isArray(value))
       return [
         [
@@ -70,15 +70,16 @@ function carriedBy({ message }: AuroraEnvelope): object {
     if (VERBATIM_FIELDS.includes(name)) return [[name, value] as const];
     return isRecord(value) ? [] : [[name, value] as const];
   });
-  return Object.fromEntries(carried);
+  return Object.fromEntries(entries);
 }
 
 /** What is told as it is: no note has all of it. */
 const VERBATIM_FIELDS: readonly string[] = ['intervention', 'epochs', 'membership', 'result'];
 
 /** What is told of the things in a list: of records their LSNs, of page images the pages' numbers. */
-const LISTS: Readonly<Record<string, { readonly as: string; readonly field: string }>> = {
-  records: { as: 'lsns', field: 'lsn' },
-  blocks: { as: 'pages', field: 'no' },
-  groups: { as: 'groups', field: 'group' },
-};
+const LIST_PROJECTIONS: Readonly<Record<string, { readonly as: string; readonly field: string }>> =
+  {
+    records: { as: 'lsns', field: 'lsn' },
+    blocks: { as: 'pages', field: 'no' },
+    groups: { as: 'groups', field: 'group' },
+  };

@@ -1,10 +1,10 @@
 import * as v from 'valibot';
 import { ok, type Result } from '../../sim/engine/result.ts';
-import { checkRun } from '../check-run.ts';
-import { DEFAULT_RUN, presetOf } from '../presets.ts';
-import { checked } from '../problems.ts';
+import { validateRun } from '../check-run.ts';
+import { DEFAULT_RUN, findPreset } from '../presets.ts';
+import { validateWithSchema } from '../problems.ts';
 import type { Run } from '../run.ts';
-import { lenientJson } from './lenient-json.ts';
+import { parseLenientJson } from './lenient-json.ts';
 import { TRACE_FORMAT } from './trace.ts';
 
 const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -21,23 +21,25 @@ const headerSchema = v.object({
   ),
 });
 
-interface Traced {
+interface ParsedTraceHeader {
   readonly run: Run;
   readonly adjusted: readonly string[];
   readonly madeWith: number;
 }
 
 /** The run that the first line of a trace tells; null for a text that is no trace. */
-export function tracedRun(text: string): Result<Traced> | null {
+export function parseTraceHeader(text: string): Result<ParsedTraceHeader> | null {
   const [line = ''] = text.trimStart().split('\n', 1);
-  const data = line.includes(`"${TRACE_FORMAT}"`) ? lenientJson(line) : null;
+  const data = line.includes(`"${TRACE_FORMAT}"`) ? parseLenientJson(line) : null;
   if (!data?.ok) return null;
-  const header = checked(headerSchema, data.value, 'The trace');
+  const header = validateWithSchema(headerSchema, data.value, 'The trace');
   if (!header.ok) return header;
-  const { engine: madeWith, scenario, seed, interventions } = header.value.value;
+  const { engine: engineVersion, scenario, seed, interventions } = header.value.value;
   const { config, ...metadata } = scenario;
   const { engine: _, ...changes } = config;
-  const preset = presetOf(metadata.id) ? metadata.id : DEFAULT_RUN.scenario.id;
-  const run = checkRun({ preset, metadata, changes, madeWith, seed, interventions });
-  return run.ok ? ok({ run: run.value.value, adjusted: run.value.adjusted, madeWith }) : run;
+  const preset = findPreset(metadata.id) ? metadata.id : DEFAULT_RUN.scenario.id;
+  const run = validateRun({ preset, metadata, changes, engineVersion, seed, interventions });
+  return run.ok
+    ? ok({ run: run.value.value, adjusted: run.value.adjustments, madeWith: engineVersion })
+    : run;
 }

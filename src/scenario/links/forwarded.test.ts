@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { link } from '../run.testkit.ts';
+import { arbitraryLink } from '../run.testkit.ts';
 import { MAX_LINK_TEXT_LENGTH } from './forwarded.ts';
-import { decodeLink, encodeLink, linkIn } from './link.ts';
+import { decodeLink, encodeLink, findLinkInText } from './link.ts';
 import type { LinkContent } from './payload.ts';
 
 /** What a program does to a text with a link in it; `at`, from 0 to 1, says where. */
@@ -102,20 +102,20 @@ function opensTheSame(given: LinkContent, steps: readonly Step[]): void {
 describe('a forwarded link opens the same moment', () => {
   it.each([...names, ...lastNames])('%s', (name) => {
     fc.assert(
-      fc.property(link, place, (given, at) => opensTheSame(given, [[name, at]])),
+      fc.property(arbitraryLink, place, (given, at) => opensTheSame(given, [[name, at]])),
       { numRuns: 25 },
     );
   });
 
   it('after several programs, one after another', () => {
-    fc.assert(fc.property(link, way, opensTheSame), { numRuns: 300 });
+    fc.assert(fc.property(arbitraryLink, way, opensTheSame), { numRuns: 300 });
   });
 
   it('as it was written', () => {
     fc.assert(
-      fc.property(link, (given) => {
+      fc.property(arbitraryLink, (given) => {
         const written = encodeLink(given);
-        expect(linkIn(`${PAGE}?embed=1${written}`)).toBe(written);
+        expect(findLinkInText(`${PAGE}?embed=1${written}`)).toBe(written);
       }),
     );
   });
@@ -133,7 +133,7 @@ it.each([
   ['Read https://a.example/#ch=s07.', '#ch=s07'],
   ['#ch%3Ds07&utm_source=mail', '#ch=s07'],
 ])('%j is a step of the story, or a chapter', (text, written) =>
-  expect(linkIn(text)).toBe(written),
+  expect(findLinkInText(text)).toBe(written),
 );
 
 it.each([
@@ -150,7 +150,7 @@ it.each([
   ['#q=writer?fbclid=x', 'writer'],
   ['#q = writer', 'writer'],
   ['#q=nowhere', 'nowhere'],
-])('%j asks a question', (text, question) => expect(linkIn(text)).toBe(`#q=${question}`));
+])('%j asks a question', (text, question) => expect(findLinkInText(text)).toBe(`#q=${question}`));
 
 it.each([
   '#top',
@@ -161,7 +161,7 @@ it.each([
   '#fbclid=IwAR0_x-1',
   'https://a.example/',
   'No link at all.',
-])('%j is nothing of ours', (text) => expect(linkIn(text)).toBe(''));
+])('%j is nothing of ours', (text) => expect(findLinkInText(text)).toBe(''));
 
 it.each([
   ['#v', /cut off/],
@@ -195,12 +195,12 @@ it('a text of any length is read in no time that somebody would notice', () => {
     '#v1.d.',
     '> ',
   ])
-    expect(typeof linkIn(part.repeat(MAX_LINK_TEXT_LENGTH / part.length))).toBe('string');
+    expect(typeof findLinkInText(part.repeat(MAX_LINK_TEXT_LENGTH / part.length))).toBe('string');
 }, 20_000);
 
 it.each([
   'https://urldefense.proofpoint.com/v2/url?u=https-3A__example.org_redoscope_-23v1.d.a-2Db-5Fc-26t-3D12.850ms&d=DwMFaQ&c=x-y_z&e=',
   'https://urldefense.com/v3/__https://example.org/redoscope/*v1.d.a-b_c&t=12.850ms__;Iw!!AbC!dE_f-g$',
 ])('takes a link out of Proofpoint’s: %s', (guarded) => {
-  expect(linkIn(guarded)).toBe('#v1.d.a-b_c&t=12.850ms');
+  expect(findLinkInText(guarded)).toBe('#v1.d.a-b_c&t=12.850ms');
 });

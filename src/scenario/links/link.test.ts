@@ -5,10 +5,17 @@ import { describe, expect, it } from 'vitest';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { toBase64Url } from '../packing/base64url.ts';
-import { DICTIONARY } from '../packing/dictionary.ts';
+import { DEFLATE_DICTIONARY } from '../packing/dictionary.ts';
 import { DEFAULT_RUN, PRESETS } from '../presets.ts';
-import { link } from '../run.testkit.ts';
-import { DEFAULT_LINK, decodeLink, encodeLink, engineNotice, isPart, linkMeter } from './link.ts';
+import { arbitraryLink } from '../run.testkit.ts';
+import {
+  DEFAULT_LINK,
+  decodeLink,
+  encodeLink,
+  isPartialLink,
+  newerEngineWarning,
+  rateLinkLength,
+} from './link.ts';
 import type { LinkContent } from './payload.ts';
 
 /** What a link decodes to, or the sentence that refuses it. */
@@ -26,7 +33,7 @@ const valid = { sc: 'first-write', seed: 7, ev: 1 };
 describe('a link', () => {
   it('gives back the run it was made of', () => {
     fc.assert(
-      fc.property(link, (given) => {
+      fc.property(arbitraryLink, (given) => {
         expect(decoded(encodeLink(given))).toEqual({
           link: given,
           adjusted: [],
@@ -116,7 +123,7 @@ describe('a link', () => {
     }));
     const given = { ...DEFAULT_LINK, run: { ...DEFAULT_RUN, interventions } };
     const written = encodeLink(given);
-    expect(isPart(written)).toBe(true);
+    expect(isPartialLink(written)).toBe(true);
     expect(decoded(written)).toMatchObject({
       link: { run: { interventions: interventions.slice(0, 10) } },
       adjusted: [expect.stringMatching(/too large.*file/)],
@@ -264,25 +271,25 @@ describe('a hostile link', () => {
 
 describe('around links', () => {
   it('the dictionary of version 1 never changes', () => {
-    expect(createHash('sha256').update(DICTIONARY).digest('hex').slice(0, 16)).toBe(
+    expect(createHash('sha256').update(DEFLATE_DICTIONARY).digest('hex').slice(0, 16)).toBe(
       'd30c6bfadebd0d87',
     );
   });
 
   it('only an engine that is yet to come is announced', () => {
-    expect([1, 2, ENGINE_VERSION].map(engineNotice)).toEqual([null, null, null]);
-    expect(engineNotice(ENGINE_VERSION + 1)).toBe(
+    expect([1, 2, ENGINE_VERSION].map(newerEngineWarning)).toEqual([null, null, null]);
+    expect(newerEngineWarning(ENGINE_VERSION + 1)).toBe(
       `This run was made with a newer simulator (version ${ENGINE_VERSION + 1}; this is version ${ENGINE_VERSION}), so it may play differently.`,
     );
   });
 
   it('the meter tells who may cut a link', () => {
-    expect(linkMeter('x'.repeat(2_000))).toEqual({
+    expect(rateLinkLength('x'.repeat(2_000))).toEqual({
       characters: 2_000,
       advice: 'Short enough to paste anywhere.',
     });
-    expect(linkMeter('x'.repeat(2_001)).advice).toBe('Chat apps may truncate it.');
-    expect(linkMeter('x'.repeat(8_001)).advice).toBe(
+    expect(rateLinkLength('x'.repeat(2_001)).advice).toBe('Chat apps may truncate it.');
+    expect(rateLinkLength('x'.repeat(8_001)).advice).toBe(
       'Too long for many apps: share a file instead.',
     );
   });

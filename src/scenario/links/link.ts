@@ -1,16 +1,22 @@
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import type { Position } from '../../sim/engine/time.ts';
-import { CUT, DAMAGED, pack, TOO_LARGE, unpack } from '../packing/pack.ts';
-import { parsePosition, printPosition } from '../position.ts';
+import {
+  LINK_DAMAGED_MESSAGE,
+  LINK_TOO_LARGE_MESSAGE,
+  LINK_TRUNCATED_MESSAGE,
+  packLinkText,
+  unpackLinkText,
+} from '../packing/pack.ts';
+import { formatPosition, parsePosition } from '../position.ts';
 import { DEFAULT_RUN } from '../presets.ts';
 import type { Run } from '../run.ts';
-import { linksIn, MAX_LINK_TEXT_LENGTH } from './forwarded.ts';
-import { baseOf, fromPayload, type LinkContent, toPayload } from './payload.ts';
-import { LINK, upgraded } from './versions.ts';
+import { findLinkCandidates, MAX_LINK_TEXT_LENGTH } from './forwarded.ts';
+import { basePresetOf, type LinkContent, parseLinkPayload, toLinkPayload } from './payload.ts';
+import { LINK_FORMAT, upgradeToCurrentVersion } from './versions.ts';
 
 /** A link as opened here. */
-export interface OpenedLink {
+export interface DecodedLink {
   readonly link: LinkContent;
   /** What could not be taken as it was, one sentence each. */
   readonly adjusted: readonly string[];
@@ -27,103 +33,110 @@ export const DEFAULT_LINK: LinkContent = {
   ui: {},
 };
 
-const NO_LINK =
+const NO_LINK_MESSAGE =
   'This is not a link to a run, which would contain "#v1.". Copy the link again from its source.';
-const OF_THE_PAGE = 'Links to questions and Story chapters open only in a browser.';
+const BROWSER_ONLY_MESSAGE = 'Links to questions and Story chapters open only in a browser.';
 
-const PART = 'part=1';
-const ONLY_A_PART =
+const PARTIAL_RUN_PARAM = 'part=1';
+const PARTIAL_RUN_WARNING =
   'This run was too large for a link, so only the first part of it is included. Ask the sender for the scenario file to see all of it.';
 
 /** Whether a link tells only a part of its run, as the whole is too large for one. */
-export const isPart = (link: string): boolean => link.includes(`&${PART}`);
+export const isPartialLink = (link: string): boolean => link.includes(`&${PARTIAL_RUN_PARAM}`);
 
 /** The fragment of a link, with its "#". A run that is too large is told as far as it fits. */
 export function encodeLink(link: LinkContent): string {
   let included = link;
-  let packed = pack(JSON.stringify(toPayload(included)));
+  let packed = packLinkText(JSON.stringify(toLinkPayload(included)));
   while (packed === null) {
-    included = { ...included, run: partOf(included.run) };
-    packed = pack(JSON.stringify(toPayload(included)));
+    included = { ...included, run: halveRun(included.run) };
+    packed = packLinkText(JSON.stringify(toLinkPayload(included)));
   }
   return [
-    `#v${LINK.version}.${packed}`,
-    ...(link.at === null ? [] : [`t=${printPosition(link.at)}`]),
+    `#v${LINK_FORMAT.version}.${packed}`,
+    ...(link.at === null ? [] : [`t=${formatPosition(link.at)}`]),
     ...(link.play ? ['play=1'] : []),
-    ...(included === link ? [] : [PART]),
+    ...(included === link ? [] : [PARTIAL_RUN_PARAM]),
   ].join('&');
 }
 
 /** Half of the acts, or the preset alone where there are none. */
-function partOf({ interventions, ...run }: Run): Run {
+function halveRun({ interventions, ...run }: Run): Run {
   const half = interventions.slice(0, Math.floor(interventions.length / 2));
-  const scenario = interventions.length === 0 ? baseOf(run.scenario) : run.scenario;
+  const scenario = interventions.length === 0 ? basePresetOf(run.scenario) : run.scenario;
   return { ...run, scenario, interventions: half };
 }
 
 /** The link in a text as this page would write it; '' where there is none of ours, as in "#top". */
-export const linkIn = (text: string): string => linksIn(text)[0] ?? '';
+export const findLinkInText = (text: string): string => findLinkCandidates(text)[0] ?? '';
 
 /**
  * Reads a fragment, with or without its "#", a whole address, or a text that has one in it, whatever was done to
  * it on its way. Nothing in it is trusted.
  */
-export function decodeLink(text: string): Result<OpenedLink> {
-  if (text.length > MAX_LINK_TEXT_LENGTH) return err(TOO_LARGE);
+export function decodeLink(text: string): Result<DecodedLink> {
+  if (text.length > MAX_LINK_TEXT_LENGTH) return err(LINK_TOO_LARGE_MESSAGE);
   if (/^([^#]*#)?$/.test(text)) {
     return ok({ link: DEFAULT_LINK, adjusted: [], madeWith: ENGINE_VERSION });
   }
-  let likeliest: Result<OpenedLink> | null = null;
-  for (const fragment of linksIn(text)) {
-    const { opened, isFinal } = fromFragment(fragment);
-    if (isFinal) return opened;
-    likeliest ??= opened;
+  let likeliest: Result<DecodedLink> | null = null;
+  for (const fragment of findLinkCandidates(text)) {
+    const { result, isFinal } = decodeFragment(fragment);
+    if (isFinal) return result;
+    likeliest ??= result;
   }
-  return likeliest ?? err(NO_LINK);
+  return likeliest ?? err(NO_LINK_MESSAGE);
 }
 
-interface Reading {
-  readonly opened: Result<OpenedLink>;
+interface DecodeAttempt {
+  readonly result: Result<DecodedLink>;
   /** No other way to read the text would find more in it. */
   readonly isFinal: boolean;
 }
 
-const broken = (problem: string): Reading => ({
-  opened: err(problem),
-  isFinal: problem !== CUT && problem !== DAMAGED,
+const failedAttempt = (problem: string): DecodeAttempt => ({
+  result: err(problem),
+  isFinal: problem !== LINK_TRUNCATED_MESSAGE && problem !== LINK_DAMAGED_MESSAGE,
 });
 
-/** A fragment as `linksIn` writes it. */
-function fromFragment(fragment: string): Reading {
+/** A fragment as `findLinkCandidates` writes it. */
+function decodeFragment(fragment: string): DecodeAttempt {
   const [body = '', ...parameters] = fragment.slice(1).split('&');
-  if (/^(ch|q)=/.test(body)) return broken(OF_THE_PAGE);
-  const payload = payloadOf(body);
-  if (!payload.ok) return broken(payload.problem);
-  const read = fromPayload(payload.value);
-  if (!read.ok) return broken(read.problem);
-  const place = placeOf(parameters);
-  const { run, title, ui, adjusted, madeWith } = read.value;
-  const opened = ok({
-    link: { run, title, ui, at: place.at, play: place.play },
-    adjusted: [...adjusted, ...place.adjusted, ...(parameters.includes(PART) ? [ONLY_A_PART] : [])],
+  if (/^(ch|q)=/.test(body)) return failedAttempt(BROWSER_ONLY_MESSAGE);
+  const payload = decodePayload(body);
+  if (!payload.ok) return failedAttempt(payload.problem);
+  const content = parseLinkPayload(payload.value);
+  if (!content.ok) return failedAttempt(content.problem);
+  const playback = parsePlaybackParams(parameters);
+  const { run, title, ui, adjusted, madeWith } = content.value;
+  const result = ok({
+    link: { run, title, ui, at: playback.at, play: playback.play },
+    adjusted: [
+      ...adjusted,
+      ...playback.adjusted,
+      ...(parameters.includes(PARTIAL_RUN_PARAM) ? [PARTIAL_RUN_WARNING] : []),
+    ],
     madeWith,
   });
-  return { opened, isFinal: place.adjusted.length === 0 };
+  return { result, isFinal: playback.adjusted.length === 0 };
 }
 
 /** A sentence for a link that a newer engine made; null when it is one that is kept here. */
-export function engineNotice(madeWith: number): string | null {
+export function newerEngineWarning(madeWith: number): string | null {
   if (madeWith <= ENGINE_VERSION) return null;
   return `This run was made with a newer simulator (version ${madeWith}; this is version ${ENGINE_VERSION}), so it may play differently.`;
 }
 
 /** Whether a link was made by a version of this that is yet to come here. */
-export function isFromNewer(text: string): boolean {
-  return Number(/^#v(\d{1,6})\b/.exec(linkIn(text))?.[1] ?? 0) > LINK.version;
+export function isNewerLinkFormat(text: string): boolean {
+  return Number(/^#v(\d{1,6})\b/.exec(findLinkInText(text))?.[1] ?? 0) > LINK_FORMAT.version;
 }
 
 /** How a link's length is judged: some programs cut long ones. */
-export function linkMeter(link: string): { readonly characters: number; readonly advice: string } {
+export function rateLinkLength(link: string): {
+  readonly characters: number;
+  readonly advice: string;
+} {
   const characters = link.length;
   if (characters <= 2_000) return { characters, advice: 'Short enough to paste anywhere.' };
   if (characters <= 8_000) return { characters, advice: 'Chat apps may truncate it.' };
@@ -131,42 +144,43 @@ export function linkMeter(link: string): { readonly characters: number; readonly
 }
 
 /** The payload of "v1.d.abc", brought up to the present version. */
-function payloadOf(body: string): Result<unknown> {
+function decodePayload(body: string): Result<unknown> {
   const [, version, codec = '', characters = ''] =
     /^v(\d{1,6})\.([a-z])\.([\w-]*)$/.exec(body) ?? [];
-  if (version === undefined) return err(problemOfShape(body));
-  const current = upgraded(LINK, Number(version), null);
+  if (version === undefined) return err(diagnoseMalformedLink(body));
+  const current = upgradeToCurrentVersion(LINK_FORMAT, Number(version), null);
   if (!current.ok) return current;
-  const text = unpack(codec, characters);
+  const text = unpackLinkText(codec, characters);
   if (!text.ok) return text;
-  const value = parsed(text.value);
-  return value.ok ? upgraded(LINK, Number(version), value.value) : value;
+  const value = parsePayloadJson(text.value);
+  return value.ok ? upgradeToCurrentVersion(LINK_FORMAT, Number(version), value.value) : value;
 }
 
 /** A link that ends within its first words has been cut; anything else there is damage. */
-function problemOfShape(body: string): string {
+function diagnoseMalformedLink(body: string): string {
   const version = /^v(\d{1,6})\b/.exec(body)?.[1];
-  const versionCheck = version === undefined ? null : upgraded(LINK, Number(version), null);
+  const versionCheck =
+    version === undefined ? null : upgradeToCurrentVersion(LINK_FORMAT, Number(version), null);
   if (versionCheck !== null && !versionCheck.ok) return versionCheck.problem;
-  return /^v(\d{1,6}(\.[a-z]?)?)?$/.test(body) ? CUT : DAMAGED;
+  return /^v(\d{1,6}(\.[a-z]?)?)?$/.test(body) ? LINK_TRUNCATED_MESSAGE : LINK_DAMAGED_MESSAGE;
 }
 
-function parsed(text: string): Result<unknown> {
+function parsePayloadJson(text: string): Result<unknown> {
   try {
     return ok(JSON.parse(text));
   } catch {
-    return err(text.trimEnd().endsWith('}') ? DAMAGED : CUT);
+    return err(text.trimEnd().endsWith('}') ? LINK_DAMAGED_MESSAGE : LINK_TRUNCATED_MESSAGE);
   }
 }
 
-interface Place {
+interface PlaybackParams {
   readonly at: Position | null;
   readonly play: boolean;
   readonly adjusted: readonly string[];
 }
 
 /** Where the link opens. */
-function placeOf(parameters: readonly string[]): Place {
+function parsePlaybackParams(parameters: readonly string[]): PlaybackParams {
   const t = parameters.find((each) => each.startsWith('t='))?.slice('t='.length);
   const play = parameters.includes('play=1');
   if (t === undefined) return { at: null, play, adjusted: [] };

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
-import { openTimeline } from '../open.ts';
-import { reconfigured } from '../reconfigured.ts';
+import { createTimeline } from '../open.ts';
+import { reconfigureRun } from '../reconfigured.ts';
 import type { Run } from '../run.ts';
 import RUNS from './engine-2.json' with { type: 'json' };
 import ANSWERED_BY_2 from './engine-2-answers.json' with { type: 'json' };
@@ -24,7 +24,7 @@ function runOf(link: string): Run {
  * `sim run LINK --until 30ms` prints it. None of these may ever change.
  */
 it.each(RUNS)('engine 2 plays "$says" as it always did', ({ link, untilMs, hash }) => {
-  const timeline = openTimeline(runOf(link));
+  const timeline = createTimeline(runOf(link));
   timeline.seek(endOfInstant(millis(untilMs)));
   expect(timeline.hash()).toBe(hash);
 });
@@ -41,7 +41,7 @@ it.each(
 )('engine $engine plays "$says" as it always did', ({ link, untilMs, engine, hash }) => {
   const run = runOf(link);
   const config = { ...run.scenario.config, engine };
-  const timeline = openTimeline({ ...run, scenario: { ...run.scenario, config } });
+  const timeline = createTimeline({ ...run, scenario: { ...run.scenario, config } });
   timeline.seek(endOfInstant(millis(untilMs)));
   expect(timeline.hash()).toBe(hash);
 });
@@ -52,7 +52,7 @@ it.each([
   [5, ANSWERED_BY_5],
   [6, ANSWERED_BY_6],
 ])('engine %d answers statements as it always did', (_, answered) => {
-  const timeline = openTimeline(runOf(answered.link));
+  const timeline = createTimeline(runOf(answered.link));
   const untilUs = millis(answered.untilMs);
   const answers: string[] = [];
   while ((timeline.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) {
@@ -73,7 +73,7 @@ it('a run keeps its engine under other settings, until somebody wants the one of
   const run = runOf(RUNS[0]?.link ?? '');
   const { config } = run.scenario;
   const engines = [{ replicas: 1 }, { engine: ENGINE_VERSION }].map((changes) => {
-    const result = reconfigured(run, { ...config, ...changes });
+    const result = reconfigureRun(run, { ...config, ...changes });
     return result.ok && result.value.value.scenario.config.engine;
   });
   expect(engines).toEqual([2, ENGINE_VERSION]);

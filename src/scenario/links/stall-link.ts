@@ -21,19 +21,19 @@ export class StalledRunError extends Error implements StallReport {
   }
 }
 
-export const stallReport = ({ message, at }: StallError, run: Run): StallReport => ({
+export const createStallReport = ({ message, at }: StallError, run: Run): StallReport => ({
   message,
   link: encodeLink({ run, at, play: false, title: '', ui: {} }),
 });
 
 /** Adds the run's link to a stall. Any other error is returned unchanged. */
 export const withStallLink = (error: unknown, run: Run): unknown =>
-  error instanceof StallError ? new StalledRunError(stallReport(error, run)) : error;
+  error instanceof StallError ? new StalledRunError(createStallReport(error, run)) : error;
 
 /** Calls `play`, which plays `run`, and adds the run's link to a stall. */
-export function reportingStall<T>(run: Run, play: () => T): T {
+export function runWithStallLink<T>(run: Run, simulate: () => T): T {
   try {
-    return play();
+    return simulate();
   } catch (error) {
     throw withStallLink(error, run);
   }

@@ -3,7 +3,7 @@
  * instead of spelling things out. Frozen: a changed character would break every link packed with it, and
  * a test holds its hash. Another version of the format may bring another dictionary.
  */
-export const DICTIONARY = [
+export const DEFLATE_DICTIONARY = [
   '{"sc":"latency-check","sc":"no-replicas","sc":"many-replicas","sc":"one-group","sc":"paper",',
   '"sc":"limit-20","sc":"tiny-cache","sc":"lossy","sc":"rough-day","sc":"busy","sc":"quiet",',
   '"own":{"id":"","title":"","says":"","lengthUs":1000000},',

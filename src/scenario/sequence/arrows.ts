@@ -11,19 +11,19 @@ import type { FlightKind } from '../../sim/aurora/view/view.ts';
 import { messageName } from '../../text/message-names.ts';
 
 /** One message as a line of the diagram. */
-export interface Arrow {
+export interface MessageArrow {
   readonly envelope: AuroraEnvelope;
   readonly from: string;
   readonly to: string;
   readonly kind: FlightKind;
   /** Why it was for nothing; null when it was heard. */
-  readonly lost: string | null;
+  readonly lossReason: string | null;
   /** What the writer made of an acknowledgement; null where it did not count. */
-  readonly acked: NoteOf<'acked'> | null;
+  readonly ackNote: NoteOf<'acked'> | null;
 }
 
 /** What nobody waits for, what answers, and what asks. */
-const HEADS: Readonly<Partial<Record<FlightKind, string>>> = {
+const ARROWHEADS: Readonly<Partial<Record<FlightKind, string>>> = {
   ack: '-->>',
   reply: '-->>',
   page: '-->>',
@@ -39,16 +39,16 @@ const HEADS: Readonly<Partial<Record<FlightKind, string>>> = {
   hydration: '-)',
 };
 const REQUEST_ARROWHEAD = '->>';
-const LOST = '-x';
+const LOST_ARROWHEAD = '-x';
 
-export const headOf = ({ kind, lost }: Arrow): string =>
-  lost === null ? (HEADS[kind] ?? REQUEST_ARROWHEAD) : LOST;
+export const arrowheadOf = ({ kind, lossReason }: MessageArrow): string =>
+  lossReason === null ? (ARROWHEADS[kind] ?? REQUEST_ARROWHEAD) : LOST_ARROWHEAD;
 
 /** What a line says of its message. */
-export const arrowLabel = (arrow: Arrow): string =>
-  arrow.lost === null
+export const arrowLabel = (arrow: MessageArrow): string =>
+  arrow.lossReason === null
     ? contentText(arrow.envelope)
-    : `${contentText(arrow.envelope)} (${arrow.lost})`;
+    : `${contentText(arrow.envelope)} (${arrow.lossReason})`;
 
 function contentText({ message, type, from }: AuroraEnvelope): string {
   const { label, group } = messageContent(message, from);
@@ -58,7 +58,9 @@ function contentText({ message, type, from }: AuroraEnvelope): string {
     case 'REPLY':
       return replyText(message);
     case 'FORWARD':
-      return typeof message.wants === 'string' ? WANTS[message.wants] : `forwards ${message.text}`;
+      return typeof message.wants === 'string'
+        ? FORWARD_REQUEST_LABELS[message.wants]
+        : `forwards ${message.text}`;
     case 'FORWARDED':
       return forwardedText(message);
     case 'WRITE':
@@ -83,12 +85,12 @@ function contentText({ message, type, from }: AuroraEnvelope): string {
     case 'RESTORE':
       return 'data for the restore';
     default:
-      return WITH_DETAIL.has(type) ? `${messageName(type)}: ${label}` : messageName(type);
+      return TYPES_WITH_DETAIL.has(type) ? `${messageName(type)}: ${label}` : messageName(type);
   }
 }
 
 /** Messages whose label in the picture says more than their name, such as an epoch or an LSN range. */
-const WITH_DETAIL: ReadonlySet<string> = new Set([
+const TYPES_WITH_DETAIL: ReadonlySet<string> = new Set([
   'READ_REFUSED',
   'REFUSED',
   'STAGE',
@@ -101,7 +103,7 @@ const WITH_DETAIL: ReadonlySet<string> = new Set([
   'VOLUME_OPENED',
 ]);
 
-const WANTS = {
+const FORWARD_REQUEST_LABELS = {
   vdl: 'requests the durable LSN (VDL)',
   end: 'rolls back the open transaction',
 } as const;
@@ -114,7 +116,7 @@ function forwardedText({ answer }: ForwardResponse): string {
 
 /** SCL first: how far the segment is complete is what a quorum is counted by. */
 function ackText({ group, scl, got }: WriteAckMessage): string {
-  const stored = got.length === 0 ? 'nothing new' : spanText(got);
+  const stored = got.length === 0 ? 'nothing new' : formatLsnSpan(got);
   return `ack: PG ${group}, SCL ${scl}, stored ${stored}`;
 }
 
@@ -130,7 +132,7 @@ function replyText({ problem, lost, commit, result }: QueryReply): string {
 }
 
 /** Record numbers as "7" or "7–9 ×3". */
-export function spanText(lsns: readonly number[]): string {
+export function formatLsnSpan(lsns: readonly number[]): string {
   const [first] = lsns;
   const last = lsns.at(-1);
   return first === last ? `${first ?? ''}` : `${first}–${last} ×${lsns.length}`;

@@ -11,16 +11,16 @@ import type { Lsn, SessionId, TxnId } from '../../sim/database/ids.ts';
 import type { Envelope } from '../../sim/engine/happening.ts';
 
 /** What a transaction left behind in a run. */
-export interface Traces {
+export interface TransactionFootprint {
   readonly txn: TxnId;
   readonly lsns: ReadonlySet<Lsn>;
   /** The newest record of the transaction in each protection group that it touches. */
-  readonly tails: ReadonlyMap<GroupId, Lsn>;
+  readonly lastLsnByGroup: ReadonlyMap<GroupId, Lsn>;
   /** What has to be durable before it may be answered. */
   readonly commitLsn: Lsn;
   readonly session: SessionId | null;
   /** Numbers of the events it begins and is answered with; null while it is not answered. */
-  readonly firstCount: number;
+  readonly firstEvent: number;
   readonly replyEvent: number | null;
 }
 
@@ -28,11 +28,14 @@ export interface Traces {
 type NumberedNote = { readonly count: number; readonly note: AuroraNote };
 
 /** The traces of a transaction; null when it wrote nothing in these events. */
-export function tracesOf(txn: TxnId, events: readonly AuroraEvent[]): Traces | null {
+export function findTransactionFootprint(
+  txn: TxnId,
+  events: readonly AuroraEvent[],
+): TransactionFootprint | null {
   const txnNotes = events.flatMap(({ count, notes }): readonly NumberedNote[] =>
     notes.filter((note) => 'txn' in note && note.txn === txn).map((note) => ({ count, note })),
   );
-  const first = txnNotes.find(({ note }) => BEGINNINGS.includes(note.type));
+  const first = txnNotes.find(({ note }) => START_NOTE_TYPES.includes(note.type));
   const records = txnNotes.flatMap(({ note }): readonly LogRecord[] =>
     note.type === 'mtr-closed' ? note.records : [],
   );
@@ -43,97 +46,101 @@ export function tracesOf(txn: TxnId, events: readonly AuroraEvent[]): Traces | n
   return {
     txn,
     lsns: new Set(records.map(({ lsn }) => lsn)),
-    tails: new Map(records.map(({ group, lsn }) => [group, lsn])),
+    lastLsnByGroup: new Map(records.map(({ group, lsn }) => [group, lsn])),
     commitLsn: queued?.lsn ?? newest,
     session: 'session' in first.note ? first.note.session : null,
-    firstCount: first.count,
+    firstEvent: first.count,
     replyEvent: returned?.count ?? null,
   };
 }
 
-const BEGINNINGS: readonly string[] = ['transaction-begun', 'mtr-closed'];
+const START_NOTE_TYPES: readonly string[] = ['transaction-begun', 'mtr-closed'];
 
 /** The orders of the messages that a transaction's way consists of. */
-export function messagesOf(traces: Traces, events: readonly AuroraEvent[]): ReadonlySet<number> {
-  const owner = new Owner(traces);
-  for (const event of events) owner.read(event);
-  return owner.owned;
+export function transactionMessageIds(
+  footprint: TransactionFootprint,
+  events: readonly AuroraEvent[],
+): ReadonlySet<number> {
+  const collector = new MessageCollector(footprint);
+  for (const event of events) collector.read(event);
+  return collector.messageIds;
 }
 
 /** Reads the events of a run in order and keeps the messages of one transaction. */
-class Owner {
-  readonly owned = new Set<number>();
-  readonly #traces: Traces;
-  readonly #complete = new Set<string>();
+class MessageCollector {
+  readonly messageIds = new Set<number>();
+  readonly #footprint: TransactionFootprint;
+  readonly #completeSegments = new Set<string>();
   readonly #notifiedReplicas = new Set<string>();
   /** The newest statement on the connection: only the next event says whether it begins something. */
   #requestIds: readonly number[] = [];
 
-  constructor(traces: Traces) {
-    this.#traces = traces;
+  constructor(footprint: TransactionFootprint) {
+    this.#footprint = footprint;
   }
 
   read({ count, envelope, sent }: AuroraEvent): void {
-    const { firstCount, replyEvent } = this.#traces;
-    const isOpen = count >= firstCount && count <= (replyEvent ?? count);
+    const { firstEvent, replyEvent } = this.#footprint;
+    const isOpen = count >= firstEvent && count <= (replyEvent ?? count);
     this.#trackRequest(envelope, isOpen);
-    if (count === firstCount) this.#begin(envelope);
+    if (count === firstEvent) this.#onTransactionStart(envelope);
     for (const each of sent) {
       const replied = isOpen && this.#isReply(each);
-      if (replied || this.#isPart(each, envelope)) this.owned.add(each.order);
+      if (replied || this.#belongsToTransaction(each, envelope)) this.messageIds.add(each.order);
       // Whoever told how far it is complete was answered with what it lacked.
-      if (each.type === 'GOSSIP_FILL' && this.owned.has(each.order)) this.owned.add(envelope.order);
+      if (each.type === 'GOSSIP_FILL' && this.messageIds.has(each.order))
+        this.messageIds.add(envelope.order);
     }
   }
 
   #trackRequest({ type, message, order }: AuroraEnvelope, isOpen: boolean): void {
-    const { session } = this.#traces;
+    const { session } = this.#footprint;
     if ((type !== 'QUERY' && type !== 'FORWARD') || session === null || message.session !== session)
       return;
     this.#requestIds = type === 'QUERY' ? [order] : [...this.#requestIds, order];
-    if (isOpen) this.owned.add(order);
+    if (isOpen) this.messageIds.add(order);
   }
 
-  #begin({ type, order }: AuroraEnvelope): void {
-    if (type === 'RAW') this.owned.add(order);
-    for (const requestId of this.#requestIds) this.owned.add(requestId);
+  #onTransactionStart({ type, order }: AuroraEnvelope): void {
+    if (type === 'RAW') this.messageIds.add(order);
+    for (const requestId of this.#requestIds) this.messageIds.add(requestId);
   }
 
   #isReply({ type, message }: AuroraEnvelope): boolean {
-    if (type === 'FORWARDED') return message.session === this.#traces.session;
+    if (type === 'FORWARDED') return message.session === this.#footprint.session;
     if (type !== 'REPLY') return false;
-    const { session, txn } = this.#traces;
+    const { session, txn } = this.#footprint;
     return message.commit?.txn === txn || (session !== null && message.session === session);
   }
 
-  #isPart(envelope: AuroraEnvelope, cause: AuroraEnvelope): boolean {
+  #belongsToTransaction(envelope: AuroraEnvelope, cause: AuroraEnvelope): boolean {
     switch (envelope.type) {
       case 'WRITE':
       case 'GOSSIP_FILL':
-        return this.#carries(envelope);
+        return this.#carriesRecords(envelope);
       case 'STREAM':
         // Both, when one message carries the records and tells that they are durable.
-        return [this.#carries(envelope), this.#announcesDurability(envelope)].includes(true);
+        return [this.#carriesRecords(envelope), this.#announcesDurability(envelope)].includes(true);
       case 'ACK':
         return this.#acknowledges(envelope);
       case 'REPLY':
-        return cause.type === 'FORWARDED' && this.owned.has(cause.order);
+        return cause.type === 'FORWARDED' && this.messageIds.has(cause.order);
       case 'REFUSED':
-        return this.owned.has(cause.order);
+        return this.messageIds.has(cause.order);
       default:
         return false;
     }
   }
 
-  #carries({
+  #carriesRecords({
     message,
   }: Envelope<WriteBatchMessage | RedoStreamMessage | GossipFillMessage>): boolean {
-    return message.records.some(({ lsn }) => this.#traces.lsns.has(lsn));
+    return message.records.some(({ lsn }) => this.#footprint.lsns.has(lsn));
   }
 
   /** The first message to a replica that makes the transaction visible there. */
   #announcesDurability({ message, to, lost }: Envelope<RedoStreamMessage>): boolean {
-    if (message.vdl < this.#traces.commitLsn || this.#notifiedReplicas.has(to)) return false;
+    if (message.vdl < this.#footprint.commitLsn || this.#notifiedReplicas.has(to)) return false;
     if (lost === null) this.#notifiedReplicas.add(to);
     return true;
   }
@@ -141,11 +148,11 @@ class Owner {
   /** Whether it says something new about the transaction's records. */
   #acknowledges({ message, lost }: Envelope<WriteAckMessage>): boolean {
     const { group, segment, scl, got } = message;
-    const tail = this.#traces.tails.get(group);
+    const tail = this.#footprint.lastLsnByGroup.get(group);
     if (tail === undefined) return false;
-    const covers = scl >= tail && !this.#complete.has(segment);
+    const covers = scl >= tail && !this.#completeSegments.has(segment);
     // One that is lost tells nobody: the next one is still news.
-    if (covers && lost === null) this.#complete.add(segment);
-    return covers || got.some((lsn) => this.#traces.lsns.has(lsn));
+    if (covers && lost === null) this.#completeSegments.add(segment);
+    return covers || got.some((lsn) => this.#footprint.lsns.has(lsn));
   }
 }

@@ -18,7 +18,7 @@ import type { ActorId } from '../../sim/engine/effect.ts';
 export const MAX_PARTICIPANTS = 14;
 
 /** All clients as one, where there are too many. */
-const CLIENTS = 'clients';
+const MERGED_CLIENTS = 'clients';
 
 const SERVICES: readonly string[] = [
   CONTROL_PLANE_ID,
@@ -37,38 +37,38 @@ export const nodeOfActor = (hostsPerZone: number, id: ActorId): string =>
 /** Who gets a lifeline, and under which name. */
 export interface Lifelines {
   /** The lifeline that a place is drawn on; null when there was no room for it. */
-  nameOf(place: string): string | null;
+  nameOf(node: string): string | null;
   readonly names: readonly string[];
-  readonly leftOut: readonly string[];
+  readonly omitted: readonly string[];
   /** Clients drawn as one; empty when each has its own. */
-  readonly merged: readonly string[];
+  readonly mergedClients: readonly string[];
 }
 
 /** Gives lifelines to the places used: if they are too many, clients share one and replicas go first. */
-export function castOf(used: readonly string[]): Lifelines {
-  const places = [...new Set(used)];
-  const clients = places.filter(isClient);
-  const merged = places.length > MAX_PARTICIPANTS && clients.length > 1 ? clients : [];
-  const drawnAsOne = new Set(merged);
-  const renamed = (place: string): string => (drawnAsOne.has(place) ? CLIENTS : place);
-  const ranked = [...new Set(places.map(renamed))].toSorted((a, b) => rankOf(a) - rankOf(b));
+export function assignLifelines(used: readonly string[]): Lifelines {
+  const nodes = [...new Set(used)];
+  const clients = nodes.filter(isClient);
+  const mergedClients = nodes.length > MAX_PARTICIPANTS && clients.length > 1 ? clients : [];
+  const mergedSet = new Set(mergedClients);
+  const lifelineName = (node: string): string => (mergedSet.has(node) ? MERGED_CLIENTS : node);
+  const ranked = [...new Set(nodes.map(lifelineName))].toSorted((a, b) => rankOf(a) - rankOf(b));
   const names = ranked.slice(0, MAX_PARTICIPANTS);
   return {
-    nameOf: (place) => (names.includes(renamed(place)) ? renamed(place) : null),
+    nameOf: (node) => (names.includes(lifelineName(node)) ? lifelineName(node) : null),
     names,
-    leftOut: ranked.slice(MAX_PARTICIPANTS),
-    merged,
+    omitted: ranked.slice(MAX_PARTICIPANTS),
+    mergedClients,
   };
 }
 
-function rankOf(place: string): number {
-  if (isInstanceId(place)) return isReplicaId(place) ? 3 : 0;
-  if (isHost(place)) return 1;
-  return isClient(place) ? 2 : 4;
+function rankOf(node: string): number {
+  if (isInstanceId(node)) return isReplicaId(node) ? 3 : 0;
+  if (isHost(node)) return 1;
+  return isClient(node) ? 2 : 4;
 }
 
 /** The declarations: clients, a box for each zone, services. */
-export function declared(names: readonly string[]): readonly string[] {
+export function participantDeclarations(names: readonly string[]): readonly string[] {
   const line = (name: string): string => `participant ${name}`;
   const boxes = AZS.flatMap((az) => {
     const inside = names.filter((name) => zoneOfNode(name) === az).toSorted(compareNodeNames);
@@ -84,9 +84,9 @@ export function declared(names: readonly string[]): readonly string[] {
   ];
 }
 
-export function zoneOfNode(place: string): Az | null {
-  if (isHost(place)) return zoneOfHost(place);
-  return isInstanceId(place) ? zoneOfInstance(place) : null;
+export function zoneOfNode(node: string): Az | null {
+  if (isHost(node)) return zoneOfHost(node);
+  return isInstanceId(node) ? zoneOfInstance(node) : null;
 }
 
 /** Instances before hosts, and 2 before 10. */

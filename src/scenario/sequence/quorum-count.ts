@@ -6,7 +6,7 @@ import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology
 import type { Lsn } from '../../sim/database/ids.ts';
 
 /** Copies of a protection group that were seen to acknowledge, and how many it takes. */
-export interface Counted {
+export interface QuorumTally {
   readonly copies: number;
   readonly members: number;
   readonly needed: number;
@@ -14,14 +14,14 @@ export interface Counted {
 
 interface SegmentAcks {
   scl: Lsn;
-  readonly got: Set<Lsn>;
+  readonly ackedLsns: Set<Lsn>;
 }
 
 /** Counts acknowledgements as they are drawn, so that no note claims more than the diagram shows. */
-export class QuorumCount {
+export class QuorumAckCounter {
   readonly #rule: PgclRule;
   readonly #acks = new Map<GroupId, Map<SegmentId, SegmentAcks>>();
-  readonly #quorums = new Map<GroupId, Pick<Counted, 'members' | 'needed'>>();
+  readonly #quorums = new Map<GroupId, Pick<QuorumTally, 'members' | 'needed'>>();
 
   constructor(rule: PgclRule) {
     this.#rule = rule;
@@ -33,20 +33,20 @@ export class QuorumCount {
     this.#quorums.set(group, { members, needed });
     const segments = this.#acks.get(group) ?? new Map<SegmentId, SegmentAcks>();
     this.#acks.set(group, segments);
-    const acks = segments.get(segment) ?? { scl: 0, got: new Set<Lsn>() };
+    const acks = segments.get(segment) ?? { scl: 0, ackedLsns: new Set<Lsn>() };
     acks.scl = Math.max(acks.scl, scl);
-    for (const lsn of got) acks.got.add(lsn);
+    for (const lsn of got) acks.ackedLsns.add(lsn);
     segments.set(segment, acks);
   }
 
   /** Who has a record, by the group whose acknowledgements lag most; null when too few were drawn. */
-  of(tails: ReadonlyMap<GroupId, Lsn>): Counted | null {
-    let weakest: Counted | null = null;
-    for (const [group, tail] of tails) {
+  weakestQuorum(lastLsnByGroup: ReadonlyMap<GroupId, Lsn>): QuorumTally | null {
+    let weakest: QuorumTally | null = null;
+    for (const [group, lastLsn] of lastLsnByGroup) {
       const quorum = this.#quorums.get(group);
       if (quorum === undefined) return null;
       const acks = [...(this.#acks.get(group)?.values() ?? [])];
-      const copies = acks.filter((each) => this.#has(each, tail)).length;
+      const copies = acks.filter((each) => this.#hasAcked(each, lastLsn)).length;
       if (copies < quorum.needed) return null;
       if (weakest === null || copies < weakest.copies) weakest = { copies, ...quorum };
     }
@@ -54,7 +54,7 @@ export class QuorumCount {
   }
 
   /** A record above a hole counts only where single records do. */
-  #has({ scl, got }: SegmentAcks, lsn: Lsn): boolean {
-    return scl >= lsn || (this.#rule === 'perRecord' && got.has(lsn));
+  #hasAcked({ scl, ackedLsns }: SegmentAcks, lsn: Lsn): boolean {
+    return scl >= lsn || (this.#rule === 'perRecord' && ackedLsns.has(lsn));
   }
 }

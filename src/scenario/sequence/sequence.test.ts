@@ -1,27 +1,41 @@
 import { describe, expect, it } from 'vitest';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { millis } from '../../sim/engine/time.ts';
-import { Shown } from '../demonstrations/demonstration.testkit.ts';
-import { diagramOf, HOSTILE, hostileRun, LINK, played, RUN_IDS } from './diagrams.testkit.ts';
-import { comment, mermaidText } from './escaped.ts';
-import { type Item, type Parsed, parsed } from './mermaid.testkit.ts';
-import { castOf, MAX_PARTICIPANTS } from './places.ts';
-import { MAX_DIAGRAM_CHARACTERS, type SequenceSubject, sequenceDiagram } from './sequence.ts';
+import { DemonstrationRunner } from '../demonstrations/demonstration.testkit.ts';
+import {
+  buildDiagramOrThrow,
+  MERMAID_INJECTION_STRINGS,
+  RUN_IDS,
+  runPastOpeningPosition,
+  runWithInjectionStrings,
+  SAMPLE_LINK,
+} from './diagrams.testkit.ts';
+import { escapeMermaidText, mermaidComment } from './escaped.ts';
+import { type DiagramItem, type ParsedDiagram, parseSequenceDiagram } from './mermaid.testkit.ts';
+import { assignLifelines, MAX_PARTICIPANTS } from './places.ts';
+import {
+  buildSequenceDiagram,
+  MAX_DIAGRAM_CHARACTERS,
+  type SequenceDiagramScope,
+} from './sequence.ts';
 
-function drawn(shown: Shown, subject: SequenceSubject): Parsed & { readonly text: string } {
-  const text = diagramOf(shown, subject);
+function drawn(
+  shown: DemonstrationRunner,
+  subject: SequenceDiagramScope,
+): ParsedDiagram & { readonly text: string } {
+  const text = buildDiagramOrThrow(shown, subject);
   expect(text.length).toBeLessThan(MAX_DIAGRAM_CHARACTERS);
-  return { ...parsed(text), text };
+  return { ...parseSequenceDiagram(text), text };
 }
 
-const arrowsOf = (items: readonly Item[]) => items.filter((item) => item.kind === 'arrow');
+const arrowsOf = (items: readonly DiagramItem[]) => items.filter((item) => item.kind === 'arrow');
 
 interface Record {
   readonly group: number;
   readonly lsn: number;
 }
 
-const recordsOf = (shown: Shown): readonly Record[] =>
+const recordsOf = (shown: DemonstrationRunner): readonly Record[] =>
   shown.notesOfType('mtr-closed').flatMap(({ records }) => records);
 
 /** The newest of some records in each group. */
@@ -41,7 +55,7 @@ interface Ack {
 }
 
 /** An acknowledgement as a reader of the diagram sees it. */
-function ackIn({ head, from, text }: Extract<Item, { readonly kind: 'arrow' }>): Ack | null {
+function ackIn({ head, from, text }: Extract<DiagramItem, { readonly kind: 'arrow' }>): Ack | null {
   const [, group, scl, first, last] =
     /^ack: PG (\d+), SCL (\d+), stored (?:(\d+)(?:–(\d+))?|nothing)/.exec(text) ?? [];
   if (head !== '-->>' || group === undefined) return null;
@@ -56,7 +70,11 @@ const holds = ({ stored }: Ack, lsn: number): boolean =>
  * Every note that names a number of copies comes after acknowledgements of as many that are complete to
  * the record in question, in each group of it: those of a transaction, or else the group heard of last.
  */
-function expectEnoughAcks(items: readonly Item[], shown: Shown, own?: readonly Record[]): number {
+function expectEnoughAcks(
+  items: readonly DiagramItem[],
+  shown: DemonstrationRunner,
+  own?: readonly Record[],
+): number {
   const { pgclRule } = shown.run.scenario.config;
   const acks: Ack[] = [];
   let notes = 0;
@@ -117,8 +135,8 @@ function once(look: (id: string) => Seen): (id: string) => Seen {
 }
 
 const lookAtStretch = once((id) => {
-  const { shown, fromUs, toUs } = played(id);
-  const { items, participants, boxes, comments, text } = drawn(shown, {
+  const { runner, fromUs, toUs } = runPastOpeningPosition(id);
+  const { items, participants, boxes, comments, text } = drawn(runner, {
     kind: 'range',
     fromUs,
     toUs,
@@ -132,14 +150,14 @@ const lookAtStretch = once((id) => {
     const zone = box.at(-1) ?? '';
     for (const name of names) expect(name).toMatch(new RegExp(`^(${zone}\\d+|[WR]\\d*)$`));
   }
-  expect(comments).toContain(`%% ${LINK}`);
-  expect(comments[0]).toContain(`seed ${shown.run.seed},`);
-  expectEnoughAcks(items, shown);
+  expect(comments).toContain(`%% ${SAMPLE_LINK}`);
+  expect(comments[0]).toContain(`seed ${runner.run.seed},`);
+  expectEnoughAcks(items, runner);
   if (text.includes('%% Truncated at') || text.includes('%% Too many participants')) return NOTHING;
   const shownLost = arrowsOf(items).filter(
     ({ head, text }) => head === '-x' && !text.endsWith('(not accepted by the receiver)'),
   );
-  const lost = losses(shown.events, fromUs, toUs);
+  const lost = losses(runner.events, fromUs, toUs);
   expect(
     shownLost.map((arrow) => arrow.text.slice(arrow.text.lastIndexOf('(') + 1, -1)).toSorted(),
   ).toEqual(lost.toSorted());
@@ -147,15 +165,15 @@ const lookAtStretch = once((id) => {
 });
 
 const lookAtTransactions = once((id) => {
-  const { shown } = played(id);
-  const returned = shown.notesOfType('commit-returned').filter(({ session }) => session !== null);
+  const { runner } = runPastOpeningPosition(id);
+  const returned = runner.notesOfType('commit-returned').filter(({ session }) => session !== null);
   let [durable, transactions] = [0, 0];
   for (const { txn, lsn } of [returned[0], returned.at(-1)].flatMap((one) => one ?? [])) {
-    const records = shown
+    const records = runner
       .notesOfType('mtr-closed')
       .filter((note) => note.txn === txn)
       .flatMap((note) => note.records);
-    const { items } = drawn(shown, { kind: 'transaction', txn });
+    const { items } = drawn(runner, { kind: 'transaction', txn });
     const groups = new Set(records.map(({ group }) => group));
     for (const group of groups) {
       expect(arrowsOf(items).some(({ text }) => text.includes(`for PG ${group}`))).toBe(true);
@@ -164,7 +182,7 @@ const lookAtTransactions = once((id) => {
     const notes = items.filter((item) => item.kind === 'note' && / VDL \d+$/.test(item.text));
     expect(notes).toHaveLength(1);
     expect(Number(/VDL (\d+)$/.exec(notes[0]?.text ?? '')?.[1])).toBeGreaterThanOrEqual(lsn);
-    durable += expectEnoughAcks(items, shown, records);
+    durable += expectEnoughAcks(items, runner, records);
     transactions += 1;
   }
   return { ...NOTHING, durable, transactions };
@@ -191,9 +209,9 @@ describe('a sequence diagram', () => {
   });
 
   it('counts the copies of every group that a write touches', () => {
-    const { shown } = played('first-write');
-    const { items } = drawn(shown, { kind: 'transaction', txn: 9 });
-    expect(expectEnoughAcks(items, shown)).toBe(1);
+    const { runner } = runPastOpeningPosition('first-write');
+    const { items } = drawn(runner, { kind: 'transaction', txn: 9 });
+    expect(expectEnoughAcks(items, runner)).toBe(1);
     const fan = arrowsOf(items).filter(({ branch }) => branch !== null);
     expect(fan.map(({ branch }) => branch)).toEqual([0, 1, 2, 3, 4, 5]);
     expect(fan.map(({ to }) => to)).toEqual(['A1', 'A2', 'B1', 'B2', 'C1', 'C2']);
@@ -208,7 +226,10 @@ describe('a sequence diagram', () => {
   });
 
   it('shows how a copy that missed a record comes by it', () => {
-    const { items } = drawn(new Shown('lost-packet').to(200), { kind: 'transaction', txn: 9 });
+    const { items } = drawn(new DemonstrationRunner('lost-packet').runToMs(200), {
+      kind: 'transaction',
+      txn: 9,
+    });
     const told = arrowsOf(items).map(({ from, head, to, text }) => `${from}${head}${to} ${text}`);
     const ways = [
       /^W-xB3 redo .*dropped by the user/,
@@ -222,26 +243,26 @@ describe('a sequence diagram', () => {
   });
 
   it('stays below what Mermaid reads, and says what it left out', () => {
-    const shown = new Shown('busy').to(400);
+    const shown = new DemonstrationRunner('busy').runToMs(400);
     const { comments, items } = drawn(shown, { kind: 'range', fromUs: 0, toUs: millis(400) });
     expect(comments.at(-1)).toMatch(/^%% Truncated at \d+\.\d{3}ms: [\d,]+ more messages omitted$/);
     expect(items.at(-1)).toMatchObject({ kind: 'note', text: comments.at(-1)?.slice(3) });
   });
 
   it('has a head that never grows beyond it, whatever the run is called and whoever takes part', () => {
-    const { shown, toUs } = played('first-write');
-    const asked = shown.events.find(({ envelope }) => envelope.type === 'QUERY')!;
+    const { runner, toUs } = runPastOpeningPosition('first-write');
+    const asked = runner.events.find(({ envelope }) => envelope.type === 'QUERY')!;
     const events = Array.from({ length: 2_000 }, (_, i) => ({
       ...asked,
       envelope: { ...asked.envelope, order: i, from: `somebody${i}` },
     }));
-    const scenario = { ...shown.run.scenario, title: 'long '.repeat(12_000) };
+    const scenario = { ...runner.run.scenario, title: 'long '.repeat(12_000) };
     const link = `#${'x'.repeat(60_000)}`;
     const subject = { kind: 'range', fromUs: 0, toUs } as const;
-    const made = sequenceDiagram(events, { ...shown.run, scenario }, link, subject);
+    const made = buildSequenceDiagram(events, { ...runner.run, scenario }, link, subject);
     const text = made.ok ? made.value : '';
     expect(text.length).toBeLessThan(MAX_DIAGRAM_CHARACTERS);
-    const { comments, items } = parsed(text);
+    const { comments, items } = parseSequenceDiagram(text);
     expect(comments).toContainEqual(
       expect.stringMatching(/^%% Merged into one participant: somebody0, .* and more$/),
     );
@@ -249,21 +270,25 @@ describe('a sequence diagram', () => {
   });
 
   it('says what was typed to the letter, and takes none of it for Mermaid', () => {
-    const { items } = drawn(hostileRun(), { kind: 'range', fromUs: 0, toUs: millis(20) });
+    const { items } = drawn(runWithInjectionStrings(), {
+      kind: 'range',
+      fromUs: 0,
+      toUs: millis(20),
+    });
     const told = arrowsOf(items).map(({ text }) => text);
-    expect(told).toEqual(expect.arrayContaining([...HOSTILE]));
+    expect(told).toEqual(expect.arrayContaining([...MERMAID_INJECTION_STRINGS]));
   });
 
   it('of a stretch without messages is still a diagram', () => {
-    const { shown } = played('quiet');
-    const { items } = drawn(shown, { kind: 'range', fromUs: 1, toUs: 1 });
+    const { runner } = runPastOpeningPosition('quiet');
+    const { items } = drawn(runner, { kind: 'range', fromUs: 1, toUs: 1 });
     expect(items).toEqual([{ kind: 'note', over: 'W', text: 'nothing was sent' }]);
   });
 
   it('refuses in a sentence', () => {
-    const { shown } = played('quiet');
-    const refused = (subject: SequenceSubject) =>
-      sequenceDiagram(shown.events, shown.run, LINK, subject);
+    const { runner } = runPastOpeningPosition('quiet');
+    const refused = (subject: SequenceDiagramScope) =>
+      buildSequenceDiagram(runner.events, runner.run, SAMPLE_LINK, subject);
     expect(refused({ kind: 'transaction', txn: 999_999 })).toMatchObject({
       problem: 'Transaction 999999 has no writes in the recorded events.',
     });
@@ -279,12 +304,12 @@ describe('a text in a diagram', () => {
     ['a %% b <br/>', 'a #37;#37; b #60;br/#62;'],
     ['wrap: a $$ &lt;', '#119;rap: a #36;#36; #38;lt#59;'],
     ['style: #1;', '#115;tyle: #35;1#59;'],
-  ])('%j is written %j', (text, written) => expect(mermaidText(text)).toBe(written));
+  ])('%j is written %j', (text, written) => expect(escapeMermaidText(text)).toBe(written));
 });
 
 describe('a comment in a diagram', () => {
   it('is one line, and never settings', () => {
-    expect(comment('a\n%%{init: {}}%%')).toBe('%% a %% {init: {}}%%');
+    expect(mermaidComment('a\n%%{init: {}}%%')).toBe('%% a %% {init: {}}%%');
   });
 });
 
@@ -292,9 +317,9 @@ describe('the lifelines', () => {
   it('share one for all clients where there are too many, and drop replicas next', () => {
     const hosts = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
     const replicas = Array.from({ length: 10 }, (_, i) => `R${i + 1}`);
-    const cast = castOf(['app1', 'app2', 'W', ...replicas, ...hosts]);
+    const cast = assignLifelines(['app1', 'app2', 'W', ...replicas, ...hosts]);
     expect(cast.names).toEqual(['W', ...hosts, 'clients', ...replicas.slice(0, 6)]);
-    expect(cast.leftOut).toEqual(['R7', 'R8', 'R9', 'R10']);
+    expect(cast.omitted).toEqual(['R7', 'R8', 'R9', 'R10']);
     expect([cast.nameOf('app2'), cast.nameOf('R9')]).toEqual(['clients', null]);
   });
 });

@@ -4,29 +4,38 @@ import type { TxnId } from '../../sim/database/ids.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
-import { printPosition } from '../position.ts';
-import { clipped, shortList } from '../quoted.ts';
+import { formatPosition } from '../position.ts';
+import { formatTruncatedList, truncateText } from '../quoted.ts';
 import type { Run } from '../run.ts';
-import { spanText } from './arrows.ts';
-import { comment } from './escaped.ts';
-import { messagesOf, type Traces, tracesOf } from './ownership.ts';
-import { castOf, declared, type Lifelines, nodeOfActor } from './places.ts';
-import { type PrintedStep, Printer } from './printed.ts';
-import { type DiagramPart, type DiagramStep, type Steps, stepsOf } from './steps.ts';
+import { formatLsnSpan } from './arrows.ts';
+import { mermaidComment } from './escaped.ts';
+import {
+  findTransactionFootprint,
+  type TransactionFootprint,
+  transactionMessageIds,
+} from './ownership.ts';
+import { assignLifelines, type Lifelines, nodeOfActor, participantDeclarations } from './places.ts';
+import { MermaidStepPrinter, type PrintedStep } from './printed.ts';
+import {
+  buildDiagramSteps,
+  type DiagramFilter,
+  type DiagramStep,
+  type DiagramSteps,
+} from './steps.ts';
 
 /** What a diagram is of: one transaction, or everything in a stretch of time, both ends included. */
-export type SequenceSubject =
+export type SequenceDiagramScope =
   | { readonly kind: 'transaction'; readonly txn: TxnId }
   | { readonly kind: 'range'; readonly fromUs: Micros; readonly toUs: Micros };
 
 /** Mermaid refuses longer texts unless told otherwise (`maxTextSize`). */
 export const MAX_DIAGRAM_CHARACTERS = 50_000;
 /** What is kept free for saying that something was cut. */
-const RESERVE = 600;
-const LONGEST_LINK = 8_000;
+const TRUNCATION_NOTE_CHARACTERS = 600;
+const MAX_LINK_LENGTH = 8_000;
 
 /** Left out of a stretch of time, the least telling first: as much as it takes to fit. */
-const SHEDDING: readonly (readonly FlightKind[])[] = [
+const OMISSION_LEVELS: readonly (readonly FlightKind[])[] = [
   ['heartbeat'],
   ['heartbeat', 'gossip'],
   ['heartbeat', 'gossip', 'feedback', 'backup'],
@@ -36,136 +45,160 @@ const SHEDDING: readonly (readonly FlightKind[])[] = [
  * A Mermaid sequence diagram of what really happened in a run. The events are those of the run in their
  * order; the link is told in a comment, so that whoever sees the diagram can open its run.
  */
-export function sequenceDiagram(
+export function buildSequenceDiagram(
   events: readonly AuroraEvent[],
   run: Run,
   link: string,
-  subject: SequenceSubject,
+  scope: SequenceDiagramScope,
 ): Result<string> {
-  if (subject.kind === 'transaction') {
-    const traces = tracesOf(subject.txn, events);
-    if (traces === null)
-      return err(`Transaction ${subject.txn} has no writes in the recorded events.`);
-    const owned = messagesOf(traces, events);
-    return ok(new Diagram(run, link, titleOf(traces), traces, owned).of(events, []));
+  if (scope.kind === 'transaction') {
+    const footprint = findTransactionFootprint(scope.txn, events);
+    if (footprint === null)
+      return err(`Transaction ${scope.txn} has no writes in the recorded events.`);
+    const messageIds = transactionMessageIds(footprint, events);
+    return ok(
+      new DiagramBuilder(run, link, transactionTitle(footprint), footprint, messageIds).build(
+        events,
+        [],
+      ),
+    );
   }
-  const { fromUs, toUs } = subject;
+  const { fromUs, toUs } = scope;
   if (toUs < fromUs) return err('The time range ends before it begins.');
-  const within = events.filter(({ timeUs }) => fromUs <= timeUs && timeUs <= toUs);
-  const title = `From ${printPosition(endOfInstant(fromUs))} to ${printPosition(endOfInstant(toUs))}`;
-  const diagram = new Diagram(run, link, title, null, null);
+  const inRange = events.filter(({ timeUs }) => fromUs <= timeUs && timeUs <= toUs);
+  const title = `From ${formatPosition(endOfInstant(fromUs))} to ${formatPosition(endOfInstant(toUs))}`;
+  const diagram = new DiagramBuilder(run, link, title, null, null);
   let text = '';
-  for (const without of SHEDDING) {
-    text = diagram.of(within, without);
-    if (!diagram.wasCut) break;
+  for (const omittedKinds of OMISSION_LEVELS) {
+    text = diagram.build(inRange, omittedKinds);
+    if (!diagram.wasTruncated) break;
   }
   return ok(text);
 }
 
-const titleOf = ({ txn, lsns }: Traces): string =>
-  `Transaction ${txn}, redo records ${spanText([...lsns])}`;
+const transactionTitle = ({ txn, lsns }: TransactionFootprint): string =>
+  `Transaction ${txn}, redo records ${formatLsnSpan([...lsns])}`;
 
 /** One diagram being written. */
-class Diagram {
+class DiagramBuilder {
   readonly #run: Run;
   readonly #link: string;
   readonly #title: string;
-  readonly #traces: Traces | null;
-  readonly #owned: DiagramPart['owned'];
-  wasCut = false;
+  readonly #footprint: TransactionFootprint | null;
+  readonly #messageIds: DiagramFilter['messageIds'];
+  wasTruncated = false;
 
   constructor(
     run: Run,
     link: string,
     title: string,
-    traces: Traces | null,
-    owned: DiagramPart['owned'],
+    footprint: TransactionFootprint | null,
+    messageIds: DiagramFilter['messageIds'],
   ) {
     this.#run = run;
     this.#link = link;
     this.#title = title;
-    this.#traces = traces;
-    this.#owned = owned;
+    this.#footprint = footprint;
+    this.#messageIds = messageIds;
   }
 
-  of(events: readonly AuroraEvent[], without: readonly FlightKind[]): string {
+  build(events: readonly AuroraEvent[], omittedKinds: readonly FlightKind[]): string {
     const { hostsPerZone, pgclRule } = this.#run.scenario.config;
-    const choice = { traces: this.#traces, owned: this.#owned, without: new Set(without) };
-    const selected = stepsOf(events, choice, (id) => nodeOfActor(hostsPerZone, id));
-    const cast = castOf(selected.steps.flatMap(placesIn));
-    const printer = new Printer(cast, this.#traces?.tails ?? null, pgclRule);
+    const filter = {
+      footprint: this.#footprint,
+      messageIds: this.#messageIds,
+      omittedKinds: new Set(omittedKinds),
+    };
+    const selected = buildDiagramSteps(events, filter, (id) => nodeOfActor(hostsPerZone, id));
+    const lifelines = assignLifelines(selected.steps.flatMap(participantsOf));
+    const printer = new MermaidStepPrinter(
+      lifelines,
+      this.#footprint?.lastLsnByGroup ?? null,
+      pgclRule,
+    );
     const printed = selected.steps.flatMap((step) => printer.print(step) ?? []);
-    const drawn = printed.reduce((sum, { messages }) => sum + messages, 0);
-    const head = this.#head(cast, selected, without, drawn);
-    const [first] = cast.names;
-    const body = first === undefined ? EMPTY : this.#fitted(printed, head.length, first);
-    return `${[head, ...body].join('\n')}\n`;
+    const drawn = printed.reduce((sum, { messageCount }) => sum + messageCount, 0);
+    const header = this.#header(lifelines, selected, omittedKinds, drawn);
+    const [first] = lifelines.names;
+    const body =
+      first === undefined ? EMPTY_DIAGRAM_BODY : this.#truncateToFit(printed, header.length, first);
+    return `${[header, ...body].join('\n')}\n`;
   }
 
-  #head(
-    cast: Lifelines,
-    { steps, shed }: Steps,
-    without: readonly string[],
+  #header(
+    lifelines: Lifelines,
+    { steps, omittedCount }: DiagramSteps,
+    omittedKinds: readonly string[],
     drawn: number,
   ): string {
     const { scenario, seed } = this.#run;
-    const selected = steps.reduce((sum, step) => sum + messagesIn(step), 0);
+    const selected = steps.reduce((sum, step) => sum + messageCountOf(step), 0);
     const comments = [
-      `Redoscope: ${clipped(scenario.title)}, seed ${seed}, all times simulated`,
+      `Redoscope: ${truncateText(scenario.title)}, seed ${seed}, all times simulated`,
       this.#title,
-      this.#link.length > LONGEST_LINK
+      this.#link.length > MAX_LINK_LENGTH
         ? 'The link to the run is too long to include here'
         : this.#link,
       'Redo records are ordered by send time, all other messages by arrival time',
-      ...(shed > 0 ? [`Omitted: ${formatCount(shed, 'message')} (${without.join(', ')})`] : []),
-      ...(cast.merged.length > 0 ? [`Merged into one participant: ${shortList(cast.merged)}`] : []),
-      ...(cast.leftOut.length > 0
+      ...(omittedCount > 0
+        ? [`Omitted: ${formatCount(omittedCount, 'message')} (${omittedKinds.join(', ')})`]
+        : []),
+      ...(lifelines.mergedClients.length > 0
+        ? [`Merged into one participant: ${formatTruncatedList(lifelines.mergedClients)}`]
+        : []),
+      ...(lifelines.omitted.length > 0
         ? [
-            `Too many participants to show ${shortList(cast.leftOut)}: ${formatCount(selected - drawn, 'message')} omitted`,
+            `Too many participants to show ${formatTruncatedList(lifelines.omitted)}: ${formatCount(selected - drawn, 'message')} omitted`,
           ]
         : []),
     ];
     return [
-      ...comments.map(comment),
+      ...comments.map(mermaidComment),
       'sequenceDiagram',
       'autonumber',
-      ...declared(cast.names),
+      ...participantDeclarations(lifelines.names),
     ].join('\n');
   }
 
   /** As many steps as there is room for, and a word about the rest. */
-  #fitted(printed: readonly PrintedStep[], headSize: number, over: string): readonly string[] {
+  #truncateToFit(
+    printed: readonly PrintedStep[],
+    headerLength: number,
+    over: string,
+  ): readonly string[] {
     const lines: string[] = [];
-    let remainingChars = MAX_DIAGRAM_CHARACTERS - RESERVE - headSize;
-    let open = 0;
-    this.wasCut = false;
-    for (const [index, { lines: added, atUs, opens }] of printed.entries()) {
+    let remainingChars = MAX_DIAGRAM_CHARACTERS - TRUNCATION_NOTE_CHARACTERS - headerLength;
+    let openBlocks = 0;
+    this.wasTruncated = false;
+    for (const [index, { lines: added, atUs, depthChange }] of printed.entries()) {
       remainingChars -= added.reduce((sum, line) => sum + line.length + 1, 0);
       if (remainingChars < 0) {
-        this.wasCut = true;
-        const left = printed.slice(index).reduce((sum, { messages }) => sum + messages, 0);
-        const text = `Truncated at ${printPosition(endOfInstant(atUs))}: ${formatCount(left, 'more message')} omitted`;
+        this.wasTruncated = true;
+        const omitted = printed
+          .slice(index)
+          .reduce((sum, { messageCount }) => sum + messageCount, 0);
+        const text = `Truncated at ${formatPosition(endOfInstant(atUs))}: ${formatCount(omitted, 'more message')} omitted`;
         return [
           ...lines,
-          ...Array<string>(open).fill('end'),
-          comment(text),
+          ...Array<string>(openBlocks).fill('end'),
+          mermaidComment(text),
           `Note over ${over}: ${text}`,
         ];
       }
       lines.push(...added);
-      open += opens;
+      openBlocks += depthChange;
     }
     return lines;
   }
 }
 
 /** A diagram needs something to draw. */
-const EMPTY: readonly string[] = ['participant W', 'Note over W: nothing was sent'];
+const EMPTY_DIAGRAM_BODY: readonly string[] = ['participant W', 'Note over W: nothing was sent'];
 
-const messagesIn = (step: DiagramStep): number =>
+const messageCountOf = (step: DiagramStep): number =>
   step.kind === 'fan' ? step.arrows.length : Number(step.kind === 'arrow');
 
-function placesIn(step: DiagramStep): readonly string[] {
+function participantsOf(step: DiagramStep): readonly string[] {
   switch (step.kind) {
     case 'arrow':
       return [step.arrow.from, step.arrow.to];

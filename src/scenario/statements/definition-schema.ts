@@ -5,86 +5,98 @@ import {
   TYPE_LIMITS,
 } from '../../sim/database/statements/column-type.ts';
 import {
+  identifierListSchema,
+  identifierSchema,
   integerSchema,
+  literalSchema,
   MAX_COLUMNS,
-  nameSchema,
-  names,
-  table,
-  text,
-  value,
+  stringSchema,
+  tableNameSchema,
 } from './value-schema.ts';
 
 const integerKinds = Object.keys(INTEGER_MAX_VALUES) as IntegerKind[];
-const upTo = (min: number, max: number) => v.pipe(integerSchema, v.minValue(min), v.maxValue(max));
-const yes = v.exactOptional(v.literal(true));
+const integerBetween = (min: number, max: number) =>
+  v.pipe(integerSchema, v.minValue(min), v.maxValue(max));
+const optionalTrue = v.exactOptional(v.literal(true));
 
-const columnType = v.variant('kind', [
-  v.strictObject({ kind: v.picklist(integerKinds), unsigned: yes }),
+const columnTypeSchema = v.variant('kind', [
+  v.strictObject({ kind: v.picklist(integerKinds), unsigned: optionalTrue }),
   v.strictObject({ kind: v.picklist(['boolean', 'double', 'text', 'date']) }),
-  v.strictObject({ kind: v.picklist(['varchar', 'char']), length: upTo(1, 65_535) }),
+  v.strictObject({ kind: v.picklist(['varchar', 'char']), length: integerBetween(1, 65_535) }),
   v.strictObject({
     kind: v.literal('decimal'),
-    digits: upTo(1, TYPE_LIMITS.decimal),
-    scale: upTo(0, TYPE_LIMITS.decimal),
+    digits: integerBetween(1, TYPE_LIMITS.decimal),
+    scale: integerBetween(0, TYPE_LIMITS.decimal),
   }),
   v.strictObject({
     kind: v.picklist(['datetime', 'timestamp']),
-    fraction: v.exactOptional(upTo(1, TYPE_LIMITS.fraction)),
+    fraction: v.exactOptional(integerBetween(1, TYPE_LIMITS.fraction)),
   }),
 ]);
 
-const column = v.strictObject({
-  name: nameSchema,
-  type: columnType,
+const columnSchema = v.strictObject({
+  name: identifierSchema,
+  type: columnTypeSchema,
   notNull: v.boolean(),
-  default: v.exactOptional(v.union([value, v.strictObject({ is: v.literal('now') })])),
-  counts: yes,
-  renews: yes,
-  comment: v.exactOptional(text),
+  default: v.exactOptional(v.union([literalSchema, v.strictObject({ is: v.literal('now') })])),
+  counts: optionalTrue,
+  renews: optionalTrue,
+  comment: v.exactOptional(stringSchema),
 });
 
 export const createDatabaseSchema = v.strictObject({
   kind: v.literal('create-database'),
-  name: nameSchema,
+  name: identifierSchema,
   ifMissing: v.boolean(),
 });
 
 /** CREATE TABLE, which a volume's first content is told with as well. */
 export const createTableSchema = v.strictObject({
   kind: v.literal('create-table'),
-  name: table,
-  columns: v.pipe(v.array(column), v.minLength(1), v.maxLength(MAX_COLUMNS)),
-  primaryKey: nameSchema,
+  name: tableNameSchema,
+  columns: v.pipe(v.array(columnSchema), v.minLength(1), v.maxLength(MAX_COLUMNS)),
+  primaryKey: identifierSchema,
   ifMissing: v.boolean(),
-  indexes: v.exactOptional(v.pipe(v.array(names), v.maxLength(MAX_COLUMNS))),
-  collate: v.exactOptional(nameSchema),
-  comment: v.exactOptional(text),
+  indexes: v.exactOptional(v.pipe(v.array(identifierListSchema), v.maxLength(MAX_COLUMNS))),
+  collate: v.exactOptional(identifierSchema),
+  comment: v.exactOptional(stringSchema),
   countsFrom: v.exactOptional(v.pipe(integerSchema, v.minValue(1))),
 });
 
-const addedColumn = v.strictObject({ ...column.entries, after: v.exactOptional(nameSchema) });
+const addedColumnSchema = v.strictObject({
+  ...columnSchema.entries,
+  after: v.exactOptional(identifierSchema),
+});
 
 export const alterTableSchema = v.strictObject({
   kind: v.literal('alter-table'),
-  name: table,
-  add: v.pipe(v.array(addedColumn), v.minLength(1), v.maxLength(MAX_COLUMNS)),
+  name: tableNameSchema,
+  add: v.pipe(v.array(addedColumnSchema), v.minLength(1), v.maxLength(MAX_COLUMNS)),
 });
 
 /** DROP and TRUNCATE. */
-export const removalSchemas = [
-  v.strictObject({ kind: v.literal('drop-database'), name: nameSchema, ifThere: v.boolean() }),
+export const dropAndTruncateSchemas = [
   v.strictObject({
-    kind: v.literal('drop-table'),
-    names: v.pipe(v.array(table), v.minLength(1), v.maxLength(MAX_COLUMNS)),
+    kind: v.literal('drop-database'),
+    name: identifierSchema,
     ifThere: v.boolean(),
   }),
-  v.strictObject({ kind: v.literal('truncate-table'), name: table }),
+  v.strictObject({
+    kind: v.literal('drop-table'),
+    names: v.pipe(v.array(tableNameSchema), v.minLength(1), v.maxLength(MAX_COLUMNS)),
+    ifThere: v.boolean(),
+  }),
+  v.strictObject({ kind: v.literal('truncate-table'), name: tableNameSchema }),
 ] as const;
 
-const like = v.exactOptional(text);
+const like = v.exactOptional(stringSchema);
 /** SHOW and DESCRIBE. */
 export const showSchemas = [
   v.strictObject({ kind: v.literal('show-databases'), like }),
-  v.strictObject({ kind: v.literal('show-tables'), database: v.exactOptional(nameSchema), like }),
-  v.strictObject({ kind: v.picklist(['describe', 'show-create-table']), table }),
+  v.strictObject({
+    kind: v.literal('show-tables'),
+    database: v.exactOptional(identifierSchema),
+    like,
+  }),
+  v.strictObject({ kind: v.picklist(['describe', 'show-create-table']), table: tableNameSchema }),
 ] as const;

@@ -1,86 +1,103 @@
 import * as v from 'valibot';
 import type { WhereCondition } from '../../sim/database/statements/select.ts';
 import {
+  identifierSchema,
   integerSchema,
+  literalSchema,
   MAX_COLUMNS,
   MAX_CONDITION_DEPTH,
   MAX_CONDITIONS,
-  nameSchema,
-  table,
-  text,
-  value,
+  stringSchema,
+  tableNameSchema,
 } from './value-schema.ts';
 
-const simple = [
+const simpleConditions = [
   v.strictObject({
-    column: nameSchema,
+    column: identifierSchema,
     is: v.picklist(['=', '!=', '<', '<=', '>', '>=']),
-    value: v.union([integerSchema, text]),
+    value: v.union([integerSchema, stringSchema]),
   }),
-  v.strictObject({ column: nameSchema, is: v.picklist(['null', 'not-null']) }),
-  v.strictObject({ column: nameSchema, is: v.picklist(['like', 'not-like']), value: text }),
+  v.strictObject({ column: identifierSchema, is: v.picklist(['null', 'not-null']) }),
+  v.strictObject({
+    column: identifierSchema,
+    is: v.picklist(['like', 'not-like']),
+    value: stringSchema,
+  }),
 ] as const;
 
-const all = (condition: v.GenericSchema<unknown, WhereCondition>) =>
+const conditionList = (condition: v.GenericSchema<unknown, WhereCondition>) =>
   v.pipe(v.array(condition), v.maxLength(MAX_CONDITIONS));
 
 /** Conditions with alternatives in them up to a depth, which bounds what a hostile tree makes of the reader. */
-function conditionWithin(depth: number): v.GenericSchema<unknown, WhereCondition> {
-  if (depth === 0) return v.variant('is', simple);
-  const of = v.pipe(v.array(all(conditionWithin(depth - 1))), v.maxLength(MAX_CONDITIONS));
-  return v.variant('is', [...simple, v.strictObject({ is: v.literal('any'), of })]);
+function conditionSchema(depth: number): v.GenericSchema<unknown, WhereCondition> {
+  if (depth === 0) return v.variant('is', simpleConditions);
+  const alternatives = v.pipe(
+    v.array(conditionList(conditionSchema(depth - 1))),
+    v.maxLength(MAX_CONDITIONS),
+  );
+  return v.variant('is', [
+    ...simpleConditions,
+    v.strictObject({ is: v.literal('any'), of: alternatives }),
+  ]);
 }
 
 /** A WHERE: all of its conditions must hold. */
-const where = all(conditionWithin(MAX_CONDITION_DEPTH));
+const whereSchema = conditionList(conditionSchema(MAX_CONDITION_DEPTH));
 
-const as = v.exactOptional(nameSchema);
-const yes = v.exactOptional(v.literal(true));
+const aliasSchema = v.exactOptional(identifierSchema);
+const optionalTrue = v.exactOptional(v.literal(true));
 
-const output = v.union([
-  nameSchema,
+const outputColumnSchema = v.union([
+  identifierSchema,
   v.strictObject({ all: v.literal(true) }),
-  v.strictObject({ column: nameSchema, as: nameSchema }),
-  v.strictObject({ value, as }),
+  v.strictObject({ column: identifierSchema, as: identifierSchema }),
+  v.strictObject({ value: literalSchema, as: aliasSchema }),
   v.strictObject({
     of: v.picklist(['count', 'min', 'max', 'sum', 'avg']),
-    column: v.nullable(nameSchema),
-    distinct: yes,
-    as,
+    column: v.nullable(identifierSchema),
+    distinct: optionalTrue,
+    as: aliasSchema,
   }),
 ]);
 
-const few = <T>(item: v.GenericSchema<unknown, T>) =>
+const boundedArray = <T>(item: v.GenericSchema<unknown, T>) =>
   v.pipe(v.array(item), v.maxLength(MAX_COLUMNS));
-const count = v.pipe(integerSchema, v.minValue(0));
+const rowCountSchema = v.pipe(integerSchema, v.minValue(0));
 
-const order = v.exactOptional(few(v.strictObject({ by: nameSchema, descending: v.boolean() })));
+const orderBySchema = v.exactOptional(
+  boundedArray(v.strictObject({ by: identifierSchema, descending: v.boolean() })),
+);
 
 /** Which rows an UPDATE or DELETE changes. */
-export const rowSelectionFields = { table, where, order, limit: v.exactOptional(count) };
+export const rowSelectionFields = {
+  table: tableNameSchema,
+  where: whereSchema,
+  order: orderBySchema,
+  limit: v.exactOptional(rowCountSchema),
+};
 
-export const valueColumn = v.strictObject({
+export const valueColumnSchema = v.strictObject({
   value: v.union([
-    value,
+    literalSchema,
     v.strictObject({ is: v.picklist(['now', 'today', 'last-id', 'database']) }),
   ]),
-  as: nameSchema,
+  as: identifierSchema,
 });
 
 /** SELECT without a table. */
-export const valuesSchema = v.strictObject({
+export const selectWithoutTableSchema = v.strictObject({
   kind: v.literal('values'),
-  columns: few(valueColumn),
+  columns: boundedArray(valueColumnSchema),
 });
 
 export const selectSchema = v.strictObject({
   kind: v.literal('select'),
-  table,
-  columns: v.union([few(output), v.picklist(['all', 'count'])]),
-  where,
-  limit: v.nullable(count),
-  offset: v.exactOptional(count),
-  order,
-  distinct: yes,
+  table: tableNameSchema,
+  columns: v.union([boundedArray(outputColumnSchema), v.picklist(['all', 'count'])]),
+  where: whereSchema,
+  limit: v.nullable(rowCountSchema),
+  offset: v.exactOptional(rowCountSchema),
+  order: orderBySchema,
+  distinct: optionalTrue,
   lock: v.exactOptional(v.picklist(['update', 'share'])),
 });

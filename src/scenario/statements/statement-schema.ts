@@ -4,49 +4,49 @@ import {
   alterTableSchema,
   createDatabaseSchema,
   createTableSchema,
-  removalSchemas,
+  dropAndTruncateSchemas,
   showSchemas,
 } from './definition-schema.ts';
-import { rowSelectionFields, selectSchema, valuesSchema } from './select-schema.ts';
-import { systemSchema } from './system-schema.ts';
+import { rowSelectionFields, selectSchema, selectWithoutTableSchema } from './select-schema.ts';
+import { systemStatementSchema } from './system-schema.ts';
 import {
-  decimalText,
+  decimalStringSchema,
+  identifierListSchema,
+  identifierSchema,
   inputRowSchema,
   inputValueSchema,
   integerSchema,
-  LONGEST_LOCK_WAIT_S,
+  literalSchema,
   MAX_COLUMNS,
   MAX_EXPRESSION_DEPTH,
+  MAX_LOCK_WAIT_S,
   MAX_ROWS,
-  nameSchema,
-  names,
-  table,
-  value,
+  tableNameSchema,
 } from './value-schema.ts';
 
-const yes = v.exactOptional(v.literal(true));
+const optionalTrue = v.exactOptional(v.literal(true));
 const operands = [
-  value,
-  v.strictObject({ of: nameSchema }),
-  v.strictObject({ inserted: nameSchema }),
+  literalSchema,
+  v.strictObject({ of: identifierSchema }),
+  v.strictObject({ inserted: identifierSchema }),
 ];
 
-function termWithin(depth: number): v.GenericSchema<unknown, ArithmeticExpr> {
+function expressionSchema(depth: number): v.GenericSchema<unknown, ArithmeticExpr> {
   if (depth === 0) return v.union(operands);
-  const side = termWithin(depth - 1);
+  const operand = expressionSchema(depth - 1);
   const op = v.picklist(['+', '-', '*', '/']);
-  return v.union([...operands, v.strictObject({ op, left: side, right: side })]);
+  return v.union([...operands, v.strictObject({ op, left: operand, right: operand })]);
 }
 
 const assignment = v.union([
-  v.strictObject({ column: nameSchema, value: inputValueSchema }),
+  v.strictObject({ column: identifierSchema, value: inputValueSchema }),
   v.strictObject({
-    column: nameSchema,
-    of: nameSchema,
-    plus: v.union([integerSchema, decimalText]),
+    column: identifierSchema,
+    of: identifierSchema,
+    plus: v.union([integerSchema, decimalStringSchema]),
   }),
-  v.strictObject({ column: nameSchema, inserted: nameSchema }),
-  v.strictObject({ column: nameSchema, term: termWithin(MAX_EXPRESSION_DEPTH) }),
+  v.strictObject({ column: identifierSchema, inserted: identifierSchema }),
+  v.strictObject({ column: identifierSchema, term: expressionSchema(MAX_EXPRESSION_DEPTH) }),
 ]);
 const assignments = v.pipe(v.array(assignment), v.maxLength(MAX_COLUMNS));
 const updateSchema = v.strictObject({
@@ -59,12 +59,12 @@ const deleteSchema = v.strictObject({ kind: v.literal('delete'), ...rowSelection
 /** A statement tree from outside: every field known, every list and text bounded. */
 export const statementSchema: v.GenericSchema<unknown, Statement> = v.variant('kind', [
   createDatabaseSchema,
-  v.strictObject({ kind: v.literal('use'), database: nameSchema }),
+  v.strictObject({ kind: v.literal('use'), database: identifierSchema }),
   createTableSchema,
   v.strictObject({
     kind: v.literal('insert'),
-    table,
-    columns: v.nullable(names),
+    table: tableNameSchema,
+    columns: v.nullable(identifierListSchema),
     rows: v.pipe(v.array(inputRowSchema), v.maxLength(MAX_ROWS)),
     onDuplicate: v.union([assignments, v.picklist(['ignore', 'replace'])]),
   }),
@@ -76,13 +76,13 @@ export const statementSchema: v.GenericSchema<unknown, Statement> = v.variant('k
     of: v.variant('kind', [selectSchema, updateSchema, deleteSchema]),
   }),
   alterTableSchema,
-  ...removalSchemas,
+  ...dropAndTruncateSchemas,
   ...showSchemas,
-  valuesSchema,
-  v.strictObject({ kind: v.literal('begin'), readOnly: yes, snapshot: yes }),
+  selectWithoutTableSchema,
+  v.strictObject({ kind: v.literal('begin'), readOnly: optionalTrue, snapshot: optionalTrue }),
   v.strictObject({
     kind: v.picklist(['savepoint', 'rollback-to', 'release-savepoint']),
-    name: nameSchema,
+    name: identifierSchema,
   }),
   v.strictObject({
     kind: v.literal('set-isolation'),
@@ -94,10 +94,10 @@ export const statementSchema: v.GenericSchema<unknown, Statement> = v.variant('k
   }),
   v.strictObject({
     kind: v.literal('set-lock-wait'),
-    seconds: v.pipe(integerSchema, v.minValue(1), v.maxValue(LONGEST_LOCK_WAIT_S)),
+    seconds: v.pipe(integerSchema, v.minValue(1), v.maxValue(MAX_LOCK_WAIT_S)),
   }),
   v.strictObject({ kind: v.literal('set-read-committed'), on: v.boolean() }),
-  systemSchema,
+  systemStatementSchema,
   v.strictObject({ kind: v.literal('commit') }),
   v.strictObject({ kind: v.literal('rollback') }),
 ]);

@@ -11,10 +11,10 @@ import type { Scenario } from '../run.ts';
 import { nodeOfActor } from '../sequence/places.ts';
 
 /** Where messages end that the network lost, or that their receiver did not take. */
-const DROPPED = 'dropped';
+const DROPPED_PSEUDO_NODE = 'dropped';
 
 /** A fact as the event list tells it. */
-export interface EventSentence {
+export interface EventDescription {
   readonly sentence: string;
   readonly why: string;
   /** How long it took, up to now; 0 for what takes no time. */
@@ -25,7 +25,7 @@ export interface EventSentence {
 export interface NodeEvent {
   readonly event: AuroraEvent;
   readonly node: string;
-  readonly lines: readonly EventSentence[];
+  readonly lines: readonly EventDescription[];
   /** The message from another machine that arrived with it; null when none did. */
   readonly received: AuroraEnvelope | null;
   /** Messages to other machines that left in consequence, those that get lost included. */
@@ -42,24 +42,24 @@ export function* toNodeEvents(
   fromUs: Micros = 0,
   writer: ActorId = INITIAL_WRITER_ID,
 ): Generator<NodeEvent> {
-  const at = (id: ActorId): string => nodeOfActor(config.hostsPerZone, id);
-  const travels = ({ from, to }: AuroraEnvelope): boolean =>
-    from !== OUTSIDE && at(from) !== at(to);
-  const places: Omit<NarrationLookups, 'writer'> = {
+  const nodeOf = (id: ActorId): string => nodeOfActor(config.hostsPerZone, id);
+  const crossesNetwork = ({ from, to }: AuroraEnvelope): boolean =>
+    from !== OUTSIDE && nodeOf(from) !== nodeOf(to);
+  const lookups: Omit<NarrationLookups, 'writer'> = {
     hostOf: (segment) => hostOfSegment(config.hostsPerZone, segment),
     groupOf: (page) => groupOf(config, page),
   };
-  let writes = writer;
+  let currentWriter = writer;
   for (const event of events) {
     const { timeUs, envelope, accepted, notes } = event;
-    const received = travels(envelope) ? envelope : null;
-    const sent = event.sent.filter(travels);
+    const received = crossesNetwork(envelope) ? envelope : null;
+    const sent = event.sent.filter(crossesNetwork);
     if (timeUs >= fromUs && (received !== null || sent.length > 0 || notes.length > 0)) {
-      const node = received !== null && !accepted ? DROPPED : at(envelope.to);
-      const descriptions = narrateEvent(event, { ...places, writer: writes });
-      yield { event, node, lines: linesOf(descriptions, notes), received, sent };
+      const node = received !== null && !accepted ? DROPPED_PSEUDO_NODE : nodeOf(envelope.to);
+      const descriptions = narrateEvent(event, { ...lookups, writer: currentWriter });
+      yield { event, node, lines: withDurations(descriptions, notes), received, sent };
     }
-    writes = findNewWriter(event) ?? writes;
+    currentWriter = findNewWriter(event) ?? currentWriter;
   }
 }
 
@@ -67,18 +67,18 @@ export function* toNodeEvents(
 const OUTSIDE = 'outside';
 
 /** Each note has its sentence, in order; before them there may be one about the message. */
-function linesOf(
+function withDurations(
   descriptions: readonly NarrationLine[],
   notes: AuroraEvent['notes'],
-): readonly EventSentence[] {
-  const before = descriptions.length - notes.length;
+): readonly EventDescription[] {
+  const offset = descriptions.length - notes.length;
   return descriptions.map(({ sentence, why }, i) => {
-    const note = notes[i - before];
-    return { sentence, why, tookUs: note === undefined ? 0 : tookUs(note) };
+    const note = notes[i - offset];
+    return { sentence, why, tookUs: note === undefined ? 0 : noteDurationUs(note) };
   });
 }
 
-function tookUs(note: AuroraNote): Micros {
+function noteDurationUs(note: AuroraNote): Micros {
   if ('waitedUs' in note) return note.waitedUs;
   if ('tookUs' in note) return note.tookUs;
   return 'diskUs' in note ? note.diskUs : 0;

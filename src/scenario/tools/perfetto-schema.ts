@@ -1,7 +1,7 @@
 /** Numbers of fields, and of what some of them say, as Perfetto publishes them in `protos/perfetto/trace`. */
-export const TRACE = { packet: 1 };
-export const PACKET = { timestamp: 8, sequence: 10, trackEvent: 11, trackDescriptor: 60 };
-export const TRACK = {
+export const TRACE_FIELD = { packet: 1 };
+export const PACKET_FIELD = { timestamp: 8, sequence: 10, trackEvent: 11, trackDescriptor: 60 };
+export const TRACK_DESCRIPTOR_FIELD = {
   uuid: 1,
   name: 2,
   parent: 5,
@@ -10,16 +10,16 @@ export const TRACK = {
   rank: 12,
   description: 14,
 };
-export const BY_RANK = 3;
-export const COUNTER = { unitName: 6 };
-export const EVENT = {
+export const CHILD_ORDERING_EXPLICIT = 3;
+export const COUNTER_DESCRIPTOR_FIELD = { unitName: 6 };
+export const TRACK_EVENT_FIELD = {
   annotation: 4,
   type: 9,
   track: 11,
   name: 23,
   value: 30,
   flow: 47,
-  lastOfFlow: 48,
+  terminatingFlow: 48,
 };
-export const TYPE = { begin: 1, end: 2, instant: 3, counter: 4 };
-export const ANNOTATION = { text: 6, name: 10 };
+export const TRACK_EVENT_TYPE = { begin: 1, end: 2, instant: 3, counter: 4 };
+export const DEBUG_ANNOTATION_FIELD = { text: 6, name: 10 };

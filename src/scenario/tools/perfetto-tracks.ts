@@ -1,5 +1,11 @@
 import { compareNodeNames, isClient, zoneOfNode } from '../sequence/places.ts';
-import { BY_RANK, COUNTER, PACKET, TRACE, TRACK } from './perfetto-schema.ts';
+import {
+  CHILD_ORDERING_EXPLICIT,
+  COUNTER_DESCRIPTOR_FIELD,
+  PACKET_FIELD,
+  TRACE_FIELD,
+  TRACK_DESCRIPTOR_FIELD,
+} from './perfetto-schema.ts';
 import type { ProtobufWriter } from './protobuf.ts';
 
 interface Track {
@@ -11,51 +17,58 @@ interface Track {
 }
 
 /** The tracks of a trace, as they come to be needed. */
-export class Tracks {
+export class TrackRegistry {
   readonly #tracks = new Map<string, Track>();
 
   /** The track of a machine's events. What overlaps there needs several, and those are drawn as one. */
-  ofEvents(node: string, lane: number): number {
-    return this.#of(`${node} ${lane}`, { node, name: node, unit: null });
+  eventTrack(node: string, lane: number): number {
+    return this.#getOrCreate(`${node} ${lane}`, { node, name: node, unit: null });
   }
 
-  ofFigures(node: string, figure: string, unit: string): number {
-    return this.#of(`${node} ${figure}`, { node, name: `${node}: ${figure}`, unit });
+  counterTrack(node: string, counterName: string, unit: string): number {
+    return this.#getOrCreate(`${node} ${counterName}`, {
+      node,
+      name: `${node}: ${counterName}`,
+      unit,
+    });
   }
 
-  #of(key: string, track: Omit<Track, 'uuid'>): number {
+  #getOrCreate(key: string, track: Omit<Track, 'uuid'>): number {
     const entry = this.#tracks.get(key) ?? { uuid: this.#tracks.size + 1, ...track };
     this.#tracks.set(key, entry);
     return entry.uuid;
   }
 
-  /** Describes all of them, by groups; `about` says which run they show. */
-  write(out: ProtobufWriter, about: string): void {
+  /** Describes all of them, by groups; `description` says which run they show. */
+  write(out: ProtobufWriter, description: string): void {
     const tracks = [...this.#tracks.values()].toSorted((a, b) => compareNodeNames(a.node, b.node));
-    const groups = [...new Set(tracks.map(({ node }) => groupOf(node)))];
+    const groups = [...new Set(tracks.map(({ node }) => trackGroupName(node)))];
     const uuidOf = (group: string): number => this.#tracks.size + 1 + groups.indexOf(group);
     for (const group of groups)
-      described(out, () => {
-        out.uint(TRACK.uuid, uuidOf(group));
-        out.text(TRACK.name, group);
-        out.text(TRACK.description, about);
-        out.uint(TRACK.childOrdering, BY_RANK);
+      writeTrackDescriptor(out, () => {
+        out.uint(TRACK_DESCRIPTOR_FIELD.uuid, uuidOf(group));
+        out.text(TRACK_DESCRIPTOR_FIELD.name, group);
+        out.text(TRACK_DESCRIPTOR_FIELD.description, description);
+        out.uint(TRACK_DESCRIPTOR_FIELD.childOrdering, CHILD_ORDERING_EXPLICIT);
       });
     for (const [rank, { uuid, node, name, unit }] of tracks.entries())
-      described(out, () => {
-        out.uint(TRACK.uuid, uuid);
-        out.text(TRACK.name, name);
-        out.uint(TRACK.parent, uuidOf(groupOf(node)));
-        out.uint(TRACK.rank, rank);
-        if (unit !== null) out.message(TRACK.counter, () => out.text(COUNTER.unitName, unit));
+      writeTrackDescriptor(out, () => {
+        out.uint(TRACK_DESCRIPTOR_FIELD.uuid, uuid);
+        out.text(TRACK_DESCRIPTOR_FIELD.name, name);
+        out.uint(TRACK_DESCRIPTOR_FIELD.parent, uuidOf(trackGroupName(node)));
+        out.uint(TRACK_DESCRIPTOR_FIELD.rank, rank);
+        if (unit !== null)
+          out.message(TRACK_DESCRIPTOR_FIELD.counter, () =>
+            out.text(COUNTER_DESCRIPTOR_FIELD.unitName, unit),
+          );
       });
   }
 }
 
-const described = (out: ProtobufWriter, write: () => void): void =>
-  out.message(TRACE.packet, () => out.message(PACKET.trackDescriptor, write));
+const writeTrackDescriptor = (out: ProtobufWriter, write: () => void): void =>
+  out.message(TRACE_FIELD.packet, () => out.message(PACKET_FIELD.trackDescriptor, write));
 
-function groupOf(node: string): string {
+function trackGroupName(node: string): string {
   const zone = zoneOfNode(node);
   if (zone !== null) return `Availability Zone ${zone}`;
   return isClient(node) ? 'Clients' : 'Services';

@@ -1,18 +1,25 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Shown } from '../demonstrations/demonstration.testkit.ts';
-import { LINK } from '../sequence/diagrams.testkit.ts';
-import { perfettoTrace } from './perfetto.ts';
+import { DemonstrationRunner } from '../demonstrations/demonstration.testkit.ts';
+import { SAMPLE_LINK } from '../sequence/diagrams.testkit.ts';
+import { buildPerfettoTrace } from './perfetto.ts';
 import { ProtobufWriter } from './protobuf.ts';
-import { fieldsOf, type ReadEvent, type ReadTrace, readTrace } from './trace.testkit.ts';
-import { arrivesOn, eventsOf, troubled } from './troubled.testkit.ts';
+import {
+  type DecodedPerfettoTrace,
+  type DecodedTrackEvent,
+  decodePerfettoTrace,
+  decodeProtobufFields,
+} from './trace.testkit.ts';
+import { destinationHost, faultyRunArbitrary, nodeEventsOf } from './troubled.testkit.ts';
 
-const traceOf = (shown: Shown): ReadTrace =>
-  readTrace(perfettoTrace(eventsOf(shown), shown.run, LINK));
+const traceOf = (shown: DemonstrationRunner): DecodedPerfettoTrace =>
+  decodePerfettoTrace(buildPerfettoTrace(nodeEventsOf(shown), shown.run, SAMPLE_LINK));
 
 /** What begins and ends, with how long it took. Fails where two overlap on one track. */
-function slicesOf({ events }: ReadTrace): readonly (ReadEvent & { readonly tookNs: number })[] {
-  const open = new Map<number, ReadEvent>();
+function slicesOf({
+  events,
+}: DecodedPerfettoTrace): readonly (DecodedTrackEvent & { readonly tookNs: number })[] {
+  const open = new Map<number, DecodedTrackEvent>();
   return events.flatMap((event) => {
     const begun = open.get(event.track);
     if (event.type === 'begin') {
@@ -27,7 +34,7 @@ function slicesOf({ events }: ReadTrace): readonly (ReadEvent & { readonly tookN
 
 describe('a trace for Perfetto', () => {
   it('has a track for each machine, grouped by Availability Zone', () => {
-    const { tracks } = traceOf(new Shown('first-write').to(2));
+    const { tracks } = traceOf(new DemonstrationRunner('first-write').runToMs(2));
     const groups = tracks.filter(({ parent }) => parent === 0);
     const inside = groups.map(({ uuid, name }) => [
       name,
@@ -40,11 +47,13 @@ describe('a trace for Perfetto', () => {
       Clients: ['load', 'app1'],
       Services: ['control'],
     });
-    expect(groups[0]?.about).toBe(`Redoscope: First write, seed 41, all times simulated. ${LINK}`);
+    expect(groups[0]?.description).toBe(
+      `Redoscope: First write, seed 41, all times simulated. ${SAMPLE_LINK}`,
+    );
   });
 
   it('shows what took time as long as it took, in nanoseconds', () => {
-    const shown = new Shown('busy').to(12);
+    const shown = new DemonstrationRunner('busy').runToMs(12);
     const took = slicesOf(traceOf(shown)).map(({ atNs, tookNs }) => `${atNs} ${tookNs}`);
     const stored = shown
       .notesOfType('persisted')
@@ -59,15 +68,15 @@ describe('a trace for Perfetto', () => {
   });
 
   it('has an arrow for every message that arrived, from where it was sent', () => {
-    const property = fc.property(troubled, (shown) => {
+    const property = fc.property(faultyRunArbitrary, (shown) => {
       const trace = traceOf(shown);
       slicesOf(trace);
       const nameOf = new Map(trace.tracks.map(({ uuid, name }) => [uuid, name]));
       const sent = new Map(
         trace.events.flatMap((event) => event.flows.map((flow) => [flow, event])),
       );
-      const arrows = trace.events.flatMap(({ track, type, atNs, lastOfFlows }) =>
-        lastOfFlows.map((flow) => {
+      const arrows = trace.events.flatMap(({ track, type, atNs, terminatingFlows }) =>
+        terminatingFlows.map((flow) => {
           // Perfetto draws an arrow to the beginning of what it leads to.
           expect(type).toBe('instant');
           expect(sent.get(flow)?.atNs).toBeLessThan(atNs);
@@ -75,7 +84,7 @@ describe('a trace for Perfetto', () => {
         }),
       );
       const messages = shown.events.flatMap(({ envelope, accepted, timeUs }) => {
-        const machine = arrivesOn(shown, envelope);
+        const machine = destinationHost(shown, envelope);
         const on = accepted ? machine : 'dropped';
         return machine === null ? [] : [`${envelope.order} at ${timeUs} on ${on}`];
       });
@@ -85,7 +94,7 @@ describe('a trace for Perfetto', () => {
   });
 
   it('counts records that are not yet durable, down to none', () => {
-    const shown = new Shown('first-write').to(2);
+    const shown = new DemonstrationRunner('first-write').runToMs(2);
     const { tracks, events } = traceOf(shown);
     const track = tracks.find(({ name }) => name === 'W: records not yet durable')?.uuid;
     const counted = events.filter((event) => event.track === track);
@@ -93,7 +102,7 @@ describe('a trace for Perfetto', () => {
   });
 
   it('has nothing at the same place as something else, where it could not be seen', () => {
-    const shown = new Shown('crash-recovery').to(260);
+    const shown = new DemonstrationRunner('crash-recovery').runToMs(260);
     const instants = traceOf(shown).events.filter(({ type }) => type === 'instant');
     const places = instants.map(({ track, atNs }) => `${track} ${atNs}`);
     expect(new Set(places).size).toBe(places.length);
@@ -111,11 +120,11 @@ describe('protocol buffers', () => {
         out.fixed64(47, b);
         out.message(2, () => out.text(23, text));
       });
-      const [first, outer] = fieldsOf(out.bytes);
-      expect(first).toEqual({ no: 1, value: BigInt(a) });
-      const [fixed, inner] = fieldsOf(outer?.value as Uint8Array);
-      expect([outer?.no, fixed]).toEqual([60, { no: 47, value: BigInt(b) }]);
-      const [written] = fieldsOf(inner?.value as Uint8Array);
+      const [first, outer] = decodeProtobufFields(out.bytes);
+      expect(first).toEqual({ fieldNumber: 1, value: BigInt(a) });
+      const [fixed, inner] = decodeProtobufFields(outer?.value as Uint8Array);
+      expect([outer?.fieldNumber, fixed]).toEqual([60, { fieldNumber: 47, value: BigInt(b) }]);
+      const [written] = decodeProtobufFields(inner?.value as Uint8Array);
       expect(new TextDecoder().decode(written?.value as Uint8Array)).toBe(text);
     });
     fc.assert(property);

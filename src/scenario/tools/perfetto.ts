@@ -1,17 +1,23 @@
 import type { Run } from '../run.ts';
 import type { NodeEvent } from './machine-events.ts';
-import { levelsOf, marksOf, type TrackSlice } from './perfetto-marks.ts';
-import { ANNOTATION, EVENT, PACKET, TRACE, TYPE } from './perfetto-schema.ts';
-import { Tracks } from './perfetto-tracks.ts';
+import { type TrackSlice, toLagSamples, toTrackSlices } from './perfetto-marks.ts';
+import {
+  DEBUG_ANNOTATION_FIELD,
+  PACKET_FIELD,
+  TRACE_FIELD,
+  TRACK_EVENT_FIELD,
+  TRACK_EVENT_TYPE,
+} from './perfetto-schema.ts';
+import { TrackRegistry } from './perfetto-tracks.ts';
 import { ProtobufWriter } from './protobuf.ts';
 
 /** One entry of a track. */
-interface Entry {
+interface TrackEvent {
   readonly atNs: number;
   readonly type: number;
   readonly track: number;
   /** What is shown, where something begins. */
-  readonly mark?: TrackSlice;
+  readonly slice?: TrackSlice;
   readonly value?: number;
 }
 
@@ -19,70 +25,78 @@ interface Entry {
  * A trace for ui.perfetto.dev, in the format that it documents for whoever has times of their own: a track for
  * each machine, with what took time, what was reported, and an arrow for each message.
  */
-export function perfettoTrace(
+export function buildPerfettoTrace(
   events: readonly NodeEvent[],
   { scenario, seed }: Run,
   link: string,
 ): Uint8Array<ArrayBuffer> {
-  const tracks = new Tracks();
-  const entries = [...slices(marksOf(events), tracks), ...figures(events, tracks)];
+  const tracks = new TrackRegistry();
+  const entries = [...sliceEvents(toTrackSlices(events), tracks), ...counterEvents(events, tracks)];
   // What ends makes room for what begins at the same moment.
-  const isEnd = ({ type }: Entry): number => Number(type === TYPE.end);
+  const isEnd = ({ type }: TrackEvent): number => Number(type === TRACK_EVENT_TYPE.end);
   entries.sort((a, b) => a.atNs - b.atNs || isEnd(b) - isEnd(a));
   const out = new ProtobufWriter();
   tracks.write(out, `Redoscope: ${scenario.title}, seed ${seed}, all times simulated. ${link}`);
-  for (const entry of entries) write(out, entry);
+  for (const entry of entries) writeTrackEvent(out, entry);
   return out.bytes;
 }
 
 /** Slices of one track may not overlap: those that would get a track of their own. */
-function slices(marks: readonly TrackSlice[], tracks: Tracks): readonly Entry[] {
+function sliceEvents(slices: readonly TrackSlice[], tracks: TrackRegistry): readonly TrackEvent[] {
   const busyUntil = new Map<string, number[]>();
-  const inTime = marks.toSorted((a, b) => a.fromNs - b.fromNs);
-  return inTime.flatMap((mark): readonly Entry[] => {
-    const { node, fromNs, toNs } = mark;
+  const sorted = slices.toSorted((a, b) => a.fromNs - b.fromNs);
+  return sorted.flatMap((slice): readonly TrackEvent[] => {
+    const { node, fromNs, toNs } = slice;
     if (fromNs === toNs)
-      return [{ atNs: toNs, type: TYPE.instant, track: tracks.ofEvents(node, 0), mark }];
+      return [
+        { atNs: toNs, type: TRACK_EVENT_TYPE.instant, track: tracks.eventTrack(node, 0), slice },
+      ];
     const lanes = busyUntil.get(node) ?? [];
     busyUntil.set(node, lanes);
     const free = lanes.findIndex((endNs) => endNs <= fromNs);
     const lane = free < 0 ? lanes.length : free;
     lanes[lane] = toNs;
-    const track = tracks.ofEvents(node, lane + 1);
+    const track = tracks.eventTrack(node, lane + 1);
     return [
-      { atNs: fromNs, type: TYPE.begin, track, mark },
-      { atNs: toNs, type: TYPE.end, track },
+      { atNs: fromNs, type: TRACK_EVENT_TYPE.begin, track, slice },
+      { atNs: toNs, type: TRACK_EVENT_TYPE.end, track },
     ];
   });
 }
 
-const figures = (events: readonly NodeEvent[], tracks: Tracks): readonly Entry[] =>
-  levelsOf(events).map(({ node, name, unit, atNs, value }) => {
-    const track = tracks.ofFigures(node, name, unit);
-    return { atNs, type: TYPE.counter, track, value };
+const counterEvents = (
+  events: readonly NodeEvent[],
+  tracks: TrackRegistry,
+): readonly TrackEvent[] =>
+  toLagSamples(events).map(({ node, name, unit, atNs, value }) => {
+    const track = tracks.counterTrack(node, name, unit);
+    return { atNs, type: TRACK_EVENT_TYPE.counter, track, value };
   });
 
 /** All packets of one writer have the same number, whichever it is. */
-const SEQUENCE = 1;
+const PACKET_SEQUENCE_ID = 1;
 
-const write = (out: ProtobufWriter, { atNs, type, track, mark, value }: Entry): void =>
-  out.message(TRACE.packet, () => {
-    out.uint(PACKET.timestamp, atNs);
-    out.uint(PACKET.sequence, SEQUENCE);
-    out.message(PACKET.trackEvent, () => {
-      out.uint(EVENT.type, type);
-      out.uint(EVENT.track, track);
-      if (value !== undefined) out.uint(EVENT.value, value);
-      if (mark !== undefined) writeMark(out, mark);
+const writeTrackEvent = (
+  out: ProtobufWriter,
+  { atNs, type, track, slice, value }: TrackEvent,
+): void =>
+  out.message(TRACE_FIELD.packet, () => {
+    out.uint(PACKET_FIELD.timestamp, atNs);
+    out.uint(PACKET_FIELD.sequence, PACKET_SEQUENCE_ID);
+    out.message(PACKET_FIELD.trackEvent, () => {
+      out.uint(TRACK_EVENT_FIELD.type, type);
+      out.uint(TRACK_EVENT_FIELD.track, track);
+      if (value !== undefined) out.uint(TRACK_EVENT_FIELD.value, value);
+      if (slice !== undefined) writeSliceDetails(out, slice);
     });
   });
 
-function writeMark(out: ProtobufWriter, { line, arrived, left }: TrackSlice): void {
-  out.text(EVENT.name, line.sentence);
-  out.message(EVENT.annotation, () => {
-    out.text(ANNOTATION.name, 'why');
-    out.text(ANNOTATION.text, line.why);
+function writeSliceDetails(out: ProtobufWriter, { line, receivedId, sentIds }: TrackSlice): void {
+  out.text(TRACK_EVENT_FIELD.name, line.sentence);
+  out.message(TRACK_EVENT_FIELD.annotation, () => {
+    out.text(DEBUG_ANNOTATION_FIELD.name, 'why');
+    out.text(DEBUG_ANNOTATION_FIELD.text, line.why);
   });
-  for (const message of left) out.fixed64(EVENT.flow, message);
-  if (arrived !== null) out.fixed64(EVENT.lastOfFlow, arrived);
+  for (const message of sentIds) out.fixed64(TRACK_EVENT_FIELD.flow, message);
+  if (receivedId !== null) out.fixed64(TRACK_EVENT_FIELD.terminatingFlow, receivedId);
 }

@@ -1,6 +1,6 @@
-const VARINT = 0;
-const FIXED64 = 1;
-const BYTES = 2;
+const WIRE_VARINT = 0;
+const WIRE_FIXED64 = 1;
+const WIRE_LENGTH_DELIMITED = 2;
 
 /** Room for the length of a message within another, which is known only after it. */
 const LENGTH_BYTES = 4;
@@ -19,12 +19,12 @@ export class ProtobufWriter {
 
   /** A whole number from 0, of any of the integer types; true is 1. */
   uint(field: number, value: number): void {
-    this.#varint(field * 8 + VARINT);
+    this.#varint(field * 8 + WIRE_VARINT);
     this.#varint(value);
   }
 
   fixed64(field: number, value: number): void {
-    this.#varint(field * 8 + FIXED64);
+    this.#varint(field * 8 + WIRE_FIXED64);
     this.#ensureCapacity(8);
     const view = new DataView(this.#bytes.buffer, this.#length);
     view.setUint32(0, value >>> 0, true);
@@ -33,34 +33,34 @@ export class ProtobufWriter {
   }
 
   text(field: number, value: string): void {
-    const written = utf8.encode(value);
-    this.#varint(field * 8 + BYTES);
-    this.#varint(written.length);
-    this.#ensureCapacity(written.length);
-    this.#bytes.set(written, this.#length);
-    this.#length += written.length;
+    const encoded = utf8.encode(value);
+    this.#varint(field * 8 + WIRE_LENGTH_DELIMITED);
+    this.#varint(encoded.length);
+    this.#ensureCapacity(encoded.length);
+    this.#bytes.set(encoded, this.#length);
+    this.#length += encoded.length;
   }
 
   message(field: number, write: () => void): void {
-    this.#varint(field * 8 + BYTES);
+    this.#varint(field * 8 + WIRE_LENGTH_DELIMITED);
     this.#ensureCapacity(LENGTH_BYTES);
-    const begins = this.#length + LENGTH_BYTES;
-    this.#length = begins;
+    const start = this.#length + LENGTH_BYTES;
+    this.#length = start;
     write();
-    const size = this.#length - begins;
+    const size = this.#length - start;
     // A varint may be longer than it has to be, so nothing has to move.
     for (let i = 0; i < LENGTH_BYTES; i++) {
-      const more = i < LENGTH_BYTES - 1 ? 0x80 : 0;
-      this.#bytes[begins - LENGTH_BYTES + i] = ((size >>> (7 * i)) & 0x7f) | more;
+      const continuationBit = i < LENGTH_BYTES - 1 ? 0x80 : 0;
+      this.#bytes[start - LENGTH_BYTES + i] = ((size >>> (7 * i)) & 0x7f) | continuationBit;
     }
   }
 
   #varint(value: number): void {
     this.#ensureCapacity(10);
-    let left = value;
-    for (; left > 0x7f; left = Math.floor(left / 0x80))
-      this.#bytes[this.#length++] = (left % 0x80) | 0x80;
-    this.#bytes[this.#length++] = left;
+    let remaining = value;
+    for (; remaining > 0x7f; remaining = Math.floor(remaining / 0x80))
+      this.#bytes[this.#length++] = (remaining % 0x80) | 0x80;
+    this.#bytes[this.#length++] = remaining;
   }
 
   #ensureCapacity(bytes: number): void {

@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { millis } from '../../sim/engine/time.ts';
-import { Shown } from '../demonstrations/demonstration.testkit.ts';
-import { hostileRun, LINK } from '../sequence/diagrams.testkit.ts';
-import { shivizLog } from './shiviz.ts';
-import { arrivesOn, eventsOf, troubled } from './troubled.testkit.ts';
+import { DemonstrationRunner } from '../demonstrations/demonstration.testkit.ts';
+import { runWithInjectionStrings, SAMPLE_LINK } from '../sequence/diagrams.testkit.ts';
+import { buildShivizLog } from './shiviz.ts';
+import { destinationHost, faultyRunArbitrary, nodeEventsOf } from './troubled.testkit.ts';
 
 interface Logged {
   readonly host: string;
@@ -15,7 +15,7 @@ interface Logged {
 }
 
 /** The events of a log, found with the pattern in its first line as ShiViz finds them. */
-function read(log: string, { events }: Shown): readonly Logged[] {
+function read(log: string, { events }: DemonstrationRunner): readonly Logged[] {
   const [pattern = '', delimiter, ...lines] = log.trimEnd().split('\n');
   expect(delimiter).toBe('');
   const at = new Map(events.map((each) => [`${each.timeUs}.${each.n}`, each]));
@@ -54,8 +54,11 @@ const heardBy = (logged: readonly Logged[], { clock }: Logged, own: number): rea
 
 describe('a log for ShiViz', () => {
   it('has a clock above another exactly where the run says that one came of the other', () => {
-    const property = fc.property(troubled, fc.nat(6), (shown, fromMs) => {
-      const logged = read(shivizLog(eventsOf(shown, millis(fromMs)), shown.run, LINK), shown);
+    const property = fc.property(faultyRunArbitrary, fc.nat(6), (shown, fromMs) => {
+      const logged = read(
+        buildShivizLog(nodeEventsOf(shown, millis(fromMs)), shown.run, SAMPLE_LINK),
+        shown,
+      );
       const pasts = pastsOf(logged);
       for (const [index, each] of logged.entries())
         expect(heardBy(logged, each, index)).toEqual(pasts[index]);
@@ -64,9 +67,9 @@ describe('a log for ShiViz', () => {
   });
 
   it('counts the events of each machine from 1, also of one that restarts', () => {
-    const property = fc.property(troubled, fc.nat(6), (shown, fromMs) => {
+    const property = fc.property(faultyRunArbitrary, fc.nat(6), (shown, fromMs) => {
       const counts = new Map<string, number>();
-      const log = shivizLog(eventsOf(shown, millis(fromMs)), shown.run, LINK);
+      const log = buildShivizLog(nodeEventsOf(shown, millis(fromMs)), shown.run, SAMPLE_LINK);
       for (const { host, clock } of read(log, shown)) {
         counts.set(host, (counts.get(host) ?? 0) + 1);
         expect(clock[host]).toBe(counts.get(host));
@@ -76,11 +79,11 @@ describe('a log for ShiViz', () => {
   });
 
   it('has every message between machines where it arrived, and what nobody took elsewhere', () => {
-    const property = fc.property(troubled, (shown) => {
-      const logged = read(shivizLog(eventsOf(shown), shown.run, LINK), shown);
+    const property = fc.property(faultyRunArbitrary, (shown) => {
+      const logged = read(buildShivizLog(nodeEventsOf(shown), shown.run, SAMPLE_LINK), shown);
       const hosts = new Map(logged.map(({ host, simEvent }) => [simEvent.count, host]));
       for (const { count, envelope, accepted } of shown.events) {
-        const machine = arrivesOn(shown, envelope);
+        const machine = destinationHost(shown, envelope);
         if (machine !== null) expect(hosts.get(count)).toBe(accepted ? machine : 'dropped');
       }
     });
@@ -88,11 +91,11 @@ describe('a log for ShiViz', () => {
   });
 
   it('tells events as the event list does, with where to open the run', () => {
-    const shown = new Shown('first-write').to(2);
-    const log = shivizLog(eventsOf(shown), shown.run, LINK);
+    const shown = new DemonstrationRunner('first-write').runToMs(2);
+    const log = buildShivizLog(nodeEventsOf(shown), shown.run, SAMPLE_LINK);
     expect(log.split('\n').slice(2, 4)).toEqual([
       '# Redoscope: First write, seed 41, all times simulated',
-      `# ${LINK}`,
+      `# ${SAMPLE_LINK}`,
     ]);
     expect(log).toMatch(
       /^W \{"W":10,.*"B2":2\} 1\.335ms\.1 B2 acks LSN 1003: 4 of 6, write quorum reached; .*Writer acknowledges the commit/m,
@@ -100,8 +103,8 @@ describe('a log for ShiViz', () => {
   });
 
   it('has one line for each event, whatever people typed', () => {
-    const shown = hostileRun();
-    const events = eventsOf(shown);
-    expect(read(shivizLog(events, shown.run, LINK), shown)).toHaveLength(events.length);
+    const shown = runWithInjectionStrings();
+    const events = nodeEventsOf(shown);
+    expect(read(buildShivizLog(events, shown.run, SAMPLE_LINK), shown)).toHaveLength(events.length);
   });
 });

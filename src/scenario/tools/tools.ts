@@ -1,13 +1,13 @@
 import type { Run } from '../run.ts';
 import type { NodeEvent } from './machine-events.ts';
-import { perfettoTrace } from './perfetto.ts';
-import { shivizLog } from './shiviz.ts';
+import { buildPerfettoTrace } from './perfetto.ts';
+import { buildShivizLog } from './shiviz.ts';
 
 /** A program that others wrote, which shows runs of distributed systems. */
-export interface Tool {
+export interface TraceViewer {
   readonly name: string;
   /** The ending of its files. */
-  readonly ending: string;
+  readonly extension: string;
   /** How many events it takes: with more a browser is busy for long. */
   readonly maxEvents: number;
   readonly write: (
@@ -17,9 +17,14 @@ export interface Tool {
   ) => Uint8Array<ArrayBuffer> | string;
 }
 
-export type ToolId = 'perfetto' | 'shiviz';
+export type TraceViewerId = 'perfetto' | 'shiviz';
 
-export const TOOLS: Readonly<Record<ToolId, Tool>> = {
-  perfetto: { name: 'Perfetto', ending: 'pftrace', maxEvents: 100_000, write: perfettoTrace },
-  shiviz: { name: 'ShiViz', ending: 'log', maxEvents: 2_000, write: shivizLog },
+export const TRACE_VIEWERS: Readonly<Record<TraceViewerId, TraceViewer>> = {
+  perfetto: {
+    name: 'Perfetto',
+    extension: 'pftrace',
+    maxEvents: 100_000,
+    write: buildPerfettoTrace,
+  },
+  shiviz: { name: 'ShiViz', extension: 'log', maxEvents: 2_000, write: buildShivizLog },
 };

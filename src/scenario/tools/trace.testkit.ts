@@ -1,113 +1,115 @@
 /** Protocol buffers read as anybody would who has only the description of the format. */
 
-interface Field {
-  readonly no: number;
+interface ProtobufField {
+  readonly fieldNumber: number;
   /** A number, or the bytes of a text or message. */
   readonly value: bigint | Uint8Array;
 }
 
 /** The fields of a message, in order. Throws where there is none. */
-export function fieldsOf(bytes: Uint8Array): readonly Field[] {
-  const fields: Field[] = [];
-  let at = 0;
+export function decodeProtobufFields(bytes: Uint8Array): readonly ProtobufField[] {
+  const fields: ProtobufField[] = [];
+  let offset = 0;
   const varint = (): bigint => {
     let value = 0n;
     for (let shift = 0n; ; shift += 7n) {
-      const byte = bytes[at++];
+      const byte = bytes[offset++];
       if (byte === undefined) throw new Error('The message ends within a number.');
       value |= BigInt(byte & 0x7f) << shift;
       if (byte < 0x80) return value;
     }
   };
-  const taken = (length: number): Uint8Array => {
-    at += length;
-    if (at > bytes.length) throw new Error('The message ends within a field.');
-    return bytes.subarray(at - length, at);
+  const readBytes = (length: number): Uint8Array => {
+    offset += length;
+    if (offset > bytes.length) throw new Error('The message ends within a field.');
+    return bytes.subarray(offset - length, offset);
   };
-  while (at < bytes.length) {
+  while (offset < bytes.length) {
     const key = Number(varint());
-    const no = Math.floor(key / 8);
-    if (key % 8 === 0) fields.push({ no, value: varint() });
-    else if (key % 8 === 2) fields.push({ no, value: taken(Number(varint())) });
+    const fieldNumber = Math.floor(key / 8);
+    if (key % 8 === 0) fields.push({ fieldNumber, value: varint() });
+    else if (key % 8 === 2) fields.push({ fieldNumber, value: readBytes(Number(varint())) });
     else if (key % 8 === 1) {
-      const eight = taken(8);
+      const eight = readBytes(8);
       const view = new DataView(eight.buffer, eight.byteOffset);
-      fields.push({ no, value: view.getBigUint64(0, true) });
+      fields.push({ fieldNumber, value: view.getBigUint64(0, true) });
     } else throw new Error(`Nobody writes the type ${key % 8} any more.`);
   }
   return fields;
 }
 
 /** A message whose fields are asked for by number. */
-class Read {
-  readonly #fields: readonly Field[];
+class ProtobufMessage {
+  readonly #fields: readonly ProtobufField[];
 
   constructor(bytes: Uint8Array) {
-    this.#fields = fieldsOf(bytes);
+    this.#fields = decodeProtobufFields(bytes);
   }
 
-  #all(no: number): readonly Field['value'][] {
-    return this.#fields.filter((field) => field.no === no).map(({ value }) => value);
+  #all(fieldNumber: number): readonly ProtobufField['value'][] {
+    return this.#fields
+      .filter((field) => field.fieldNumber === fieldNumber)
+      .map(({ value }) => value);
   }
-  numbers(no: number): readonly number[] {
-    return this.#all(no).map(Number);
+  numbers(fieldNumber: number): readonly number[] {
+    return this.#all(fieldNumber).map(Number);
   }
-  number(no: number): number {
-    return this.numbers(no)[0] ?? 0;
+  number(fieldNumber: number): number {
+    return this.numbers(fieldNumber)[0] ?? 0;
   }
-  messages(no: number): readonly Read[] {
-    return this.#all(no).map((value) => new Read(value as Uint8Array));
+  messages(fieldNumber: number): readonly ProtobufMessage[] {
+    return this.#all(fieldNumber).map((value) => new ProtobufMessage(value as Uint8Array));
   }
-  text(no: number): string {
-    const [value] = this.#all(no);
+  text(fieldNumber: number): string {
+    const [value] = this.#all(fieldNumber);
     return value === undefined ? '' : new TextDecoder().decode(value as Uint8Array);
   }
 }
 
-export interface ReadEvent {
+export interface DecodedTrackEvent {
   readonly atNs: number;
   readonly type: 'begin' | 'end' | 'instant' | 'counter';
   readonly track: number;
   readonly name: string;
   readonly value: number;
   readonly flows: readonly number[];
-  readonly lastOfFlows: readonly number[];
+  readonly terminatingFlows: readonly number[];
 }
 
-interface ReadTrack {
+interface DecodedTrack {
   readonly uuid: number;
   readonly name: string;
   readonly parent: number;
-  readonly about: string;
+  readonly description: string;
 }
 
-export interface ReadTrace {
-  readonly tracks: readonly ReadTrack[];
-  readonly events: readonly ReadEvent[];
+export interface DecodedPerfettoTrace {
+  readonly tracks: readonly DecodedTrack[];
+  readonly events: readonly DecodedTrackEvent[];
 }
 
-const TYPES: readonly ReadEvent['type'][] = ['begin', 'end', 'instant', 'counter'];
+const EVENT_TYPES: readonly DecodedTrackEvent['type'][] = ['begin', 'end', 'instant', 'counter'];
 
 /** A Perfetto trace, by the numbers in its `trace_packet.proto`, `track_event.proto` and `track_descriptor.proto`. */
-export function readTrace(bytes: Uint8Array): ReadTrace {
-  const packets = new Read(bytes).messages(1);
+export function decodePerfettoTrace(bytes: Uint8Array): DecodedPerfettoTrace {
+  const packets = new ProtobufMessage(bytes).messages(1);
   const tracks = packets.flatMap((packet) =>
     packet.messages(60).map((track) => ({
       uuid: track.number(1),
       name: track.text(2),
       parent: track.number(5),
-      about: track.text(14),
+      description: track.text(14),
     })),
   );
   const events = packets.flatMap((packet) =>
     packet.messages(11).map((event) => ({
       atNs: packet.number(8),
-      type: TYPES[event.number(9) - 1] ?? 'end',
+      type: EVENT_TYPES[event.number(9) - 1] ?? 'end',
       track: event.number(11),
       name: event.text(23),
       value: event.number(30),
       flows: event.numbers(47),
-      lastOfFlows: event.numbers(48),
+      terminatingFlows: event.numbers(48),
     })),
   );
   return { tracks, events };

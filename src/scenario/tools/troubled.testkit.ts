@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import type { AuroraEnvelope } from '../../sim/aurora/aurora-happening.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { endOfInstant, type Micros, millis } from '../../sim/engine/time.ts';
-import { Shown } from '../demonstrations/demonstration.testkit.ts';
+import { DemonstrationRunner } from '../demonstrations/demonstration.testkit.ts';
 import { type NodeEvent, toNodeEvents } from './machine-events.ts';
 
 /** What a person breaks while clients write, and mends again. */
@@ -20,23 +20,27 @@ const ACTS: readonly Act[] = [
 ];
 
 /** Short runs in which machines fail and come back, and messages get lost or come twice. */
-export const troubled: fc.Arbitrary<Shown> = fc
+export const faultyRunArbitrary: fc.Arbitrary<DemonstrationRunner> = fc
   .record({
     seed: fc.nat(0xffff_ffff),
     acts: fc.array(fc.record({ ms: fc.nat(6), act: fc.constantFrom(...ACTS) }), { maxLength: 6 }),
   })
   .map(({ seed, acts }) => {
-    const inTime = acts.toSorted((a, b) => a.ms - b.ms);
-    const interventions = inTime.map(({ ms, act }) => ({ at: endOfInstant(millis(ms)), act }));
-    return new Shown('busy', { seed, interventions }).to(8);
+    const sorted = acts.toSorted((a, b) => a.ms - b.ms);
+    const interventions = sorted.map(({ ms, act }) => ({ at: endOfInstant(millis(ms)), act }));
+    return new DemonstrationRunner('busy', { seed, interventions }).runToMs(8);
   });
 
-export const eventsOf = ({ events, run }: Shown, fromUs: Micros = 0): readonly NodeEvent[] => [
-  ...toNodeEvents(events, run.scenario, fromUs),
-];
+export const nodeEventsOf = (
+  { events, run }: DemonstrationRunner,
+  fromUs: Micros = 0,
+): readonly NodeEvent[] => [...toNodeEvents(events, run.scenario, fromUs)];
 
 /** The machine that a message arrives on, as the network sees it; null when it never left one. */
-export function arrivesOn({ timeline }: Shown, { from, to }: AuroraEnvelope): string | null {
+export function destinationHost(
+  { timeline }: DemonstrationRunner,
+  { from, to }: AuroraEnvelope,
+): string | null {
   const { placeOf } = timeline.kernel.network.cluster;
   const { host } = placeOf(to);
   return from === 'outside' || host === placeOf(from).host ? null : host;

@@ -1,14 +1,14 @@
 import { printLiteral } from '../../sim/database/statements/print-words.ts';
-import { type Imported, imported } from './tables.ts';
+import { type ImportPlan, planImport } from './tables.ts';
 
-const quotedName = (name: string): string => `\`${name.replaceAll('`', '')}\``;
+const quoteIdentifier = (name: string): string => `\`${name.replaceAll('`', '')}\``;
 
 /** A zero in front is part of a code, not of a number. */
 const INTEGER = /^(?:0|-?[1-9]\d{0,14})$/;
 const DECIMAL = /^-?(?:0|[1-9]\d{0,8})(?:\.(\d{1,6}))?$/;
 
 /** The narrowest type that loses no digit or letter of any cell. */
-function typeOf(cells: readonly string[]): string {
+function inferColumnType(cells: readonly string[]): string {
   const nonEmpty = cells.filter((cell) => cell !== '');
   if (nonEmpty.length > 0 && nonEmpty.every((cell) => INTEGER.test(cell))) return 'BIGINT';
   if (nonEmpty.length > 0 && nonEmpty.every((cell) => DECIMAL.test(cell))) {
@@ -19,10 +19,10 @@ function typeOf(cells: readonly string[]): string {
 }
 
 /** Heads as names, of which no two are the same. */
-function namesOf(heads: readonly string[]): readonly string[] {
+function uniqueColumnNames(headers: readonly string[]): readonly string[] {
   const names: string[] = [];
-  for (const [i, head] of heads.entries()) {
-    const name = head.replaceAll('`', '').trim().slice(0, 60);
+  for (const [i, header] of headers.entries()) {
+    const name = header.replaceAll('`', '').trim().slice(0, 60);
     const isTaken = names.some((other) => other.toLowerCase() === name.toLowerCase());
     names.push(name === '' || isTaken ? `${name || 'column'}_${i + 1}` : name);
   }
@@ -33,29 +33,34 @@ function namesOf(heads: readonly string[]): readonly string[] {
 export function importCsvRows(
   name: string,
   csvRows: readonly (readonly string[])[],
-): Promise<Imported> {
-  const [heads = [], ...dataRows] = csvRows.filter((row) => row.some((cell) => cell !== ''));
-  const odd = dataRows.findIndex((row) => row.slice(heads.length).some((cell) => cell !== ''));
-  if (odd >= 0)
-    return imported([], [`${name}: row ${odd + 2} has more cells than the header row.`]);
-  const firsts = dataRows.map(([first = '']) => first);
+): Promise<ImportPlan> {
+  const [headers = [], ...dataRows] = csvRows.filter((row) => row.some((cell) => cell !== ''));
+  const overlongRow = dataRows.findIndex((row) =>
+    row.slice(headers.length).some((cell) => cell !== ''),
+  );
+  if (overlongRow >= 0)
+    return planImport([], [`${name}: row ${overlongRow + 2} has more cells than the header row.`]);
+  const firstCells = dataRows.map(([first = '']) => first);
   const isKey =
-    firsts.every((cell) => INTEGER.test(cell)) && new Set(firsts).size === firsts.length;
-  const names = namesOf(isKey ? heads : ['row_id', ...heads]);
+    firstCells.every((cell) => INTEGER.test(cell)) &&
+    new Set(firstCells).size === firstCells.length;
+  const names = uniqueColumnNames(isKey ? headers : ['row_id', ...headers]);
   const rows = isKey ? dataRows : dataRows.map((row, i) => [String(i + 1), ...row]);
-  const types = names.map((_, k) => (k === 0 ? 'BIGINT' : typeOf(rows.map((row) => row[k] ?? ''))));
+  const types = names.map((_, k) =>
+    k === 0 ? 'BIGINT' : inferColumnType(rows.map((row) => row[k] ?? '')),
+  );
   const columns = names.map(
-    (each, k) => `${quotedName(each)} ${types[k]}${k ? '' : ' PRIMARY KEY'}`,
+    (each, k) => `${quoteIdentifier(each)} ${types[k]}${k ? '' : ' PRIMARY KEY'}`,
   );
   const literalOf = (cell: string, k: number): string => {
     if (cell === '') return 'NULL';
     return types[k] === 'BIGINT' ? cell : printLiteral(cell);
   };
-  const into = `INSERT INTO ${quotedName(name)} VALUES`;
-  return imported([
+  const into = `INSERT INTO ${quoteIdentifier(name)} VALUES`;
+  return planImport([
     {
       name,
-      create: `CREATE TABLE ${quotedName(name)} (${columns.join(', ')})`,
+      create: `CREATE TABLE ${quoteIdentifier(name)} (${columns.join(', ')})`,
       rows: rows.map((row) => [
         into,
         `(${names.map((_, k) => literalOf(row[k] ?? '', k)).join(', ')})`,

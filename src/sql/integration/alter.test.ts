@@ -4,7 +4,7 @@ import type { Value } from '../../sim/database/ids.ts';
 import { CATALOG_PAGE } from '../../sim/database/pages/layout.ts';
 import { schemaVersionOf } from '../../sim/database/statements/schema.ts';
 import { DatabaseHarness, put } from '../../sim/database/world.testkit.ts';
-import { last, runSqlTexts } from './typed.testkit.ts';
+import { runAndGetLastOutcome, runSqlTexts } from './typed.testkit.ts';
 
 const ADD = 'ALTER TABLE orders ADD n INT NOT NULL DEFAULT 7';
 const FIRST = 'SELECT * FROM orders WHERE id = 1000';
@@ -40,7 +40,7 @@ describe('ALTER TABLE', () => {
       ['2000-01-01 00:00:00'],
     ],
   ])('%s', async (clauses, values) => {
-    expect(await last(`ALTER TABLE \`shop\`.orders ${clauses}`, FIRST)).toEqual([
+    expect(await runAndGetLastOutcome(`ALTER TABLE \`shop\`.orders ${clauses}`, FIRST)).toEqual([
       [1000, 'book', ...values],
     ]);
   });
@@ -84,8 +84,15 @@ describe('ALTER TABLE', () => {
   });
 
   it('shows in DESCRIBE and SHOW CREATE TABLE', async () => {
-    expect(await last(ADD, 'DESCRIBE orders')).toContainEqual(['n', 'int', 'NO', '', 7, '']);
-    expect(String(await last(ADD, 'SHOW CREATE TABLE orders'))).toContain(
+    expect(await runAndGetLastOutcome(ADD, 'DESCRIBE orders')).toContainEqual([
+      'n',
+      'int',
+      'NO',
+      '',
+      7,
+      '',
+    ]);
+    expect(String(await runAndGetLastOutcome(ADD, 'SHOW CREATE TABLE orders'))).toContain(
       'n INT NOT NULL DEFAULT 7',
     );
   });
@@ -100,7 +107,13 @@ describe('ALTER TABLE', () => {
 
   it('commits the open transaction first', async () => {
     expect(
-      await last('BEGIN', 'DELETE FROM orders WHERE id = 1000', ADD, 'ROLLBACK', FIRST),
+      await runAndGetLastOutcome(
+        'BEGIN',
+        'DELETE FROM orders WHERE id = 1000',
+        ADD,
+        'ROLLBACK',
+        FIRST,
+      ),
     ).toEqual([]);
   });
 });
@@ -121,7 +134,7 @@ describe('a page of an altered table', () => {
     [`UPDATE orders SET n = n + 1 WHERE n = 7 ORDER BY n, id LIMIT 1; ${FIRST}`, 8],
     [`INSERT INTO orders VALUES (1000) ON DUPLICATE KEY UPDATE n = n + 2; ${FIRST}`, 9],
   ])('has the new column for %s', async (sql, n) => {
-    expect(await last(ADD, sql)).toEqual([[1000, 'book', n]]);
+    expect(await runAndGetLastOutcome(ADD, sql)).toEqual([[1000, 'book', n]]);
   });
 
   it('hands its version to both halves of a split, and is new after TRUNCATE', async () => {

@@ -3,7 +3,7 @@ import { type TestCluster, testConfig } from '../../sim/aurora/integration/trial
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { cachedPages } from '../../sim/database/pages/page-cache.ts';
 import { runFuzzBatch } from '../../verify/fuzz/batch.ts';
-import { type Step, typedInto } from './cluster.testkit.ts';
+import { createScriptedCluster, type ScriptStep } from './cluster.testkit.ts';
 
 const ADD = "INSERT INTO orders VALUES (7, 'tea')";
 const CHANGE = "UPDATE orders SET item = 'rum' WHERE id = 7";
@@ -15,15 +15,15 @@ const pagesFetched = (trial: TestCluster, id: string, sinceMs: number): number =
     .notesOf('page-admitted')
     .filter(({ instance, atUs }) => instance === id && atUs >= sinceMs * 1_000).length;
 
-const crashAndRestart = (target: string): Step[] => [
+const crashAndRestart = (target: string): ScriptStep[] => [
   [100, { op: 'crash', target }],
   [110, { op: 'restore', target }],
 ];
 
 describe.each(['W', 'R1'])('the buffer cache of %s', (id) => {
   /** Reads a row before and after the fault, and counts the pages that the second read fetches. */
-  async function fetchedAfter(fault: readonly Step[], engine: 6 | 7 = 7): Promise<number> {
-    const { cluster, replies } = await typedInto(
+  async function fetchedAfter(fault: readonly ScriptStep[], engine: 6 | 7 = 7): Promise<number> {
+    const { cluster, replies } = await createScriptedCluster(
       [[1, ADD], [50, READ, 102, id], ...fault, [3_000, READ, 103, id]],
       { engine },
     );
@@ -52,7 +52,7 @@ describe.each(['W', 'R1'])('the buffer cache of %s', (id) => {
 it.each<string | Act>(['ALTER SYSTEM CRASH DISPATCHER', { op: 'patch', target: 'W' }])(
   'the writer keeps its cache across %j',
   async (restart) => {
-    const { cluster, replies } = await typedInto([
+    const { cluster, replies } = await createScriptedCluster([
       [1, ADD],
       [100, restart],
       [1_000, READ],
@@ -65,7 +65,7 @@ it.each<string | Act>(['ALTER SYSTEM CRASH DISPATCHER', { op: 'patch', target: '
 );
 
 it('a change that recovery truncates does not survive in the cache', async () => {
-  const { cluster, replies } = await typedInto([
+  const { cluster, replies } = await createScriptedCluster([
     [1, ADD],
     [50, { op: 'loss', ppm: 1_000_000 }],
     [60, CHANGE],
@@ -86,7 +86,7 @@ it('a change that recovery truncates does not survive in the cache', async () =>
 });
 
 it('a replica applies to its surviving cache what was committed while it restarted', async () => {
-  const { cluster, replies } = await typedInto([
+  const { cluster, replies } = await createScriptedCluster([
     [1, ADD],
     [50, READ, 102, 'R1'],
     [100, CRASH, 102, 'R1'],
@@ -103,7 +103,7 @@ it('a replica applies to its surviving cache what was committed while it restart
 });
 
 it('a replica that restarts for lagging keeps only pages that are still current', async () => {
-  const { cluster, replies } = await typedInto(
+  const { cluster, replies } = await createScriptedCluster(
     [
       [1, ADD],
       [50, `SELECT * FROM orders`, 102, 'R1'],
@@ -123,11 +123,11 @@ it('a replica that restarts for lagging keeps only pages that are still current'
   expect(replies.at(-1)).toEqual([['rum']]);
 });
 
-it.each<[string, Step[]]>([
+it.each<[string, ScriptStep[]]>([
   ['is demoted', []],
   ['is replaced while its engine restarts', [[99, CRASH]]],
 ])('a writer that %s loses its cache', async (_, steps) => {
-  const { cluster } = await typedInto(
+  const { cluster } = await createScriptedCluster(
     [[1, ADD], ...steps, [100, { op: 'promote', target: 'R1' }]],
     {
       detection: { ...testConfig().detection, on: true },

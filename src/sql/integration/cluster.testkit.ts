@@ -9,17 +9,25 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import { attachChecker } from '../../verify/checked.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
 
-export type Step = readonly [ms: number, what: string | Act, session?: number, endpoint?: string];
+export type ScriptStep = readonly [
+  ms: number,
+  sqlOrAct: string | Act,
+  session?: number,
+  endpoint?: string,
+];
 
 /** A quiet cluster with every rule looking on, in which people type. `replies` is what they hear, and `replyTimesMs` when. */
-export async function typedInto(steps: readonly Step[], changes: ConfigOverrides = {}) {
-  const acts = steps.map(async ([ms, what, session = 101, endpoint = 'cluster']) => {
-    if (typeof what !== 'string') return actAt(ms, what);
-    const parsed = await parseSql(what);
+export async function createScriptedCluster(
+  steps: readonly ScriptStep[],
+  overrides: ConfigOverrides = {},
+) {
+  const acts = steps.map(async ([ms, sqlOrAct, session = 101, endpoint = 'cluster']) => {
+    if (typeof sqlOrAct !== 'string') return actAt(ms, sqlOrAct);
+    const parsed = await parseSql(sqlOrAct);
     if (!parsed.ok) throw new Error(parsed.problem);
     return actAt(ms, sqlAct(session, parsed.value, endpoint));
   });
-  const cluster = new TestCluster(idleConfig(changes), await Promise.all(acts));
+  const cluster = new TestCluster(idleConfig(overrides), await Promise.all(acts));
   attachChecker(cluster);
   const replies: unknown[] = [];
   const replyTimesMs: number[] = [];

@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { messagesOf, tracesOf } from '../../scenario/sequence/ownership.ts';
+import {
+  findTransactionFootprint,
+  transactionMessageIds,
+} from '../../scenario/sequence/ownership.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import {
   actAt,
@@ -185,7 +188,10 @@ describe('a session that forwards', () => {
     const { trial } = await played('session', [[20, ADD]], 19);
     const events: AuroraEvent[] = [];
     trial.watch((each) => events.push(each)).runTo(30);
-    const owned = messagesOf(tracesOf(trial.notesOf('commit-returned')[0]!.txn, events)!, events);
+    const owned = transactionMessageIds(
+      findTransactionFootprint(trial.notesOf('commit-returned')[0]!.txn, events)!,
+      events,
+    );
     const types = events.flatMap(({ envelope }) =>
       owned.has(envelope.order) ? [envelope.type] : [],
     );

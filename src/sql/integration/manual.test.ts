@@ -3,7 +3,7 @@ import { TestCluster, testConfig } from '../../sim/aurora/integration/trial.test
 import { endOfInstant, millis, START_POSITION } from '../../sim/engine/time.ts';
 import { createBaselineTimeline } from '../../sim/mysql/baseline.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
-import { typedInto } from './cluster.testkit.ts';
+import { createScriptedCluster } from './cluster.testkit.ts';
 
 // What no single answer of a server shows. The sentences are those of the MySQL Reference Manual.
 
@@ -12,7 +12,7 @@ const set = (item: string, id = 1_000) => `UPDATE orders SET item = '${item}' WH
 describe('UPDATE Statement: “If you set a column to the value it currently has, MySQL notices this and does not update it.”', () => {
   it('writes no log, and says so', async () => {
     const upsert = "INSERT INTO orders VALUES (1000, 'x') ON DUPLICATE KEY UPDATE item = 'a'";
-    const { cluster, replies } = await typedInto([
+    const { cluster, replies } = await createScriptedCluster([
       [1, set('a')],
       [100, `${set('a')}; ${upsert}`],
     ]);
@@ -23,7 +23,7 @@ describe('UPDATE Statement: “If you set a column to the value it currently has
   });
 
   it('locks the row nevertheless', async () => {
-    const { cluster } = await typedInto([
+    const { cluster } = await createScriptedCluster([
       [1, `${set('a')}; BEGIN; ${set('a')}`],
       [100, set('b'), 102],
     ]);
@@ -35,7 +35,7 @@ it('an upsert says what it did, and a key of text how it is compared', async () 
   const upsert = (rows: string) =>
     `INSERT INTO orders VALUES ${rows} ON DUPLICATE KEY UPDATE item = VALUES(item)`;
   const script = ["(1, 'a')", "(1, 'b')", "(1, 'c'), (2, 'c'), (2, 'c')"].map(upsert);
-  const { cluster, replies } = await typedInto([
+  const { cluster, replies } = await createScriptedCluster([
     [1, `${script.join(';')}; CREATE TABLE t (name CHAR(3) PRIMARY KEY)`],
   ]);
   cluster.runTo(100);
@@ -52,7 +52,7 @@ describe('innodb_lock_wait_timeout: “The default value is 50 seconds.”', () 
   const TIMED_OUT = expect.stringMatching(/^Lock wait timeout exceeded: row 1010 of orders/);
 
   it('“the current statement is rolled back (not the entire transaction)”', async () => {
-    const { cluster, replies, replyTimesMs } = await typedInto([
+    const { cluster, replies, replyTimesMs } = await createScriptedCluster([
       [1, HOLD],
       [100, `BEGIN; ${set('kept', 1_020)}; UPDATE orders SET item = 'lost' WHERE id <= 1010`, 102],
       [60_000, "COMMIT; SELECT id FROM orders WHERE item IN ('kept', 'lost')", 102],
@@ -64,7 +64,7 @@ describe('innodb_lock_wait_timeout: “The default value is 50 seconds.”', () 
 
   it('can be set, also for locking reads, and counts anew for each wait', async () => {
     const lock = 'SELECT id FROM orders WHERE id = 1010 FOR UPDATE';
-    const { cluster, replies, replyTimesMs } = await typedInto([
+    const { cluster, replies, replyTimesMs } = await createScriptedCluster([
       [1, HOLD],
       [100, `SET innodb_lock_wait_timeout = 2; ${lock}`, 102],
       [1_100, 'COMMIT'],
@@ -77,7 +77,7 @@ describe('innodb_lock_wait_timeout: “The default value is 50 seconds.”', () 
   });
 
   it('holds for the application that waits for a person', async () => {
-    const { cluster } = await typedInto([
+    const { cluster } = await createScriptedCluster([
       [1, 'BEGIN; SELECT * FROM orders FOR UPDATE'],
       [100, { op: 'write', count: 4 }],
     ]);
@@ -86,7 +86,7 @@ describe('innodb_lock_wait_timeout: “The default value is 50 seconds.”', () 
   });
 
   it('does not hold for DROP, which waits for a lock of another kind', async () => {
-    const { cluster, replies } = await typedInto([
+    const { cluster, replies } = await createScriptedCluster([
       [1, HOLD],
       [100, 'DROP TABLE orders', 102],
     ]);

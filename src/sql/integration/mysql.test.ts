@@ -13,7 +13,7 @@ import type { Value } from '../../sim/database/ids.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
 import { attachChecker } from '../../verify/checked.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
-import { changedText, runOnRealMysql } from './mysql.testkit.ts';
+import { formatAffectedRows, runOnRealMysql } from './mysql.testkit.ts';
 
 /** Each statement after `> `, and below it what MySQL 8.0.33 answered. */
 const RECORDED = readFileSync(new URL('mysql.txt', import.meta.url), 'utf8');
@@ -32,7 +32,7 @@ function textOf(statement: string, reply: QueryReply | undefined): string {
   if (reply === undefined) return 'no answer';
   const { result } = reply;
   if (result === null) return 'refused';
-  if (result.kind === 'done') return changedText(statement, result.changed);
+  if (result.kind === 'done') return formatAffectedRows(statement, result.changed);
   return result.rows.map((row) => row.map(cell).join('\t')).join('\n') || 'no rows';
 }
 

@@ -1,26 +1,28 @@
 import { spawnSync } from 'node:child_process';
 
 /** Of an upsert MySQL counts a row twice that it changed; here it is one row. */
-export const changedText = (statement: string, rows: number): string =>
+export const formatAffectedRows = (statement: string, rows: number): string =>
   /^replace |on duplicate key/i.test(statement) ? `changed: ${rows > 0}` : `changed: ${rows}`;
 
-const FRESH =
+const SETUP_SQL =
   'SET NAMES utf8mb4; CREATE DATABASE redoscope_trial COLLATE utf8mb4_0900_ai_ci; USE redoscope_trial;';
 
 /** What a real server answers to each statement. `client` is its command with the options that reach it. */
 export function runOnRealMysql(client: string, statements: readonly string[]): readonly string[] {
   const [command = '', ...options] = client.split(' ');
   const queries = statements.map((each) => `${each}; SELECT CONCAT('@@', ROW_COUNT());`);
-  const input = [FRESH, ...queries, 'DROP DATABASE redoscope_trial;'].join('\n');
+  const input = [SETUP_SQL, ...queries, 'DROP DATABASE redoscope_trial;'].join('\n');
   const flags = ['--batch', '--force', '--skip-column-names'];
   const { stdout, stderr, error } = spawnSync(command, [...options, ...flags], {
     input,
     encoding: 'utf8',
   });
   if (error) throw error;
-  const refused = new Set([...stderr.matchAll(/at line (\d+): /g)].map(([, n]) => Number(n) - 2));
+  const failed = new Set([...stderr.matchAll(/at line (\d+): /g)].map(([, n]) => Number(n) - 2));
   return [...stdout.matchAll(/(.*?)\n?@@(-?\d+)\n/gs)].map(([, rows = '', count], i) => {
-    if (refused.has(i)) return 'refused';
-    return count === '-1' ? rows || 'no rows' : changedText(statements[i] ?? '', Number(count));
+    if (failed.has(i)) return 'refused';
+    return count === '-1'
+      ? rows || 'no rows'
+      : formatAffectedRows(statements[i] ?? '', Number(count));
   });
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { parseSql } from '../parse-sql.ts';
-import { typedInto } from './cluster.testkit.ts';
+import { createScriptedCluster } from './cluster.testkit.ts';
 
 /** Texts in the manner of tutorials, dumps, chats and terminals, written for this test. */
 const PASTES = readFileSync(new URL('pastes.txt', import.meta.url), 'utf8')
@@ -16,7 +16,7 @@ const NO_CAUSE =
 async function outcomeOf(text: string): Promise<string> {
   const parsed = await parseSql(text);
   if (!parsed.ok) return `refused: ${parsed.problem}`;
-  const { cluster, replies } = await typedInto([
+  const { cluster, replies } = await createScriptedCluster([
     [1, ACCOUNTS],
     [50, text],
   ]);

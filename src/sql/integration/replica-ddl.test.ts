@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { minReadPoint } from '../../sim/aurora/writer/read-floor.ts';
 import { runFuzzBatch } from '../../verify/fuzz/batch.ts';
-import { type Step, typedInto } from './cluster.testkit.ts';
+import { createScriptedCluster, type ScriptStep } from './cluster.testkit.ts';
 
 const ADD = "INSERT INTO orders VALUES (7, 'tea')";
 const READ = 'SELECT item FROM orders WHERE id = 7';
 const ALTER = 'ALTER TABLE orders ADD COLUMN n INT';
 const FORWARD = "SET aurora_replica_read_consistency = 'session'";
-const onR1 = (ms: number, text: string): Step => [ms, text, 102, 'R1'];
+const onR1 = (ms: number, text: string): ScriptStep => [ms, text, 102, 'R1'];
 const lostTo = (ddl: string) => expect.stringMatching(`connection was lost.*${ddl}.*orders`);
 
 describe('DDL on the writer', () => {
@@ -17,7 +17,7 @@ describe('DDL on the writer', () => {
     ['DROP TABLE orders', 'DROP TABLE'],
     ['DROP DATABASE shop', 'DROP TABLE'],
   ])('%s ends a replica transaction that has read the table', async (ddl, name) => {
-    const { cluster, replies } = await typedInto([
+    const { cluster, replies } = await createScriptedCluster([
       [1, ADD],
       onR1(50, `BEGIN; ${READ}`),
       [100, ddl],
@@ -41,7 +41,7 @@ describe('DDL on the writer', () => {
     ['read the table in an earlier transaction', `BEGIN; ${READ}; COMMIT; BEGIN`, 7],
     ['runs in engine 6', `BEGIN; ${READ}`, 6],
   ])('spares a transaction that %s', async (_, before, engine) => {
-    const { cluster, replies } = await typedInto(
+    const { cluster, replies } = await createScriptedCluster(
       [
         [1, `${ADD}; CREATE TABLE other (id INT PRIMARY KEY)`],
         onR1(50, before),
@@ -57,7 +57,7 @@ describe('DDL on the writer', () => {
   it('interrupts a running SELECT at once, also outside a transaction', async () => {
     const congest =
       'ALTER SYSTEM SIMULATE 100 PERCENT DISK CONGESTION BETWEEN 30 AND 31 MILLISECONDS FOR INTERVAL 1 SECOND';
-    const { cluster, replies } = await typedInto(
+    const { cluster, replies } = await createScriptedCluster(
       [[1, congest], onR1(10, 'SELECT * FROM orders'), [100, ALTER], onR1(2_000, READ)],
       { cachePages: 16 },
     );
@@ -68,7 +68,7 @@ describe('DDL on the writer', () => {
   });
 
   it('is reported for a system query too', async () => {
-    const { cluster, replies } = await typedInto([
+    const { cluster, replies } = await createScriptedCluster([
       onR1(50, `BEGIN; ${READ}`),
       [100, ALTER],
       onR1(200, 'SELECT @@version'),
@@ -78,7 +78,7 @@ describe('DDL on the writer', () => {
   });
 
   it('rolls back what the transaction forwarded to the writer', async () => {
-    const { cluster, replies } = await typedInto([
+    const { cluster, replies } = await createScriptedCluster([
       onR1(10, `${FORWARD}; BEGIN; ${READ}; ${ADD}`),
       [100, ALTER],
       [200, "INSERT INTO orders VALUES (7, 'rum')"],
@@ -90,7 +90,7 @@ describe('DDL on the writer', () => {
   });
 
   it('ends a transaction whose forwarded statement is waiting for a lock', async () => {
-    const { cluster, replies } = await typedInto([
+    const { cluster, replies } = await createScriptedCluster([
       [1, `BEGIN; ${ADD}`, 103],
       onR1(10, `${FORWARD}; BEGIN; ${READ}; ${ADD}`),
       [100, ALTER],

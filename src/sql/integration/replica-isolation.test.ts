@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { statementSchema } from '../../scenario/statements/statement-schema.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
 import { parseSql } from '../parse-sql.ts';
-import { typedInto } from './cluster.testkit.ts';
+import { createScriptedCluster } from './cluster.testkit.ts';
 
 const VARIABLE = 'aurora_read_replica_read_committed';
 const ON = `SET ${VARIABLE} = ON`;
@@ -12,7 +12,7 @@ const READ = 'SELECT item FROM orders WHERE id = 7';
 
 /** Runs `setup` on R1, then reads a row twice in one transaction while the writer changes it. */
 async function afterSetup(setup: string, engine: 6 | 7 = 7) {
-  const { cluster, replies } = await typedInto(
+  const { cluster, replies } = await createScriptedCluster(
     [
       [1, "INSERT INTO orders VALUES (7, 'tea')"],
       [50, setup, 102, 'R1'],
@@ -58,7 +58,7 @@ describe('the isolation level on a replica', () => {
 describe(VARIABLE, () => {
   it('belongs to one session on one replica', async () => {
     const show = `SHOW VARIABLES LIKE '${VARIABLE}'`;
-    const { cluster, replies } = await typedInto([
+    const { cluster, replies } = await createScriptedCluster([
       [1, `${ON}; SELECT @@${VARIABLE}, @@GLOBAL.${VARIABLE}; ${show}`, 102, 'R1'],
       [20, show, 103, 'R1'],
       [40, `${ON}; ${show}`],

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { type Step, typedInto } from './cluster.testkit.ts';
+import { createScriptedCluster, type ScriptStep } from './cluster.testkit.ts';
 
 const ADD = "INSERT INTO orders VALUES (7, 'tea')";
 const STATUS = `SELECT replica_lag_in_milliseconds, last_update_timestamp
@@ -15,9 +15,13 @@ const cut = (from: string, to: string, on = true): Act => ({
 });
 
 /** R1's lag and timestamp, in whole seconds, as `endpoint` reports them at each of `atSeconds`. */
-async function statusAt(endpoint: string, steps: readonly Step[], atSeconds: readonly number[]) {
-  const queries = atSeconds.map((s): Step => [s * 1_000, STATUS, 120, endpoint]);
-  const { cluster, replies } = await typedInto([...steps, ...queries]);
+async function statusAt(
+  endpoint: string,
+  steps: readonly ScriptStep[],
+  atSeconds: readonly number[],
+) {
+  const queries = atSeconds.map((s): ScriptStep => [s * 1_000, STATUS, 120, endpoint]);
+  const { cluster, replies } = await createScriptedCluster([...steps, ...queries]);
   cluster.runTo(Math.max(...atSeconds) * 1_000 + 500);
   return (replies.filter(Array.isArray) as string[][][])
     .flat()
@@ -36,7 +40,7 @@ describe.each(['W', 'R1'])('replica_host_status on %s', (endpoint) => {
     ]);
   });
 
-  it.each<[string, Step[]]>([
+  it.each<[string, ScriptStep[]]>([
     ['in an idle cluster', [[5_500, ISOLATE]]],
     [
       'that misses a write',
@@ -63,7 +67,7 @@ describe.each(['W', 'R1'])('replica_host_status on %s', (endpoint) => {
   });
 
   it.each([cut('W', 'R1'), cut('R1', 'W')])('advances it again after %j heals', async (fault) => {
-    const steps: Step[] = [
+    const steps: ScriptStep[] = [
       [500, fault],
       [7_000, { ...fault, on: false } as Act],
     ];
@@ -74,7 +78,7 @@ describe.each(['W', 'R1'])('replica_host_status on %s', (endpoint) => {
   });
 
   it('shows no lag once a replica has caught up', async () => {
-    const steps: Step[] = [
+    const steps: ScriptStep[] = [
       [1, ISOLATE],
       [10, ADD],
       [10_000, { ...ISOLATE, on: false }],
@@ -88,7 +92,7 @@ describe.each(['W', 'R1'])('replica_host_status on %s', (endpoint) => {
   });
 
   it('does not leave the client waiting if the instance crashes during the query', async () => {
-    const { cluster } = await typedInto([
+    const { cluster } = await createScriptedCluster([
       [1, ISOLATE],
       [100, STATUS, 120, endpoint],
       [120, { op: 'crash', target: endpoint }],
@@ -110,7 +114,7 @@ it('stops the timestamp of a dead replica in an idle cluster', async () => {
 });
 
 it('a patch waits for a status query', async () => {
-  const { cluster, replies } = await typedInto([
+  const { cluster, replies } = await createScriptedCluster([
     [1, CRASH],
     [100, STATUS],
     [120, { op: 'patch', target: 'W' }],

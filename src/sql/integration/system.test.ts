@@ -6,7 +6,7 @@ import {
   volumeStatusAfterEvent,
 } from '../../analysis/history/track/standing.ts';
 import { waitsForSomebody } from '../../app/reading/standstill.ts';
-import { counterpartOf } from '../../scenario/comparison/counterpart.ts';
+import { toMysqlAct } from '../../scenario/comparison/counterpart.ts';
 import { statementSchema } from '../../scenario/statements/statement-schema.ts';
 import type { TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
 import { testConfig } from '../../sim/aurora/integration/trial.testkit.ts';
@@ -15,7 +15,7 @@ import { printStatement } from '../../sim/database/statements/print-statement.ts
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { describeClusterStatus } from '../../status/cluster/situation.ts';
 import { parseSql } from '../parse-sql.ts';
-import { typedInto } from './cluster.testkit.ts';
+import { createScriptedCluster } from './cluster.testkit.ts';
 
 const ADD = "INSERT INTO orders VALUES (7, 'tea')";
 const READ = 'SELECT item FROM orders WHERE id = 7';
@@ -61,7 +61,7 @@ it.each([
 it('each instance and session tells of itself', async () => {
   const ask =
     'SELECT @@aurora_server_id, @@innodb_read_only, @@aurora_replica_read_consistency, @@tx_isolation';
-  const { cluster, replies } = await typedInto([
+  const { cluster, replies } = await createScriptedCluster([
     [1, `BEGIN; ${ask}; ${ADD}; ROLLBACK; ${READ}`],
     [50, `SET aurora_replica_read_consistency = session; ${ask}`, 102, 'R1'],
     [60, "SHOW VARIABLES LIKE 'max_conn%'"],
@@ -78,7 +78,7 @@ it('each instance and session tells of itself', async () => {
 it('replica_host_status has the lag that each replica measured', async () => {
   const ask =
     'SELECT server_id, replica_lag_in_milliseconds FROM information_schema.replica_host_status';
-  const { cluster, replies } = await typedInto([
+  const { cluster, replies } = await createScriptedCluster([
     [1, ADD],
     [500, ask],
     [510, `${ask} WHERE session_id != 'MASTER_SESSION_ID'`, 102, 'R2'],
@@ -94,7 +94,7 @@ it('replica_host_status has the lag that each replica measured', async () => {
 });
 
 it('the lag grows while a replica says nothing, and is gone when it has caught up', async () => {
-  const { cluster, replies } = await typedInto([
+  const { cluster, replies } = await createScriptedCluster([
     [1, `${simulate('100 PERCENT READ REPLICA FAILURE TO R1', 10)}; ${ADD}`],
     [9_000, LAG],
     [60_000, LAG],
@@ -104,7 +104,7 @@ it('the lag grows while a replica says nothing, and is gone when it has caught u
 });
 
 it('the lag is there before a replica has told it by itself', async () => {
-  const { cluster, replies, replyTimesMs } = await typedInto([
+  const { cluster, replies, replyTimesMs } = await createScriptedCluster([
     [1, ADD],
     [20, LAG],
   ]);
@@ -115,7 +115,7 @@ it('the lag is there before a replica has told it by itself', async () => {
 });
 
 it('a replica with an old read view that has missed the end of the stream lags, and catches up', async () => {
-  const { cluster, replies } = await typedInto([
+  const { cluster, replies } = await createScriptedCluster([
     [1, `BEGIN; ${READ}`, 102, 'R1'],
     [20, ADD],
     [
@@ -130,7 +130,7 @@ it('a replica with an old read view that has missed the end of the stream lags, 
 });
 
 it('a restored volume says where to ask for variables', async () => {
-  const { cluster, replies } = await typedInto(
+  const { cluster, replies } = await createScriptedCluster(
     [
       [200, { op: 'restore-volume', toUs: millis(100) }],
       [300, 'SELECT @@version', 101, 'restored'],
@@ -145,7 +145,7 @@ describe('ALTER SYSTEM CRASH', () => {
   const detection = { ...testConfig().detection, on: true };
 
   it('ends connections and open transactions, and the writer is back without a failover', async () => {
-    const { cluster, replies } = await typedInto(
+    const { cluster, replies } = await createScriptedCluster(
       [
         [1, `${ADD}; BEGIN; DELETE FROM orders WHERE id = 7; ALTER SYSTEM CRASH INSTANCE; COMMIT`],
         [1_000, `SELECT @@aurora_server_id; ${READ}`],
@@ -163,7 +163,7 @@ describe('ALTER SYSTEM CRASH', () => {
   });
 
   it('meets the replica that is asked, which has no dispatcher', async () => {
-    const { cluster, replies } = await typedInto([
+    const { cluster, replies } = await createScriptedCluster([
       [1, 'ALTER SYSTEM CRASH DISPATCHER', 101, 'R1'],
       [10, 'ALTER SYSTEM CRASH NODE', 101, 'R1'],
     ]);
@@ -179,7 +179,7 @@ describe('ALTER SYSTEM CRASH', () => {
 
 describe('ALTER SYSTEM SIMULATE', () => {
   it('a third of the disks fail, and writes go on', async () => {
-    const { cluster, replies, replyTimesMs } = await typedInto(
+    const { cluster, replies, replyTimesMs } = await createScriptedCluster(
       [[1, `${simulate('33 PERCENT DISK FAILURE IN DISK 0')}; ${ADD}`]],
       { groups: 1, pagesPerGroup: 31 },
     );
@@ -201,7 +201,7 @@ describe('ALTER SYSTEM SIMULATE', () => {
 
   it('all of them fail, and a write waits until that is over, also when its instance was asked twice', async () => {
     const all = '100 PERCENT DISK FAILURE';
-    const { cluster, replyTimesMs } = await typedInto([
+    const { cluster, replyTimesMs } = await createScriptedCluster([
       [1, `${simulate(all, 2)}; ${simulate(all)}; ${ADD}`],
     ]);
     let standing = initialVolumeStatus(testConfig());
@@ -220,7 +220,7 @@ describe('ALTER SYSTEM SIMULATE', () => {
 
   it('congestion delays a commit by what was asked for', async () => {
     const congestion = simulate('100 PERCENT DISK CONGESTION BETWEEN 30 AND 40 MILLISECONDS');
-    const { cluster, replyTimesMs } = await typedInto([
+    const { cluster, replyTimesMs } = await createScriptedCluster([
       [1, `${READ}; ${congestion}`],
       [500, ADD],
       [1_500, 'DELETE FROM orders WHERE id = 7'],
@@ -233,7 +233,7 @@ describe('ALTER SYSTEM SIMULATE', () => {
   });
 
   it('a replica that fails sees nothing new, and catches up afterwards', async () => {
-    const { cluster, replies } = await typedInto([
+    const { cluster, replies } = await createScriptedCluster([
       [1, `${simulate("100 PERCENT READ REPLICA FAILURE TO 'r1'")}; ${ADD}`],
       [500, READ, 102, 'R1'],
       [510, READ, 103, 'R2'],
@@ -244,7 +244,7 @@ describe('ALTER SYSTEM SIMULATE', () => {
   });
 
   it('a failing replica that becomes the writer is heard by the others', async () => {
-    const { cluster, replies } = await typedInto([
+    const { cluster, replies } = await createScriptedCluster([
       [1, simulate('100 PERCENT READ REPLICA FAILURE TO R1', 20)],
       [100, { op: 'promote', target: 'R1' }],
       [8_000, READ, 102, 'R2'],
@@ -261,7 +261,7 @@ describe('ALTER SYSTEM SIMULATE', () => {
     async (fault) => {
       const small = { engine: 6, groups: 1, pagesPerGroup: 31 } as const;
       const workload = { ...testConfig().workload, on: true };
-      const { cluster } = await typedInto(
+      const { cluster } = await createScriptedCluster(
         [
           [1, { op: 'workload', workload }],
           [100, fault],
@@ -288,7 +288,7 @@ describe('ALTER SYSTEM SIMULATE', () => {
     ['50 PERCENT READ REPLICA FAILURE TO "reader"', 'Available replicas: R1, R2'],
     ['0 PERCENT DISK FAILURE', 'No fault was injected'],
   ])('%s begins nothing, and says why', async (what, part) => {
-    const { cluster, replies } = await typedInto([[1, simulate(what)]]);
+    const { cluster, replies } = await createScriptedCluster([[1, simulate(what)]]);
     expect(cluster.runTo(100).notesOf('simulated-fault')).toEqual([]);
     expect(replies).toEqual([expect.stringContaining(part)]);
   });
@@ -297,9 +297,9 @@ describe('ALTER SYSTEM SIMULATE', () => {
     const parsed = await parseSql(`ALTER SYSTEM CRASH; ${ADD}`);
     const statements = parsed.ok ? parsed.value : [];
     const act = { op: 'sql', session: 101, endpoint: 'W', text: '' } as const;
-    expect(counterpartOf({ ...act, statements })).toMatchObject({
+    expect(toMysqlAct({ ...act, statements })).toMatchObject({
       statements: [{ kind: 'insert' }],
     });
-    expect(counterpartOf({ ...act, statements: statements.slice(0, 1) })).toBeNull();
+    expect(toMysqlAct({ ...act, statements: statements.slice(0, 1) })).toBeNull();
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Value } from '../../sim/database/ids.ts';
 import { DatabaseHarness } from '../../sim/database/world.testkit.ts';
-import { last, runSqlTexts, type StatementOutcome } from './typed.testkit.ts';
+import { runAndGetLastOutcome, runSqlTexts, type StatementOutcome } from './typed.testkit.ts';
 
 describe('a column', () => {
   it.each<[type: string, given: string, kept: Value]>([
@@ -26,9 +26,9 @@ describe('a column', () => {
     ['TIMESTAMP', 'NOW()', '2000-01-01 00:00:00'],
   ])('of %s keeps %s as %s', async (type, given, kept) => {
     const create = `CREATE TABLE t (id INT PRIMARY KEY, a ${type})`;
-    expect(await last(create, `INSERT INTO t VALUES (1, ${given})`, 'SELECT a FROM t')).toEqual([
-      [kept],
-    ]);
+    expect(
+      await runAndGetLastOutcome(create, `INSERT INTO t VALUES (1, ${given})`, 'SELECT a FROM t'),
+    ).toEqual([[kept]]);
   });
 
   it.each([
@@ -44,7 +44,9 @@ describe('a column', () => {
     ['CHAR(2)', "'abc'", 'holds at most 2 characters'],
   ])('of %s refuses %s', async (type, given, problem) => {
     const create = `CREATE TABLE t (id INT PRIMARY KEY, a ${type})`;
-    expect(await last(create, `INSERT INTO t VALUES (1, ${given})`)).toContain(problem);
+    expect(await runAndGetLastOutcome(create, `INSERT INTO t VALUES (1, ${given})`)).toContain(
+      problem,
+    );
   });
 
   it.each([
@@ -65,7 +67,9 @@ describe('a column', () => {
     ["a INT DEFAULT 'x'", 'Invalid DEFAULT. Column a is INT'],
     ['a INT, KEY (b)', 'Key column b does not exist'],
   ])('defined as %s is refused', async (column, problem) => {
-    expect(await last(`CREATE TABLE t (id INT PRIMARY KEY, ${column})`)).toContain(problem);
+    expect(await runAndGetLastOutcome(`CREATE TABLE t (id INT PRIMARY KEY, ${column})`)).toContain(
+      problem,
+    );
   });
 });
 
@@ -78,19 +82,24 @@ const CREATE = `CREATE TABLE customers (
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COMMENT='who buys'`;
 
 it('a table is described as it was defined', async () => {
-  expect(await last(CREATE, 'DESCRIBE customers')).toEqual([
+  expect(await runAndGetLastOutcome(CREATE, 'DESCRIBE customers')).toEqual([
     ['id', 'int unsigned', 'NO', 'PRI', null, 'auto_increment'],
     ['name', 'varchar(100)', 'NO', '', null, ''],
     ['balance', 'decimal(10,2)', 'NO', '', '0.00', ''],
     ['changed', 'timestamp', 'YES', '', 'CURRENT_TIMESTAMP', 'on update CURRENT_TIMESTAMP'],
   ]);
-  const [row] = (await last(CREATE, 'SHOW CREATE TABLE customers')) as readonly string[][];
+  const [row] = (await runAndGetLastOutcome(
+    CREATE,
+    'SHOW CREATE TABLE customers',
+  )) as readonly string[][];
   const again = String(row?.[1]);
-  expect(await last(again, 'SHOW CREATE TABLE customers')).toEqual([['customers', again]]);
+  expect(await runAndGetLastOutcome(again, 'SHOW CREATE TABLE customers')).toEqual([
+    ['customers', again],
+  ]);
 });
 
 it('DEFAULT is the time where that is the default, in SET as in VALUES', async () => {
-  const rows = await last(
+  const rows = await runAndGetLastOutcome(
     CREATE,
     "INSERT INTO customers (name, changed) VALUES ('a', NULL), ('b', DEFAULT)",
     "UPDATE customers SET changed = DEFAULT WHERE name = 'a'",
@@ -101,7 +110,7 @@ it('DEFAULT is the time where that is the default, in SET as in VALUES', async (
 
 it('what a table is made without is said', async () => {
   const create = 'CREATE TABLE t (id INT PRIMARY KEY, a INT, INDEX i (a)) COLLATE=utf8mb4_bin';
-  expect(await last(create)).toBe(
+  expect(await runAndGetLastOutcome(create)).toBe(
     'Table t created. Ignored KEY (a): Redoscope indexes only the primary key, so other lookups scan the table. Ignored COLLATE utf8mb4_bin: text comparisons are case- and accent-insensitive.',
   );
 });
@@ -185,15 +194,24 @@ describe('a row whose key is there', () => {
 it('a decimal in a WHERE is one', async () => {
   const create = 'CREATE TABLE t (id INT PRIMARY KEY, a DECIMAL(10,2))';
   const rows = 'INSERT INTO t VALUES (1, 19.99), (2, 5)';
-  expect(await last(create, rows, 'SELECT id FROM t WHERE a > 9.99')).toEqual([[1]]);
-  expect(await last(create, rows, 'SELECT a FROM t WHERE id > 1.5')).toEqual([['5.00']]);
+  expect(await runAndGetLastOutcome(create, rows, 'SELECT id FROM t WHERE a > 9.99')).toEqual([
+    [1],
+  ]);
+  expect(await runAndGetLastOutcome(create, rows, 'SELECT a FROM t WHERE id > 1.5')).toEqual([
+    ['5.00'],
+  ]);
 });
 
 it('decimals are added exactly, and columns copied', async () => {
   const create = 'CREATE TABLE t (id INT PRIMARY KEY, a DECIMAL(15,2), b TEXT, c DECIMAL(9,1))';
   const set = 'UPDATE t SET a = a - 0.1, b = a, c = a + 0.25';
   expect(
-    await last(create, 'INSERT INTO t (id, a) VALUES (1, 0.3)', set, 'SELECT * FROM t'),
+    await runAndGetLastOutcome(
+      create,
+      'INSERT INTO t (id, a) VALUES (1, 0.3)',
+      set,
+      'SELECT * FROM t',
+    ),
   ).toEqual([[1, '0.20', '0.30', '0.6']]);
 });
 
@@ -240,7 +258,7 @@ it.each<[string, StatementOutcome]>([
   ['/* all */ ROLLBACK -- of it\n WORK', 'Transaction rolled back.'],
   ['CREATE TABLE t (id SERIAL, done BOOL)', 'Table t created.'],
 ])('%s', async (text, answered) => {
-  expect(await last(text)).toEqual(answered);
+  expect(await runAndGetLastOutcome(text)).toEqual(answered);
 });
 
 it.each([
@@ -251,5 +269,5 @@ it.each([
   ["GRANT SELECT ON shop.* TO 'ann'", 'GRANT is not supported in Redoscope: users and privileges'],
   ['COMMIT WORK; SELECT * FORT orders', 'Syntax error near “FORT orders” at line 1, column 23'],
 ])('%s is refused', async (text, problem) => {
-  expect(await last(text)).toContain(problem);
+  expect(await runAndGetLastOutcome(text)).toContain(problem);
 });

@@ -13,17 +13,17 @@ export async function runSqlTexts(
   texts: readonly string[],
   session = 1,
 ): Promise<readonly StatementOutcome[]> {
-  const all: StatementOutcome[] = [];
+  const outcomes: StatementOutcome[] = [];
   for (const text of texts) {
     const parsed = await parseSql(text);
-    if (!parsed.ok) all.push(parsed.problem);
+    if (!parsed.ok) outcomes.push(parsed.problem);
     for (const statement of parsed.ok ? parsed.value : []) {
       expect(await parseSql(printStatement(statement))).toEqual({ ok: true, value: [statement] });
-      all.push(toOutcome(world.run(session, statement)));
+      outcomes.push(toOutcome(world.run(session, statement)));
       world.makeDurable();
     }
   }
-  return all;
+  return outcomes;
 }
 
 function toOutcome(progress: StatementProgress): StatementOutcome {
@@ -32,5 +32,7 @@ function toOutcome(progress: StatementProgress): StatementOutcome {
   return progress.result.kind === 'rows' ? progress.result.rows : progress.result.says;
 }
 
-export const last = async (...texts: readonly string[]): Promise<StatementOutcome | undefined> =>
+export const runAndGetLastOutcome = async (
+  ...texts: readonly string[]
+): Promise<StatementOutcome | undefined> =>
   (await runSqlTexts(new DatabaseHarness().open(1), texts)).at(-1);

@@ -1,11 +1,11 @@
-import { partsOf, type SqlPiece } from './pieces.ts';
+import { type StatementText, splitAtTopLevelCommas } from './pieces.ts';
 
-const SETTING =
+const IGNORED_SETTINGS =
   'foreign_key_checks|unique_checks|sql_notes|sql_log_bin|character_set_\\w+|collation_connection|gtid_purged';
 const SCOPE = '(?:session |global |@@(?:session\\.|global\\.)?)?';
 
 /** What dumps and drivers set around their data. Here it is so anyway, or there is nothing that it would be about. */
-const ASSIGNMENT = new RegExp(
+const NO_OP_ASSIGNMENT = new RegExp(
   `^(?:${[
     '(?:names|character set|charset) .+',
     `${SCOPE}autocommit ?= ?(?:1|on|true)`,
@@ -13,19 +13,23 @@ const ASSIGNMENT = new RegExp(
     `${SCOPE}time_zone ?= ?(?:['"](?:\\+0?0:00|utc)['"]|@\\w+)`,
     // Some modes change what a text means.
     `${SCOPE}sql_mode ?=(?!.*(?:ansi|pipes|backslash|precedence|pad_char)).+`,
-    `${SCOPE}(?:${SETTING}) ?=.+`,
+    `${SCOPE}(?:${IGNORED_SETTINGS}) ?=.+`,
     // What keeps such a setting, to put it back in the end.
     '@\\w+ ?= ?@@.+',
   ].join('|')})$`,
   'i',
 );
 
-const setsNothing = (sql: string): boolean =>
-  /^set /i.test(sql) && partsOf(sql.slice('set '.length)).every((each) => ASSIGNMENT.test(each));
+const isNoOpSet = (sql: string): boolean =>
+  /^set /i.test(sql) &&
+  splitAtTopLevelCommas(sql.slice('set '.length)).every((each) => NO_OP_ASSIGNMENT.test(each));
 
 /** Whether a statement among these asks for nothing. Tables that the same text locks and unlocks keep nobody out for long. */
-export const isNeedless = ({ normalized }: SqlPiece, all: readonly SqlPiece[]): boolean =>
-  setsNothing(normalized) ||
+export const isNoOpStatement = (
+  { normalized }: StatementText,
+  all: readonly StatementText[],
+): boolean =>
+  isNoOpSet(normalized) ||
   (/^set sql_safe_updates ?=/i.test(normalized) &&
     normalized === all.at(-1)?.normalized &&
     all.length > 1) ||
@@ -33,5 +37,5 @@ export const isNeedless = ({ normalized }: SqlPiece, all: readonly SqlPiece[]): 
   (/^lock tables? /i.test(normalized) &&
     all.some((piece) => /^unlock tables?$/i.test(piece.normalized)));
 
-export const NOTHING_NEEDED =
+export const NO_OP_STATEMENT_MESSAGE =
   'This statement is not needed in Redoscope: text is always Unicode, autocommit is on outside BEGIN, and only rows are locked.';

@@ -1,19 +1,19 @@
-import { masked } from './pieces.ts';
+import { maskQuotesAndComments } from './pieces.ts';
 
-const [SERVER, POSTGRES, ORACLE, SQLITE] = ['SQL Server', 'PostgreSQL', 'Oracle', 'SQLite'];
+const [SQL_SERVER, POSTGRES, ORACLE, SQLITE] = ['SQL Server', 'PostgreSQL', 'Oracle', 'SQLite'];
 
 /** Words that MySQL does not have either: how they are found, what they are called, whose they are, and what MySQL has. */
 const OTHER_DIALECT_SYNTAX: readonly (readonly [
   RegExp,
   name: string,
   system: string,
-  instead: string,
+  suggestion: string,
 ])[] = [
-  [/\bselect\s+(?:distinct\s+)?top\s*\(?\s*\d/i, 'TOP', SERVER, 'write LIMIT at the end'],
+  [/\bselect\s+(?:distinct\s+)?top\s*\(?\s*\d/i, 'TOP', SQL_SERVER, 'write LIMIT at the end'],
   [
     /\bidentity\s*\(|int\w*\s+(?:not null\s+)?identity\b/i,
     'IDENTITY',
-    SERVER,
+    SQL_SERVER,
     'write AUTO_INCREMENT',
   ],
   [
@@ -22,10 +22,10 @@ const OTHER_DIALECT_SYNTAX: readonly (readonly [
     POSTGRES,
     'write AUTO_INCREMENT',
   ],
-  [/\[[a-z_][\w ]*\]/i, 'A name in square brackets', SERVER, 'use backticks'],
-  [/\bgetdate\s*\(/i, 'GETDATE()', SERVER, 'write NOW()'],
-  [/^\s*go\s*$/im, 'GO', SERVER, 'write a semicolon'],
-  [/\bbegin\s+tran(?:saction)?\b/i, 'BEGIN TRANSACTION', SERVER, 'use a plain BEGIN'],
+  [/\[[a-z_][\w ]*\]/i, 'A name in square brackets', SQL_SERVER, 'use backticks'],
+  [/\bgetdate\s*\(/i, 'GETDATE()', SQL_SERVER, 'write NOW()'],
+  [/^\s*go\s*$/im, 'GO', SQL_SERVER, 'write a semicolon'],
+  [/\bbegin\s+tran(?:saction)?\b/i, 'BEGIN TRANSACTION', SQL_SERVER, 'use a plain BEGIN'],
   [
     /\b(?:insert|update|delete)\b[^;]*\sreturning\s/i,
     'RETURNING',
@@ -73,9 +73,9 @@ const OTHER_DIALECT_SYNTAX: readonly (readonly [
 ];
 
 /** What a text that could not be read has of another database's SQL, in a sentence; null for nothing. */
-export function ofAnotherSystem(text: string): string | null {
-  const mask = masked(text);
-  const [, name, system, instead] =
+export function findOtherDialectHint(text: string): string | null {
+  const mask = maskQuotesAndComments(text);
+  const [, name, system, suggestion] =
     OTHER_DIALECT_SYNTAX.find(([pattern]) => pattern.test(mask)) ?? [];
-  return name ? `${name} is ${system} syntax, not MySQL: ${instead}.` : null;
+  return name ? `${name} is ${system} syntax, not MySQL: ${suggestion}.` : null;
 }

@@ -1,22 +1,22 @@
 import { expandExponent } from '../../sim/database/statements/arithmetic.ts';
-import { blanked } from './pieces.ts';
-import { unwrapped } from './unwrapped.ts';
+import { replaceWithSpaces } from './pieces.ts';
+import { extractPastedSql } from './unwrapped.ts';
 
 /** What word processors, chats, web pages and terminals do to SQL, taken back. Lines and columns stay where they can. */
 
 /** Signs as typesetters, web pages and keyboards for Chinese have them. */
-const SIGNS: Readonly<Record<string, string>> = {
+const SYMBOL_REPLACEMENTS: Readonly<Record<string, string>> = {
   ...{ '≥': '>=', '≤': '<=', '≠': '!=', '–': '-', '−': '-', '—': '--', '×': '*' },
   ...{ '&gt;': '>', '&lt;': '<', '&nbsp;': ' ', '；': ';', '，': ',', '（': '(', '）': ')' },
 };
 
-const SINGLE = String.raw`'(?:[^'\\]|\\.|'')*'`;
-const DOUBLE = String.raw`"(?:[^"\\]|\\.|"")*"`;
-const TEXT = `(?:${SINGLE}|${DOUBLE})`;
-const PARTS = new RegExp(
+const SINGLE_QUOTED = String.raw`'(?:[^'\\]|\\.|'')*'`;
+const DOUBLE_QUOTED = String.raw`"(?:[^"\\]|\\.|"")*"`;
+const STRING_LITERAL = `(?:${SINGLE_QUOTED}|${DOUBLE_QUOTED})`;
+const TOKEN_PATTERN = new RegExp(
   [
     // Texts in a row are one.
-    String.raw`(?<texts>${TEXT}(?:\s+${TEXT})*)`,
+    String.raw`(?<texts>${STRING_LITERAL}(?:\s+${STRING_LITERAL})*)`,
     String.raw`\x60[^\x60]*\x60|--(?=\s|$)[^\n]*|#[^\n]*|/\*.*?\*/`,
     // Before a letter a curl is an apostrophe.
     String.raw`[‘’‚](?<single>(?:[^‘’']|[’'](?=\p{L}))*)[‘’']`,
@@ -25,14 +25,14 @@ const PARTS = new RegExp(
     String.raw`(?<![\w$])(?:(?<charset>[nN]|_(?:utf8(?:mb[34])?|binary) ?)(?=')|(?<float>(?:\d+\.?\d*|\.\d+)[eE][+-]?\d{1,3})\b)`,
     // The parser takes these for a comment, and MySQL for minus minus.
     String.raw`(?<minus>(?<=[\w)])--|--(?=[\d(.]))`,
-    `(?<sign>${Object.keys(SIGNS).join('|')})`,
+    `(?<sign>${Object.keys(SYMBOL_REPLACEMENTS).join('|')})`,
     String.raw`(?<end>\\[gG])`,
     String.raw`(?<space>[^\S\n\r\t ]|\p{Default_Ignorable_Code_Point})`,
   ].join('|'),
   'gsu',
 );
 
-type Found = Partial<
+type TokenGroups = Partial<
   Record<
     'texts' | 'single' | 'double' | 'charset' | 'float' | 'minus' | 'sign' | 'end' | 'space',
     string
@@ -40,32 +40,34 @@ type Found = Partial<
 >;
 
 /** What stands in a text's quotes, as it would in single ones. */
-const inSingleQuotes = (text: string): string =>
+const toSingleQuotedBody = (text: string): string =>
   text.startsWith("'")
     ? text.slice(1, -1)
     : text.slice(1, -1).replace(/\\.|""|'/gs, (part) => ({ '""': '"', "'": "''" })[part] ?? part);
 
-function oneText(texts: string): string {
-  const each = texts.match(new RegExp(TEXT, 'gs')) ?? [];
-  const text = each.length === 1 ? texts : `'${each.map(inSingleQuotes).join('')}'`;
+function mergeAdjacentStrings(texts: string): string {
+  const literals = texts.match(new RegExp(STRING_LITERAL, 'gs')) ?? [];
+  const text = literals.length === 1 ? texts : `'${literals.map(toSingleQuotedBody).join('')}'`;
   // The parser knows two escapes that MySQL has not.
   return text.replace(/\\(.)/gs, (all, letter) => (/[uf]/.test(letter) ? letter : all));
 }
 
-function normalizeToken(part: string, found: Found): string {
-  const { texts, single, double, charset, float, minus, sign, end, space } = found;
-  if (texts !== undefined) return oneText(texts);
+function normalizeToken(part: string, groups: TokenGroups): string {
+  const { texts, single, double, charset, float, minus, sign, end, space } = groups;
+  if (texts !== undefined) return mergeAdjacentStrings(texts);
   if (single !== undefined) return `'${single.replaceAll("'", "''")}'`;
   if (double !== undefined) return `"${double}"`;
-  if (charset !== undefined) return blanked(charset);
+  if (charset !== undefined) return replaceWithSpaces(charset);
   // What is too large for a whole number stays text by its fraction.
   if (float !== undefined) return expandExponent(float).replace(/^\d{16,}$/, '$&.0');
   if (minus !== undefined) return '- -';
-  if (sign !== undefined) return SIGNS[sign] ?? sign;
+  if (sign !== undefined) return SYMBOL_REPLACEMENTS[sign] ?? sign;
   if (end !== undefined) return '; ';
   return space === undefined ? part : ' ';
 }
 
 /** A text as it would have been typed. What stands in straight quotes stays as it is. */
-export const asTyped = (text: string): string =>
-  unwrapped(text).replace(PARTS, (part, ...rest) => normalizeToken(part, rest.at(-1) as Found));
+export const normalizePastedSql = (text: string): string =>
+  extractPastedSql(text).replace(TOKEN_PATTERN, (part, ...rest) =>
+    normalizeToken(part, rest.at(-1) as TokenGroups),
+  );

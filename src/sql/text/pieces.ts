@@ -4,25 +4,25 @@ const TOKEN =
 const isComment = (token: string): boolean => /^(--(\s|$)|#|\/\*)/.test(token);
 
 /** Whether a quote is opened that nothing closes. */
-export const hasOpenQuote = (text: string): boolean =>
+export const hasUnclosedQuote = (text: string): boolean =>
   (text.match(TOKEN) ?? []).some((token) => /^['"`]$/.test(token));
 
 /** Spaces in place of a text, so that what follows keeps its line and column. */
-export const blanked = (text: string): string => text.replace(/[^\n]/g, ' ');
+export const replaceWithSpaces = (text: string): string => text.replace(/[^\n]/g, ' ');
 
 /** A text of the same length in which comments and what is quoted cannot be taken for words or signs. */
-export const masked = (text: string): string =>
+export const maskQuotesAndComments = (text: string): string =>
   text.replace(TOKEN, (token) => {
-    if (isComment(token)) return blanked(token);
+    if (isComment(token)) return replaceWithSpaces(token);
     return /^['"`]/.test(token) ? '`'.repeat(token.length) : token;
   });
 
 /** A stretch of a text. */
-export type Span = readonly [from: number, to: number];
+export type TextSpan = readonly [from: number, to: number];
 
 /** Commas inside brackets separate nothing. */
-export function betweenCommas(mask: string, [from, to]: Span): readonly Span[] {
-  const spans: Span[] = [];
+export function commaSeparatedSpans(mask: string, [from, to]: TextSpan): readonly TextSpan[] {
+  const spans: TextSpan[] = [];
   let [start, depth] = [from, 0];
   for (let at = from; at < to; at++) {
     if (mask[at] === '(') depth++;
@@ -34,11 +34,13 @@ export function betweenCommas(mask: string, [from, to]: Span): readonly Span[] {
   return [...spans, [start, to]];
 }
 
-export const partsOf = (list: string): readonly string[] =>
-  betweenCommas(masked(list), [0, list.length]).map((span) => list.slice(...span).trim());
+export const splitAtTopLevelCommas = (list: string): readonly string[] =>
+  commaSeparatedSpans(maskQuotesAndComments(list), [0, list.length]).map((span) =>
+    list.slice(...span).trim(),
+  );
 
 /** One statement of a text. */
-export interface SqlPiece {
+export interface StatementText {
   /** With spaces for all that stands before it, so that problems are found at their places. */
   readonly text: string;
   /** Its words alone, with one space between two. */
@@ -46,13 +48,13 @@ export interface SqlPiece {
 }
 
 /** The statements of a text, which semicolons separate. */
-export function sqlPieces(text: string): readonly SqlPiece[] {
-  const pieces: SqlPiece[] = [];
+export function splitStatements(text: string): readonly StatementText[] {
+  const pieces: StatementText[] = [];
   let [start, at] = [0, 0];
   let tokens: string[] = [];
   for (const token of [...(text.match(TOKEN) ?? []), ';']) {
     if (token === ';') {
-      pieces.push(pieceOf(text, start, at, joinNormalized(tokens)));
+      pieces.push(createStatementText(text, start, at, joinNormalized(tokens)));
       [start, tokens] = [at + 1, []];
     } else tokens.push(isComment(token) ? ' ' : token);
     at += token.length;
@@ -60,10 +62,15 @@ export function sqlPieces(text: string): readonly SqlPiece[] {
   return pieces.filter(({ normalized }) => normalized !== '');
 }
 
-const pieceOf = (text: string, from: number, to: number, normalized: string): SqlPiece => ({
+const createStatementText = (
+  text: string,
+  from: number,
+  to: number,
+  normalized: string,
+): StatementText => ({
   // Of a dump's thousands only the words are read.
   get text() {
-    return blanked(text.slice(0, from)) + text.slice(from, to);
+    return replaceWithSpaces(text.slice(0, from)) + text.slice(from, to);
   },
   normalized,
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SIX_COPIES } from '../../scenario/six-copies.ts';
+import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { misled, troubled, Walk } from './walk.testkit.ts';
 
@@ -16,7 +16,7 @@ function expectRight(seed: number): void {
 
 describe('what a cluster waits for', () => {
   it('is the fourth copy when a zone, one more copy and the writer are gone', () => {
-    const config = { ...SIX_COPIES.config, replicas: 2 };
+    const config = { ...SIX_COPIES_PRESET.config, replicas: 2 };
     const six = new Walk(config, 114);
     six.pass(millis(10));
     expect(six.status()).toBeNull();
@@ -53,7 +53,7 @@ describe('what a cluster waits for', () => {
   });
 
   it('is copies that catch up when writes need them, and nobody once they confirm', () => {
-    const six = new Walk(SIX_COPIES.config, 114);
+    const six = new Walk(SIX_COPIES_PRESET.config, 114);
     six.pass(millis(10));
     six.act([
       { op: 'crash', target: 'C1' },

@@ -1,5 +1,9 @@
 import { expect, it } from 'vitest';
-import { actDone, flagText, OFFERS } from '../../scenario/acts/acts.ts';
+import {
+  ACTION_PROVIDERS,
+  describeActWithTime,
+  timelineFlagText,
+} from '../../scenario/acts/acts.ts';
 import { actAt, idleConfig, TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
@@ -44,12 +48,14 @@ const viewAfter = (...acts: readonly Act[]): ClusterView =>
 
 /** Every action that the menus or the caption offer, with its labels. */
 function offeredIn(view: ClusterView): readonly { act: Act; labels: readonly string[] }[] {
-  const actions = OFFERS.flatMap((offer) => ['A1', 'W', 'A'].map((id) => offer.action(view, id)));
+  const actions = ACTION_PROVIDERS.flatMap((offer) =>
+    ['A1', 'W', 'A'].map((id) => offer.action(view, id)),
+  );
   const help = describeClusterStatus(view, CONFIG.detection)?.action;
   return [
     ...actions.flatMap((action) =>
       action?.act
-        ? [{ act: action.act, labels: [action.title, action.short ?? action.title] }]
+        ? [{ act: action.act, labels: [action.title, action.shortTitle ?? action.title] }]
         : [],
     ),
     ...(help ? [{ act: help.act, labels: [help.label] }] : []),
@@ -68,7 +74,8 @@ it('an action has the same verb in menus, captions, toasts and timeline flags', 
     if (!command) continue;
     commands.add(command);
     for (const label of labels) expect(label).toMatch(new RegExp(`^${command}\\b`));
-    for (const text of [flagText(act), actDone(act, 0, 'W')]) expect(text).toContain(past);
+    for (const text of [timelineFlagText(act), describeActWithTime(act, 0, 'W')])
+      expect(text).toContain(past);
   }
   expect([...commands].sort()).toEqual([
     'Destroy',

@@ -8,7 +8,7 @@ import {
   TestCluster,
 } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { type Step, typedInto } from '../../sql/integration/cluster.testkit.ts';
+import { createScriptedCluster, type ScriptStep } from '../../sql/integration/cluster.testkit.ts';
 import { parseSql } from '../../sql/parse-sql.ts';
 import { Checker } from '../checker.ts';
 import { runFuzzBatch } from '../fuzz/batch.ts';
@@ -16,7 +16,7 @@ import { SeededRng } from '../fuzz/dice.ts';
 import { USER_SESSION_PROFILES } from '../fuzz/profiles/users/user-profiles.ts';
 
 async function violationsOf(
-  steps: readonly Step[],
+  steps: readonly ScriptStep[],
   untilMs: number,
   changes: ConfigOverrides = {},
 ) {
@@ -33,7 +33,7 @@ async function violationsOf(
 }
 
 describe('a COMMIT after a failover', () => {
-  const steps: readonly Step[] = [
+  const steps: readonly ScriptStep[] = [
     [1, "BEGIN; INSERT INTO orders VALUES (7, 'tea')"],
     [20, { op: 'promote', target: null }],
     [5_000, 'COMMIT'],
@@ -60,7 +60,7 @@ describe('a COMMIT after a failover', () => {
 describe('the late reply to a statement that the client gave up', () => {
   const detection = { ...idleConfig().detection, endpointUs: 20_000 };
   // Session 101 waits for a row at W, gives up after the failover, and asks W again just as the row is released.
-  const steps: readonly Step[] = [
+  const steps: readonly ScriptStep[] = [
     [1, "BEGIN; REPLACE INTO orders VALUES (1, 'a')", 102, 'W'],
     [5, "BEGIN; REPLACE INTO orders VALUES (1, 'b')"],
     [10, { op: 'isolate', target: 'W', on: true }],
@@ -75,10 +75,13 @@ describe('the late reply to a statement that the client gave up', () => {
   });
 
   it('is dropped, and the session can use the instance again afterward', async () => {
-    const look: Step = [220, 'SELECT * FROM orders WHERE id = 2', 101, 'W'];
-    const { cluster, replies } = await typedInto([...steps, look, [230, look[1], 101, 'W']], {
-      detection,
-    });
+    const look: ScriptStep = [220, 'SELECT * FROM orders WHERE id = 2', 101, 'W'];
+    const { cluster, replies } = await createScriptedCluster(
+      [...steps, look, [230, look[1], 101, 'W']],
+      {
+        detection,
+      },
+    );
     cluster.runTo(300);
     expect(replies).toContainEqual(expect.stringContaining('has not answered'));
     expect(replies.at(-1)).toEqual([]);
@@ -136,14 +139,14 @@ const FAULTS: readonly Act[] = [
 it('raises no false alarm for random SQL from three sessions', async () => {
   for (let seed = 1; seed <= Number(process.env['SEEDS'] ?? 12); seed++) {
     const rng = new SeededRng(seed);
-    const random = Array.from({ length: 120 }, (): Step => {
+    const random = Array.from({ length: 120 }, (): ScriptStep => {
       const text = (rng.pick(STATEMENTS) ?? '').replaceAll('#', () => `${rng.between(1, 4)}`);
       const session = rng.between(101, 103);
       return [rng.between(30, 400), text, session, session === 103 ? 'R1' : 'cluster'];
     });
     const faultMs = rng.between(30, 300);
-    const steps: readonly Step[] = [
-      ...TABLES.map((text): Step => [1, text]),
+    const steps: readonly ScriptStep[] = [
+      ...TABLES.map((text): ScriptStep => [1, text]),
       [faultMs, rng.pick(FAULTS) ?? { op: 'grow' }],
       [faultMs + 20, { op: 'restore', target: 'W' }],
       ...random,

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadQuestion } from '../../lessons/questions/load.ts';
 import { type StopName, stopBeside } from '../../lessons/questions/names.ts';
-import { BASE } from '../../scenario/demonstrations/base-config.ts';
+import { BASE_CONFIG } from '../../scenario/demonstrations/base-config.ts';
 import { PRESETS } from '../../scenario/presets.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { type Micros, millis, seconds } from '../../sim/engine/time.ts';
@@ -112,7 +112,7 @@ it.each(['crash A1', 'crash zone C'])('the volume grows within the bound after %
 
 describe('progress is promised', () => {
   const unpromised = (changes: Partial<ClusterConfig>): readonly string[] => {
-    const config = { ...BASE, ...changes };
+    const config = { ...BASE_CONFIG, ...changes };
     const faults = listSingleFaults(config).filter((fault) => !isProgressGuaranteed(config, fault));
     return [...new Set(faults.map(({ kind }) => kind))];
   };

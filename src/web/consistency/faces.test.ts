@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { press } from '../../scenario/acts/press.ts';
+import { clickActionFor } from '../../scenario/acts/press.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { ComponentStatus } from '../../status/components/condition.ts';
 import { nodeStatusWithSegments, segmentStatus } from '../../status/components/copies.ts';
@@ -67,7 +67,7 @@ const liars = (subject: Subject): readonly string[] =>
 function strays(subject: Subject): readonly string[] {
   const { kind, id, view } = subject;
   if (!['node', 'instance', 'zone', 'segment'].includes(kind)) return [];
-  const wanted = press(view, copiesIn(view).find((copy) => copy.id === id)?.host ?? id);
+  const wanted = clickActionFor(view, copiesIn(view).find((copy) => copy.id === id)?.host ?? id);
   const isWanted = ({ act, reason }: Pressed): boolean =>
     JSON.stringify([act, reason]) === JSON.stringify([wanted.act, wanted.reason]);
   return SWITCHES.flatMap(({ name, offers }) => {

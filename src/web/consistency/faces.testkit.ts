@@ -12,7 +12,7 @@ import { leadOf } from '../../graphics/scene/landing/writer.ts';
 import { layoutCluster, topologyOf } from '../../graphics/scene/layout/layout.ts';
 import { measure } from '../../graphics/scene/measure.testkit.ts';
 import { clusterScene } from '../../graphics/scene/stage/cluster-scene.ts';
-import { GENTLE } from '../../scenario/demonstrations/base-config.ts';
+import { LIGHT_WORKLOAD } from '../../scenario/demonstrations/base-config.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import { readMoment } from '../landing/read-moment.ts';
 import { sentenceOf } from '../landing/sentence.ts';
@@ -206,7 +206,8 @@ export const FACES: readonly Face[] = [
     name: 'status that is read out: group',
     of: ['group'],
     omits: 'trifles',
-    textFor: ({ view }) => statusNow(view, { shownUs: 0, state: 'paused', workload: GENTLE }),
+    textFor: ({ view }) =>
+      statusNow(view, { shownUs: 0, state: 'paused', workload: LIGHT_WORKLOAD }),
   },
   {
     name: 'status that is read out',

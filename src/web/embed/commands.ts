@@ -3,7 +3,7 @@ import { must } from '../../app/console/console-arguments.ts';
 import { readIntervention } from '../../app/console/console-runs.ts';
 import { runFullMessage } from '../../app/run/run-history.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
-import { quoted } from '../../scenario/quoted.ts';
+import { quoteValue } from '../../scenario/quoted.ts';
 import { formatList } from '../../text/format.ts';
 import { type EmbedRequests, MESSAGES_VERSION } from './messages.ts';
 
@@ -54,7 +54,7 @@ export async function handleEmbedRequest(
     throw new Error(`Unsupported message version. Set "redoscope" to ${MESSAGES_VERSION}.`);
   if (typeof type !== 'string' || !Object.hasOwn(commands, type)) {
     const validTypes = formatList(Object.keys(commands), 'disjunction');
-    throw new Error(`Unknown request type ${quoted(type)}. Use ${validTypes}.`);
+    throw new Error(`Unknown request type ${quoteValue(type)}. Use ${validTypes}.`);
   }
   // Each command checks what it is given.
   return commands[type as 'pause'](request);

@@ -4,9 +4,13 @@ import { waitsForSomebody } from '../../app/reading/standstill.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
 import { browserAddress } from '../../app/url/browser-address.ts';
 import { element } from '../../graphics/host/dom.ts';
-import { actDone } from '../../scenario/acts/acts.ts';
-import { FIRST_MOMENT, FIRST_RATE_US, firstRun } from '../../scenario/first-run.ts';
-import { decodeLink, encodeLink, engineNotice } from '../../scenario/links/link.ts';
+import { describeActWithTime } from '../../scenario/acts/acts.ts';
+import {
+  createLandingRun,
+  LANDING_SIM_US_PER_SECOND,
+  LANDING_START_POSITION,
+} from '../../scenario/first-run.ts';
+import { decodeLink, encodeLink, newerEngineWarning } from '../../scenario/links/link.ts';
 import type { LinkContent } from '../../scenario/links/payload.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import type { Result } from '../../sim/engine/result.ts';
@@ -29,13 +33,19 @@ interface Read {
 /** The run of an address; what a first visit sees where it names none. */
 function readLink({ run, from, problems }: Embedding): Result<Read> {
   if (run === '') {
-    const link = { run: firstRun(), at: from ?? FIRST_MOMENT, play: false, title: '', ui: {} };
+    const link = {
+      run: createLandingRun(),
+      at: from ?? LANDING_START_POSITION,
+      play: false,
+      title: '',
+      ui: {},
+    };
     return { ok: true, value: { link, problems } };
   }
   const opened = decodeLink(run);
   if (!opened.ok) return opened;
   const { link, adjusted, madeWith } = opened.value;
-  const notice = engineNotice(madeWith) ?? [];
+  const notice = newerEngineWarning(madeWith) ?? [];
   return {
     ok: true,
     value: { link: { ...link, at: from }, problems: [...problems, ...adjusted].concat(notice) },
@@ -52,11 +62,13 @@ function play(
     ...ALONE,
     reducedMotion,
     guided: () => !waitsForSomebody(playing.player.view()),
-    describeAct: actDone,
+    describeAct: describeActWithTime,
   });
   const { player } = playing;
   const rate = ui['rate'];
-  player.setRate(typeof rate === 'number' && rate >= 1 && rate <= 1e9 ? rate : FIRST_RATE_US);
+  player.setRate(
+    typeof rate === 'number' && rate >= 1 && rate <= 1e9 ? rate : LANDING_SIM_US_PER_SECOND,
+  );
   player.open(run, at ?? undefined, embedding.until?.timeUs);
   if (embedding.plays && !reducedMotion())
     onceVisible(document.body, async () => {

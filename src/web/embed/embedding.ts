@@ -1,7 +1,7 @@
-import { FIRST_MOMENT } from '../../scenario/first-run.ts';
-import { forwarded } from '../../scenario/links/forwarded.ts';
+import { LANDING_START_POSITION } from '../../scenario/first-run.ts';
+import { unescapeAndJoinLines } from '../../scenario/links/forwarded.ts';
 import { parsePosition } from '../../scenario/position.ts';
-import { quoted } from '../../scenario/quoted.ts';
+import { quoteValue } from '../../scenario/quoted.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import { formatList } from '../../text/format.ts';
 
@@ -54,11 +54,11 @@ function problemOf(name: string, value: string): string | null {
     return moment.ok ? null : `${name}: ${moment.problem}`;
   }
   if (!isChoice(name)) {
-    return `Unknown embed parameter ${quoted(name)}. Use ${formatList(OFFERED, 'disjunction')}.`;
+    return `Unknown embed parameter ${quoteValue(name)}. Use ${formatList(OFFERED, 'disjunction')}.`;
   }
   const values: readonly string[] = CHOICES[name];
   if (values.includes(value)) return null;
-  return `${name}: ${quoted(value)} is not a valid value. Use ${formatList(values, 'disjunction')}.`;
+  return `${name}: ${quoteValue(value)} is not a valid value. Use ${formatList(values, 'disjunction')}.`;
 }
 
 interface ValidatedParams {
@@ -88,10 +88,11 @@ const momentOf = (text = ''): Position | null => {
 
 /** Reads the fragment of an address. */
 export function readEmbedding(fragment: string): Embedding {
-  const [, run = '', parameters = ''] = /#((?!\w+=)[^&]*)?(.*)/s.exec(forwarded(fragment)) ?? [];
+  const [, run = '', parameters = ''] =
+    /#((?!\w+=)[^&]*)?(.*)/s.exec(unescapeAndJoinLines(fragment)) ?? [];
   const { values, problems } = understood(parameters);
   const [from, until] = [momentOf(values.get('t')), momentOf(values.get('until'))];
-  const { timeUs: beginsUs } = from ?? (run ? START_POSITION : FIRST_MOMENT);
+  const { timeUs: beginsUs } = from ?? (run ? START_POSITION : LANDING_START_POSITION);
   const isTurned = until !== null && until.timeUs <= beginsUs;
   return {
     run: run && `#${run}${values.has('part') ? '&part=1' : ''}`,

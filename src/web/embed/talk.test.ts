@@ -2,8 +2,8 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { nextTask } from '../../app/clock/next-task.ts';
 import { ALONE, beginPlaying } from '../../app/player/begin-playing.ts';
 import { HandFrames } from '../../app/player/player.testkit.ts';
-import { actDone } from '../../scenario/acts/acts.ts';
-import { FIRST_MOMENT, firstRun } from '../../scenario/first-run.ts';
+import { describeActWithTime } from '../../scenario/acts/acts.ts';
+import { createLandingRun, LANDING_START_POSITION } from '../../scenario/first-run.ts';
 import { commandsFor } from './commands.ts';
 import { listen } from './talk.ts';
 import { EmbedNotifier } from './teller.ts';
@@ -25,8 +25,11 @@ async function host() {
   });
   vi.spyOn(performance, 'now').mockReturnValue(1_000);
   const frames = new HandFrames();
-  const { player } = beginPlaying(frames, firstRun(), { ...ALONE, describeAct: actDone });
-  player.seek(FIRST_MOMENT);
+  const { player } = beginPlaying(frames, createLandingRun(), {
+    ...ALONE,
+    describeAct: describeActWithTime,
+  });
+  player.seek(LANDING_START_POSITION);
   const says = (): string =>
     `${player.view().hosts.filter(({ state }) => state === 'down').length} down`;
   const teller = new EmbedNotifier(player, says, []);

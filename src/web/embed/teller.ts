@@ -3,7 +3,7 @@ import { WRITE_STAGES } from '../../analysis/history/write-tale.ts';
 import { nextTask } from '../../app/clock/next-task.ts';
 import { LifecycleTracker } from '../../app/reading/tales.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
-import { actDone } from '../../scenario/acts/acts.ts';
+import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { EmbedNews } from './messages.ts';
 import { emitEmbedEvent } from './talk.ts';
@@ -99,7 +99,7 @@ export class EmbedNotifier {
   }
 
   #emitAct({ at, act }: Intervention, undone: boolean): void {
-    const says = actDone(act, at.timeUs, this.#player.writerAt(at));
+    const says = describeActWithTime(act, at.timeUs, this.#player.writerAt(at));
     emitEmbedEvent('act', { at, act, says, undone });
   }
 }

@@ -5,7 +5,7 @@ import { LifecycleTracker } from '../../app/reading/tales.ts';
 import { layoutLanding } from '../../graphics/scene/landing/layout.ts';
 import { measure } from '../../graphics/scene/measure.testkit.ts';
 import { shades } from '../../graphics/scene/theme/shades.ts';
-import { firstRun } from '../../scenario/first-run.ts';
+import { createLandingRun } from '../../scenario/first-run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
@@ -118,7 +118,7 @@ const CHECKS: Record<CaptionState, Check> = {
 };
 
 function open(seed: number, config: Partial<ClusterConfig> = {}) {
-  const { scenario } = firstRun();
+  const { scenario } = createLandingRun();
   const run = {
     scenario: { ...scenario, config: { ...scenario.config, ...config } },
     seed,
@@ -146,7 +146,11 @@ function scriptsFor(seed: number): readonly (readonly [Script, Partial<ClusterCo
   const pause = [1 + (seed % 7) * 0.45, 3] as const;
   const inTurn = (acts: readonly Act[]): Script => acts.flatMap((act) => [act, pause]);
   const quickFailover = {
-    detection: { ...firstRun().scenario.config.detection, heartbeatUs: 5_000, instanceUs: 20_000 },
+    detection: {
+      ...createLandingRun().scenario.config.detection,
+      heartbeatUs: 5_000,
+      instanceUs: 20_000,
+    },
   };
   return [
     [[pause, ...inTurn(nodes.map(kill))]],

@@ -4,7 +4,7 @@ import { HandFrames } from '../../app/player/player.testkit.ts';
 import { lackedRow } from '../../app/reading/lacked-row.ts';
 import { LifecycleTracker } from '../../app/reading/tales.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
-import { firstRun } from '../../scenario/first-run.ts';
+import { createLandingRun } from '../../scenario/first-run.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { millis, seconds } from '../../sim/engine/time.ts';
 import { instanceIn } from '../../status/components/machines.ts';
@@ -23,7 +23,11 @@ function without(dead: readonly string[]): RunPlayer {
       act: { op: 'crash', target },
     }),
   );
-  const { player } = beginPlaying(new HandFrames(), { ...firstRun(), interventions }, ALONE);
+  const { player } = beginPlaying(
+    new HandFrames(),
+    { ...createLandingRun(), interventions },
+    ALONE,
+  );
   player.seek({ timeUs: millis(16), n: 0 });
   return player;
 }

@@ -1,5 +1,5 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
-import { FIRST_RATE_US } from '../../scenario/first-run.ts';
+import { LANDING_SIM_US_PER_SECOND } from '../../scenario/first-run.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { behindIn } from '../../status/components/behind.ts';
 import { isStarting } from '../../status/components/machines.ts';
@@ -24,7 +24,8 @@ export class AutoFastForward {
     if (player.state() !== 'playing' || !isStorageRecovering(view)) this.end();
     else if (this.#beforeUs === null && player.rateUs() <= FAST_FORWARD_RATE_US) {
       // A link that was copied meanwhile opens in a hurry.
-      this.#beforeUs = player.rateUs() === FAST_FORWARD_RATE_US ? FIRST_RATE_US : player.rateUs();
+      this.#beforeUs =
+        player.rateUs() === FAST_FORWARD_RATE_US ? LANDING_SIM_US_PER_SECOND : player.rateUs();
       player.setRate(FAST_FORWARD_RATE_US);
     }
   }

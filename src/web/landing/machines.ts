@@ -5,7 +5,7 @@ import type { LandingLayout } from '../../graphics/scene/landing/layout.ts';
 import { otherHosts } from '../../graphics/scene/landing/others.ts';
 import type { LandingMoment } from '../../graphics/scene/landing/simple-moment.ts';
 import { leadOf } from '../../graphics/scene/landing/writer.ts';
-import { type Press, press } from '../../scenario/acts/press.ts';
+import { type ClickAction, clickActionFor } from '../../scenario/acts/press.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 
 /** What can be pressed, and where. */
@@ -52,7 +52,7 @@ const others = (
 ): readonly Place[] =>
   otherHosts(view, hosts, layout).map(({ id, box }) => ({ id, kind: 'node', name: id, rect: box }));
 
-function verbOf({ on, act }: Press): string {
+function verbOf({ on, act }: ClickAction): string {
   if (!on) return 'Kill';
   return act?.op === 'isolate' || act?.op === 'isolate-zone' ? 'Reconnect' : 'Restart';
 }
@@ -69,7 +69,7 @@ export function powerToggleTargets(
   // The last one at a place is pressed.
   const all = [...named, ...others(view, hosts, layout), ...nodes(hosts, layout)];
   return all.map(({ id, kind, name, rect }) => {
-    const action = press(view, id);
+    const action = clickActionFor(view, id);
     return {
       id,
       name: `${verbOf(action)} ${name}`,

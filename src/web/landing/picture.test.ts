@@ -8,7 +8,7 @@ import type { DisplayItem, Rect } from '../../graphics/scene/drawing/display.ts'
 import { bottom, right } from '../../graphics/scene/drawing/geometry.ts';
 import { layoutLanding } from '../../graphics/scene/landing/layout.ts';
 import { measure } from '../../graphics/scene/measure.testkit.ts';
-import { firstRun } from '../../scenario/first-run.ts';
+import { createLandingRun } from '../../scenario/first-run.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { type Micros, millis, seconds } from '../../sim/engine/time.ts';
 import { createLandingPicture } from './picture.ts';
@@ -26,7 +26,11 @@ function runAt(timeUs: Micros, acts: readonly Act[] = [], fromMs = 3): RunPlayer
   const interventions = acts.map(
     (act, k): Intervention => ({ at: { timeUs: millis(fromMs) + k, n: 0 }, act }),
   );
-  const { player } = beginPlaying(new HandFrames(), { ...firstRun(), interventions }, ALONE);
+  const { player } = beginPlaying(
+    new HandFrames(),
+    { ...createLandingRun(), interventions },
+    ALONE,
+  );
   player.seek({ timeUs, n: 0 });
   return player;
 }

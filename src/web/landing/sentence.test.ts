@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { lostCommit } from '../../analysis/history/commits/lost-commit.ts';
 import { groupQuorumStatus } from '../../analysis/history/group-standing.ts';
 import { afterEvent, type WriteLifecycle } from '../../analysis/history/write-tale.ts';
-import { firstRun } from '../../scenario/first-run.ts';
-import { openWorld } from '../../scenario/open.ts';
+import { createLandingRun } from '../../scenario/first-run.ts';
+import { createWorld } from '../../scenario/open.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
@@ -33,13 +33,13 @@ function actOf(op: Done[1], target: string): Act {
 
 /** The first run with some acts, `[ms, what, whom]`, under a rule for its quorum. */
 function opened(acts: readonly Done[], rule: Rule = {}) {
-  const { scenario, seed } = firstRun();
+  const { scenario, seed } = createLandingRun();
   const interventions = acts.map(([atMs, op, target], k) => ({
     at: { timeUs: atMs * 1_000 + k, n: 0 },
     act: actOf(op, target),
   }));
   const config = { ...scenario.config, ...rule };
-  const world = openWorld({ scenario: { ...scenario, config }, seed, interventions });
+  const world = createWorld({ scenario: { ...scenario, config }, seed, interventions });
   const events: AuroraEvent[] = [];
   let write: WriteLifecycle | null = null;
   return {

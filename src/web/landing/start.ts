@@ -1,7 +1,11 @@
 import { browserFrames } from '../../app/browser/browser.ts';
 import { ALONE, beginPlaying, type Playing } from '../../app/player/begin-playing.ts';
 import { waitsForSomebody } from '../../app/reading/standstill.ts';
-import { FIRST_MOMENT, FIRST_RATE_US, firstRun } from '../../scenario/first-run.ts';
+import {
+  createLandingRun,
+  LANDING_SIM_US_PER_SECOND,
+  LANDING_START_POSITION,
+} from '../../scenario/first-run.ts';
 import { type RestOfPage, surroundingOf } from './header.ts';
 import { LandingPage } from './simple-stage.ts';
 
@@ -13,15 +17,15 @@ export interface FirstStage {
 
 /** Opens the first run at the moment that is shown first; `describeAct`: the words for what is done in it. */
 export function playFirst(reducedMotion: () => boolean, describeAct = ALONE.describeAct): Playing {
-  const playing: Playing = beginPlaying(browserFrames, firstRun(), {
+  const playing: Playing = beginPlaying(browserFrames, createLandingRun(), {
     ...ALONE,
     describeAct,
     reducedMotion,
     guided: () => !waitsForSomebody(playing.player.view()),
   });
   const { player } = playing;
-  player.setRate(FIRST_RATE_US);
-  player.seek(FIRST_MOMENT);
+  player.setRate(LANDING_SIM_US_PER_SECOND);
+  player.seek(LANDING_START_POSITION);
   return playing;
 }
 

@@ -7,8 +7,8 @@ import { PAGE_VERSION } from '../../app/console/version.ts';
 import { NOTHING_CHECKED } from '../../app/reading/verdict.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { element } from '../../graphics/host/dom.ts';
-import { actDone } from '../../scenario/acts/acts.ts';
-import { type OpenedFile, parseFile } from '../../scenario/files/file.ts';
+import { describeActWithTime } from '../../scenario/acts/acts.ts';
+import { type ParsedScenarioFile, parseScenarioFile } from '../../scenario/files/file.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
@@ -32,8 +32,8 @@ function linkOf(player: RunPlayer, page: string | null): string {
 }
 
 /** Shows a run as it was saved. A page that nobody has put one into plays what a first visit sees. */
-function show(saved: OpenedFile | null): void {
-  const playing = playFirst(prefersReducedMotion, actDone);
+function show(saved: ParsedScenarioFile | null): void {
+  const playing = playFirst(prefersReducedMotion, describeActWithTime);
   const { player, stats } = playing;
   const page = saved?.page ?? null;
   if (saved) {
@@ -69,7 +69,7 @@ function show(saved: OpenedFile | null): void {
 }
 
 const file = document.getElementById('run')?.textContent ?? '';
-const opened = file.trim() === '' ? null : parseFile(file);
+const opened = file.trim() === '' ? null : parseScenarioFile(file);
 // A browser that saves the page as it stands has saved an old stage, too.
 document.body.replaceChildren();
 if (opened?.ok === false) document.body.append(element('p', undefined, opened.problem));

@@ -5,7 +5,7 @@ import { ALONE, beginPlaying } from '../../app/player/begin-playing.ts';
 import type { Settings } from '../../app/store/storage.ts';
 import { browserAddress } from '../../app/url/browser-address.ts';
 import { opensSimply } from '../../app/url/link.ts';
-import { DEFAULT_RUN, presetOf } from '../../scenario/presets.ts';
+import { DEFAULT_RUN, findPreset } from '../../scenario/presets.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { RestOfPage } from '../landing/header.ts';
 import type { FirstStage } from '../landing/start.ts';
@@ -24,7 +24,7 @@ import { sheetReady } from './print/sheet-ready.ts';
 const PRINT_UNAVAILABLE_TEXT = 'Printing could not be loaded. Reload the page to print.';
 
 /** What the workbench opens with where nobody asks for anything: six copies, and nothing else to watch. */
-const CALM_RUN: Run = { ...DEFAULT_RUN, scenario: presetOf('one-group') ?? DEFAULT_RUN.scenario };
+const CALM_RUN: Run = { ...DEFAULT_RUN, scenario: findPreset('one-group') ?? DEFAULT_RUN.scenario };
 
 /** What the page does for whoever was there before it. */
 export interface WorkbenchHandle extends RestOfPage {

@@ -1,4 +1,4 @@
-import { actDescription, flagText, isFault } from '../../../scenario/acts/acts.ts';
+import { describeAct, isFault, timelineFlagText } from '../../../scenario/acts/acts.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
@@ -69,8 +69,8 @@ const actsOf = ({ interventions }: Run, { writers }: NarratedRun): readonly Stor
       side: 'both',
       kind: 'act',
       at,
-      says: actDescription(act, writer),
-      flag: flagText(act),
+      says: describeAct(act, writer),
+      flag: timelineFlagText(act),
       isFault: isFault(act),
     };
   });

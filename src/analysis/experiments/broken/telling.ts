@@ -1,4 +1,4 @@
-import { openWorld } from '../../../scenario/open.ts';
+import { createWorld } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import { narrateEvent } from '../../../sim/aurora/narration/narrate.ts';
@@ -38,7 +38,7 @@ export function narrateRun(run: Run, untilUs: Micros): NarratedRun {
   const { config } = run.scenario;
   const hostOf = (segment: SegmentId): HostId => hostOfSegment(config.hostsPerZone, segment);
   const places = { hostOf, groupOf: (page: PageNo) => groupOf(config, page) };
-  const world = openWorld(run);
+  const world = createWorld(run);
   const beats: Beat[] = [];
   const events: Print[] = [];
   const writers = [{ fromUs: 0, id: INITIAL_WRITER_ID as ActorId }];

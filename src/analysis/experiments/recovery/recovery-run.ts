@@ -1,6 +1,6 @@
-import { baselineConfigOf } from '../../../scenario/comparison/counterpart.ts';
-import { mirroredActs } from '../../../scenario/comparison/mirrored.ts';
-import { openWorld } from '../../../scenario/open.ts';
+import { toMysqlConfig } from '../../../scenario/comparison/counterpart.ts';
+import { mysqlInterventions } from '../../../scenario/comparison/mirrored.ts';
+import { createWorld } from '../../../scenario/open.ts';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
@@ -92,7 +92,7 @@ function runOf(crash: Crash): Run {
 }
 
 export function auroraRecovery(crash: Crash): Recovered {
-  const world = openWorld(runOf(crash));
+  const world = createWorld(runOf(crash));
   const fromUs = crashUs(crash);
   const pages = new Set<number>();
   for (
@@ -113,11 +113,11 @@ export function mysqlRecovery(crash: Crash): Recovered {
   const run = runOf(crash);
   const untilUs = crashUs(crash) + RECOVERY_TIMEOUT_US;
   const model = createBaselineModel({
-    ...baselineConfigOf(run.scenario.config),
+    ...toMysqlConfig(run.scenario.config),
     logCapacity: 100 * crash.transactions,
     flushEveryUs: untilUs,
   });
-  const world: BaselineKernel = new Kernel(model, run.seed, mirroredActs(run));
+  const world: BaselineKernel = new Kernel(model, run.seed, mysqlInterventions(run));
   for (let now = world.step(); now && now.timeUs < untilUs; now = world.step()) {
     const opened = now.notes.find((note) => note.type === 'recovered');
     if (opened) return { tookUs: opened.tookUs, records: opened.records, pages: opened.pages };

@@ -1,4 +1,4 @@
-import { openWorld } from '../../../scenario/open.ts';
+import { createWorld } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import { buildClusterView, type World } from '../../../sim/aurora/view/cluster-view.ts';
@@ -15,7 +15,7 @@ import { type CommitWait, commitDeadlineUs, type RuleOutcome, Stopwatch } from '
 
 /** Plays a run on Aurora's storage and counts what its clients had of it in the stretch from 0. */
 export function auroraOutcome(run: Run, untilUs: Micros): RuleOutcome {
-  const world = openWorld(run);
+  const world = createWorld(run);
   const { config } = run.scenario;
   const clients = new Clients(untilUs);
   const writable = new Stopwatch(untilUs);

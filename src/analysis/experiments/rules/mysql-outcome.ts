@@ -1,5 +1,5 @@
-import { baselineConfigOf } from '../../../scenario/comparison/counterpart.ts';
-import { mirroredActs } from '../../../scenario/comparison/mirrored.ts';
+import { toMysqlConfig } from '../../../scenario/comparison/counterpart.ts';
+import { mysqlInterventions } from '../../../scenario/comparison/mirrored.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
@@ -18,8 +18,8 @@ import { type CommitWait, commitDeadlineUs, type RuleOutcome, Stopwatch } from '
 
 /** The same run on MySQL and mirrored volumes. Nothing there is ever lost for good, so no write is. */
 export function mysqlOutcome(run: Run, untilUs: Micros): RuleOutcome {
-  const model = createBaselineModel(baselineConfigOf(run.scenario.config));
-  const world: BaselineKernel = new Kernel(model, run.seed, mirroredActs(run));
+  const model = createBaselineModel(toMysqlConfig(run.scenario.config));
+  const world: BaselineKernel = new Kernel(model, run.seed, mysqlInterventions(run));
   const commits: CommitWait[] = [];
   const writable = new Stopwatch(untilUs);
   const readable = new Stopwatch(untilUs);

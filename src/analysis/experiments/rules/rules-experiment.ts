@@ -1,4 +1,4 @@
-import { reportingStall } from '../../../scenario/links/stall-link.ts';
+import { runWithStallLink } from '../../../scenario/links/stall-link.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
@@ -98,7 +98,7 @@ const hasVolume = ({ act }: Intervention): boolean =>
 function outcomeOf(conditions: Conditions, rule: RuleId, seed: number): RuleOutcome {
   const run = runUnder(conditions, rule, seed);
   const play = rule === 'mysql' ? mysqlOutcome : auroraOutcome;
-  return reportingStall(run, () => play(run, conditions.untilUs));
+  return runWithStallLink(run, () => play(run, conditions.untilUs));
 }
 
 const longer = (a: Example | null, b: Example | null): Example | null => {

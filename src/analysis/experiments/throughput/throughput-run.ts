@@ -1,4 +1,4 @@
-import { QUIET } from '../../../scenario/demonstrations/base-config.ts';
+import { IDLE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
 import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { AuroraSystem } from '../../../sim/aurora/aurora-happening.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
@@ -30,7 +30,7 @@ export interface Throughput {
  * other runs so that they can be seen to fill; here they would be all that is measured.
  */
 const BENCHMARK: ClusterConfig = {
-  ...QUIET,
+  ...IDLE_CONFIG,
   groups: 1,
   pagesPerGroup: 31,
   cachePages: 64,

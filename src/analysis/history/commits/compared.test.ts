@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { openMirrored } from '../../../scenario/comparison/mirrored.ts';
-import { openTimeline } from '../../../scenario/open.ts';
-import { presetOf } from '../../../scenario/presets.ts';
+import { openMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
+import { createTimeline } from '../../../scenario/open.ts';
+import { findPreset } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
@@ -22,7 +22,7 @@ const runOf = (
   acts: readonly (readonly [ms: number, act: Act])[] = [],
   seed = 41,
 ): Run => ({
-  scenario: presetOf(preset)!,
+  scenario: findPreset(preset)!,
   seed,
   interventions: acts.map(([ms, act]) => ({ at: { timeUs: millis(ms), n: 0 }, act })),
 });
@@ -41,8 +41,8 @@ function* until<S extends SystemTypes>(
 function both(run: Run, untilUs: number) {
   const aurora = new AuroraCommits();
   const mysql = new MirroredCommits();
-  for (const event of until(openTimeline(run), untilUs)) aurora.read(event);
-  for (const event of until(openMirrored(run), untilUs)) mysql.read(event);
+  for (const event of until(createTimeline(run), untilUs)) aurora.read(event);
+  for (const event of until(openMysqlTimeline(run), untilUs)) mysql.read(event);
   return { aurora, mysql };
 }
 
@@ -78,10 +78,10 @@ describe('the same work on both systems', () => {
           script.toSorted(([a], [b]) => a - b),
           seed,
         );
-        const given = givenIn(until(openMirrored(run), millis(70)));
+        const given = givenIn(until(openMysqlTimeline(run), millis(70)));
         expect(given.length).toBeGreaterThan(10);
-        expect(givenIn(until(openTimeline(run), millis(70)))).toEqual(given);
-        expect(givenIn(until(openMirrored(run), millis(70)))).toEqual(given);
+        expect(givenIn(until(createTimeline(run), millis(70)))).toEqual(given);
+        expect(givenIn(until(openMysqlTimeline(run), millis(70)))).toEqual(given);
       }),
       { numRuns: 12 },
     );
@@ -154,10 +154,10 @@ describe('what was not read', () => {
   }
 
   it.each([
-    ['Aurora', () => readBy(openTimeline(runOf('first-write')), () => new AuroraCommits())],
+    ['Aurora', () => readBy(createTimeline(runOf('first-write')), () => new AuroraCommits())],
     [
       'mirrored MySQL',
-      () => readBy(openMirrored(runOf('first-write')), () => new MirroredCommits()),
+      () => readBy(openMysqlTimeline(runOf('first-write')), () => new MirroredCommits()),
     ],
   ] as const)('from the beginning is not the whole of %s', (_, read) => {
     const [whole, part] = read();

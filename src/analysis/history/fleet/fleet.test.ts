@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { QUIET } from '../../../scenario/demonstrations/base-config.ts';
+import { IDLE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
@@ -17,7 +17,7 @@ function runWith(acts: readonly Act[] = [], untilUs: number = millis(50)) {
   const interventions = acts.map(
     (act, i): Intervention => ({ at: { timeUs: millis(5 + i), n: 0 }, act }),
   );
-  const world = new Kernel(createAuroraModel(QUIET), 1, interventions);
+  const world = new Kernel(createAuroraModel(IDLE_CONFIG), 1, interventions);
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) if (!world.step()) break;
   return buildClusterView(world);
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { QUIET } from '../../../scenario/demonstrations/base-config.ts';
+import { IDLE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
 import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
@@ -24,7 +24,7 @@ import { placesPages } from './placements.ts';
 /** More than a run begins with: the volume may grow. */
 const GROUPS = 8;
 
-const START = bootstrapVolume(QUIET.volume, QUIET);
+const START = bootstrapVolume(IDLE_CONFIG.volume, IDLE_CONFIG);
 
 async function sql(timeMs: number, text: string): Promise<Intervention> {
   const parsed = await parseSql(text);
@@ -52,7 +52,7 @@ const secondDatabase = (): Promise<readonly Intervention[]> =>
   ]);
 
 function played(untilMs: number, interventions: readonly Intervention[]) {
-  const world = new Kernel(createAuroraModel(QUIET), 1, interventions);
+  const world = new Kernel(createAuroraModel(IDLE_CONFIG), 1, interventions);
   const events: AuroraEvent[] = [];
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(untilMs)) {
     const event = world.step();
@@ -90,16 +90,16 @@ function walked(events: readonly AuroraEvent[]) {
   for (const { name, tables } of catalogBodyOf(pages.get(CATALOG_PAGE)!).databases)
     for (const { name: table, root } of tables) walk(root, `${name}.${table}`);
   const taken = Array.from({ length: GROUPS }, (_, group) => {
-    const body = pages.get(spaceMapPageOf(QUIET, group))?.body;
+    const body = pages.get(spaceMapPageOf(IDLE_CONFIG, group))?.body;
     return body?.kind === 'space' ? body.used : initialSpaceBitmap(group);
   });
   return { owners, taken };
 }
 
-const ALL_PAGES = Array.from({ length: GROUPS * QUIET.pagesPerGroup }, (_, no) => no);
+const ALL_PAGES = Array.from({ length: GROUPS * IDLE_CONFIG.pagesPerGroup }, (_, no) => no);
 
 function expectAgreement(events: readonly AuroraEvent[]): PageOwners {
-  const found = new PageOwners(START, QUIET, events.filter(placesPages));
+  const found = new PageOwners(START, IDLE_CONFIG, events.filter(placesPages));
   const { owners, taken } = walked(events);
   const tables = ALL_PAGES.flatMap((no) => {
     const owner = found.ownerOf(no);
@@ -107,7 +107,8 @@ function expectAgreement(events: readonly AuroraEvent[]): PageOwners {
   });
   expect(new Map(tables)).toEqual(owners);
   for (const no of ALL_PAGES) {
-    const bit = (taken[Math.floor(no / QUIET.pagesPerGroup)]! >> (no % QUIET.pagesPerGroup)) & 1;
+    const bit =
+      (taken[Math.floor(no / IDLE_CONFIG.pagesPerGroup)]! >> (no % IDLE_CONFIG.pagesPerGroup)) & 1;
     expect([no, found.ownerOf(no) !== null]).toEqual([no, bit === 1]);
   }
   return found;
@@ -117,7 +118,7 @@ describe('whose pages are', () => {
   it('knows every page of the volume that a run begins with', () => {
     const owners = expectAgreement([]);
     expect(owners.ownerOf(CATALOG_PAGE)).toEqual({ kind: 'catalogue' });
-    for (let group = 0; group < QUIET.groups; group++) {
+    for (let group = 0; group < IDLE_CONFIG.groups; group++) {
       const { first, size, databases, undo, catalogue: catalog, map, free } = owners.group(group);
       const data = databases.flatMap(({ tables }) => tables.flatMap(({ pages }) => pages));
       const all = [...data, ...undo, ...catalog, ...map, ...free].toSorted((a, b) => a - b);
@@ -137,7 +138,7 @@ describe('whose pages are', () => {
     expect(pagesOf('crm')).toBeGreaterThan(12);
     expect(pagesOf('shop')).toBeGreaterThan(17);
     // No database has a group of its own.
-    for (const { databases } of groups.slice(0, QUIET.groups))
+    for (const { databases } of groups.slice(0, IDLE_CONFIG.groups))
       expect(databases.map(({ database, number }) => [database, number])).toEqual([
         ['shop', 0],
         ['crm', 1],
@@ -154,12 +155,12 @@ describe('whose pages are', () => {
   it('agrees long after the accounts of most events are gone', async () => {
     const acts = await secondDatabase();
     const memory = { spacing: 384, denseWindow: 1_000, density: 8, pageSize: 64, pages: 2 };
-    const model = createAuroraModel(QUIET);
+    const model = createAuroraModel(IDLE_CONFIG);
     const line = new Timeline(model, 1, acts, undefined, memory, placesPages);
     line.seek({ timeUs: millis(2_000), n: 0 });
     expect(line.oldestCachedCount).toBeGreaterThan(1_000);
     const { events } = played(2_000, acts);
-    const kept = new PageOwners(START, QUIET, line.landmarks);
+    const kept = new PageOwners(START, IDLE_CONFIG, line.landmarks);
     const all = expectAgreement(events);
     for (let group = 0; group < GROUPS; group++)
       expect(kept.group(group)).toEqual(all.group(group));
@@ -184,7 +185,7 @@ describe('whose pages are', () => {
     expect(lsns.length).toBeGreaterThan(0);
     for (const lsn of lsns) expect(range!.above < lsn && lsn <= range!.upTo).toBe(true);
     const issued = events.slice(0, split.count).filter(placesPages);
-    const asIssued = new PageOwners(START, QUIET, issued);
+    const asIssued = new PageOwners(START, IDLE_CONFIG, issued);
     const owners = expectAgreement(events);
     for (const { delta } of given)
       if (delta.kind === 'add-child') {

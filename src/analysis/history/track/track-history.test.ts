@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { QUIET } from '../../../scenario/demonstrations/base-config.ts';
-import { TENFOLD } from '../../../scenario/demonstrations/demonstration.ts';
+import { IDLE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
+import { FAST_FAILURE_DETECTION } from '../../../scenario/demonstrations/demonstration.ts';
 import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
@@ -17,7 +17,7 @@ import {
 import { ThinnedTimes } from './thinned-times.ts';
 import { TrackHistory } from './track-history.ts';
 
-const CONFIG = { ...QUIET, ...TENFOLD };
+const CONFIG = { ...IDLE_CONFIG, ...FAST_FAILURE_DETECTION };
 
 const script = (...acts: readonly (readonly [ms: number, act: Act])[]): readonly Intervention[] =>
   acts.map(([ms, act]) => ({ at: { timeUs: millis(ms), n: 0 }, act }));

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { AuroraCommits } from '../../../analysis/history/commits/aurora-commits.ts';
 import { MirroredCommits } from '../../../analysis/history/commits/mirrored-commits.ts';
-import { openMirrored } from '../../../scenario/comparison/mirrored.ts';
-import { openTimeline } from '../../../scenario/open.ts';
-import { presetOf } from '../../../scenario/presets.ts';
+import { openMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
+import { createTimeline } from '../../../scenario/open.ts';
+import { findPreset } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
@@ -23,7 +23,7 @@ import { auroraWaterfall, mirroredWaterfall } from './waterfall.ts';
 
 function runOf(acts: readonly (readonly [ms: number, act: Act])[], preset = 'first-write'): Run {
   const interventions = acts.map(([ms, act]) => ({ at: { timeUs: millis(ms), n: 0 }, act }));
-  return { scenario: presetOf(preset)!, seed: 41, interventions };
+  return { scenario: findPreset(preset)!, seed: 41, interventions };
 }
 
 function readTo<S extends SystemTypes>(
@@ -49,7 +49,7 @@ function momentAt(ms: number, acts: readonly (readonly [ms: number, act: Act])[]
 function computed(ms: number, acts: readonly (readonly [ms: number, act: Act])[]) {
   const run = runOf(acts);
   const [aurora, mysql] = [new AuroraCommits(), new MirroredCommits()];
-  const [cluster, pair] = [openTimeline(run), openMirrored(run)];
+  const [cluster, pair] = [createTimeline(run), openMysqlTimeline(run)];
   readTo(cluster, ms, aurora);
   readTo(pair, ms, mysql);
   const both = { aurora, mysql };

@@ -8,7 +8,7 @@ import {
 import { fleetAtScale } from '../../../analysis/history/fleet/fleet-at-scale.ts';
 import { SCALES } from '../../../analysis/history/fleet/fleet-scales.ts';
 import { PageOwners } from '../../../analysis/history/fleet/page-owners.ts';
-import { QUIET } from '../../../scenario/demonstrations/base-config.ts';
+import { IDLE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
 import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
@@ -31,7 +31,7 @@ function seenAfter(acts: readonly Act[] = [], untilUs: number = millis(50), grou
     (act, i): Intervention => ({ at: { timeUs: millis(5 + i), n: 0 }, act }),
   );
   const world = new Kernel(
-    createAuroraModel({ ...QUIET, groups, pagesPerGroup: groups < 3 ? 31 : 16 }),
+    createAuroraModel({ ...IDLE_CONFIG, groups, pagesPerGroup: groups < 3 ? 31 : 16 }),
     1,
     interventions,
   );
@@ -179,8 +179,8 @@ describe('what a hexagon tells', () => {
 });
 
 describe('the stripes of a hexagon', () => {
-  const pages = { pagesPerGroup: QUIET.pagesPerGroup };
-  const start = bootstrapVolume(QUIET.volume, QUIET);
+  const pages = { pagesPerGroup: IDLE_CONFIG.pagesPerGroup };
+  const start = bootstrapVolume(IDLE_CONFIG.volume, IDLE_CONFIG);
   /** A second database that has taken the root of a table in each group. */
   const owners = new PageOwners(start, pages, []);
   const table = (group: number) => [{ table: 'people', pages: [group * 16 + 14, group * 16 + 15] }];
@@ -226,8 +226,8 @@ describe('the stripes of a hexagon', () => {
 
   it.each([16, 31])('lie on no label and on no sector with %i pages a group', (pagesPerGroup) => {
     const groups = pagesPerGroup === 31 ? 2 : 4;
-    const config = { ...QUIET, groups, pagesPerGroup };
-    const all = new PageOwners(bootstrapVolume(QUIET.volume, config), config, []);
+    const config = { ...IDLE_CONFIG, groups, pagesPerGroup };
+    const all = new PageOwners(bootstrapVolume(IDLE_CONFIG.volume, config), config, []);
     const fleet = liveFleet(seenAfter([], millis(50), groups), (group) => all.group(group));
     for (const heightPx of [398, 425, 460, 540]) {
       const room = { widthPx: 700, heightPx };

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { ALONE, beginPlaying } from '../../../app/player/begin-playing.ts';
 import { HandFrames } from '../../../app/player/player.testkit.ts';
 import { LifecycleTracker } from '../../../app/reading/tales.ts';
-import { firstRun } from '../../../scenario/first-run.ts';
-import { presetOf } from '../../../scenario/presets.ts';
+import { createLandingRun } from '../../../scenario/first-run.ts';
+import { findPreset } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { millis } from '../../../sim/engine/time.ts';
@@ -25,7 +25,7 @@ const SCREEN = [1280, 720] as const;
 function momentAt(
   ms: number,
   acts: readonly Act[] = [],
-  run: Run = firstRun(),
+  run: Run = createLandingRun(),
   showsPage = false,
 ): LandingMoment {
   const interventions = acts.map((act, i) => ({ at: { timeUs: millis(3) + i, n: 0 }, act }));
@@ -60,19 +60,19 @@ const AWAY: readonly Act[] = [
 ];
 
 const MOMENTS = {
-  'a page that is asked for': momentAt(9, [], firstRun(), true),
+  'a page that is asked for': momentAt(9, [], createLandingRun(), true),
   'copies that are away': momentAt(3.5, AWAY),
   'a writer that is down': momentAt(3.5, [{ op: 'crash', target: 'W' }]),
   'three copies': momentAt(3.5, [], {
-    ...firstRun(),
+    ...createLandingRun(),
     scenario: {
-      ...firstRun().scenario,
-      config: { ...firstRun().scenario.config, quorumModel: '2/3' },
+      ...createLandingRun().scenario,
+      config: { ...createLandingRun().scenario.config, quorumModel: '2/3' },
     },
   }),
   'more machines': momentAt(9, [{ op: 'crash', target: 'A4' }], {
-    ...firstRun(),
-    scenario: presetOf('busy') ?? firstRun().scenario,
+    ...createLandingRun(),
+    scenario: findPreset('busy') ?? createLandingRun().scenario,
   }),
 };
 

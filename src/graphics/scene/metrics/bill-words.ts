@@ -1,4 +1,4 @@
-import type { BillPart, Cost } from '../../../scenario/cost/bill.ts';
+import type { BillCategory, MonthlyCost } from '../../../scenario/cost/bill.ts';
 import { formatNumber } from '../../../text/format.ts';
 
 const DOLLARS = { style: 'currency', currency: 'USD' } as const;
@@ -13,7 +13,7 @@ export const dollarsText = (amount: number): string =>
     : formatNumber(amount, { ...DOLLARS, maximumFractionDigits: 0 });
 
 /** Which configuration costs less, and how much either does. */
-export function billFinding({ standard, optimized }: Cost): string {
+export function billFinding({ standard, optimized }: MonthlyCost): string {
   const [one, other] = [dollarsText(standard), dollarsText(optimized)];
   const where = 'per month';
   if (one === other) return `Aurora Standard and I/O-Optimized both cost ${one} ${where}`;
@@ -23,7 +23,7 @@ export function billFinding({ standard, optimized }: Cost): string {
 }
 
 /** The lines of a bill, in order: what each counts, and in which unit. */
-export const BILL_LINES: readonly (readonly [BillPart, name: string, unit: string])[] = [
+export const BILL_LINES: readonly (readonly [BillCategory, name: string, unit: string])[] = [
   ['writes', 'Write I/Os', 'I/Os'],
   ['reads', 'Read I/Os', 'I/Os'],
   ['storage', 'Storage', 'GB'],

@@ -1,5 +1,5 @@
 import '../../../scenario/load-all-modules.ts';
-import { SIX_COPIES } from '../../../scenario/six-copies.ts';
+import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import { engineHasRule } from '../../../sim/aurora/settings/engine-version.ts';
 import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
@@ -32,13 +32,13 @@ const volume = {
 const opening = (): Opening => ({
   run: {
     scenario: {
-      ...SIX_COPIES,
+      ...SIX_COPIES_PRESET,
       config: {
-        ...SIX_COPIES.config,
+        ...SIX_COPIES_PRESET.config,
         pagesPerGroup: PAGES,
         maxGroups: VOLUME_LIMIT.groups,
         volume,
-        workload: { ...SIX_COPIES.config.workload, on: false },
+        workload: { ...SIX_COPIES_PRESET.config.workload, on: false },
       },
     },
     seed: 1,

@@ -1,6 +1,6 @@
 import { withActs } from '../../../scenario/acts/lesson-action.ts';
-import { PUBLISHED } from '../../../scenario/comparison/compare.ts';
-import { SIX_COPIES } from '../../../scenario/six-copies.ts';
+import { PUBLISHED_IO_RESULTS } from '../../../scenario/comparison/compare.ts';
+import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { type Micros, millis, START_POSITION } from '../../../sim/engine/time.ts';
 import type { Moment, Opening, Question, QuestionAction, QuestionCaption } from '../question.ts';
@@ -18,12 +18,12 @@ const SLOWED = 'B1';
 const opening = (): Opening => ({
   run: {
     scenario: {
-      ...SIX_COPIES,
+      ...SIX_COPIES_PRESET,
       config: {
-        ...SIX_COPIES.config,
+        ...SIX_COPIES_PRESET.config,
         maxGroups: 1,
         workload: {
-          ...SIX_COPIES.config.workload,
+          ...SIX_COPIES_PRESET.config.workload,
           perSecond: 1_000,
           readPermille: 1_000,
           skewPermille: 0,
@@ -62,7 +62,9 @@ function write(moment: Moment, label: string, rateUs: number, first?: Act): Ques
 }
 
 const msText = (us: number): string => (us / 1_000).toFixed(1);
-const times = Math.round(PUBLISHED.aurora.transactions / PUBLISHED.mysql.transactions);
+const times = Math.round(
+  PUBLISHED_IO_RESULTS.aurora.transactions / PUBLISHED_IO_RESULTS.mysql.transactions,
+);
 
 function decided({ aurora, mysql }: Race, moment: Moment, isSlow: boolean): QuestionCaption {
   if (isSlow) {

@@ -3,8 +3,8 @@ import {
   MirroredCommits,
   type WriteHop,
 } from '../../../analysis/history/commits/mirrored-commits.ts';
-import { openMirrored } from '../../../scenario/comparison/mirrored.ts';
-import { openTimeline } from '../../../scenario/open.ts';
+import { openMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
+import { createTimeline } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import type { SimEvent } from '../../../sim/engine/happening.ts';
@@ -63,7 +63,7 @@ function* since<S extends SystemTypes>(
 
 function onAurora(run: Run, fromUs: Micros) {
   const commits = new AckedCommitHistory();
-  for (const event of since(openTimeline(run), fromUs)) {
+  for (const event of since(createTimeline(run), fromUs)) {
     commits.read(event);
     const last = commits.all.at(-1);
     const isOver = last?.acks.length === 6 || event.timeUs > fromUs + LATE_US;
@@ -74,7 +74,7 @@ function onAurora(run: Run, fromUs: Micros) {
 
 function onMysql(run: Run, fromUs: Micros) {
   const commits = new MirroredCommits();
-  for (const event of since(openMirrored(run), fromUs)) {
+  for (const event of since(openMysqlTimeline(run), fromUs)) {
     commits.read(event);
     const last = commits.all.at(-1);
     if (last && last.queuedUs >= fromUs) return last;

@@ -3,7 +3,7 @@ import {
   oftenText,
   roughText,
 } from '../../../graphics/scene/experiments/quorum-words.ts';
-import { SIX_COPIES } from '../../../scenario/six-copies.ts';
+import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { START_POSITION } from '../../../sim/engine/time.ts';
 import { formatNumber } from '../../../text/format.ts';
 import type { Moment, Opening, Question, QuestionCaption } from '../question.ts';
@@ -15,7 +15,7 @@ const GROUP_TB = 0.01;
 /** Nothing has to happen in it: what it tells is how many copies there are. */
 const under = (quorumModel: '2/3' | '4/6'): Opening => ({
   run: {
-    scenario: { ...SIX_COPIES, config: { ...SIX_COPIES.config, quorumModel } },
+    scenario: { ...SIX_COPIES_PRESET, config: { ...SIX_COPIES_PRESET.config, quorumModel } },
     seed: 1,
     interventions: [],
   },

@@ -1,4 +1,4 @@
-import { SIX_COPIES } from '../../../scenario/six-copies.ts';
+import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { writerOf } from '../../../status/components/machines.ts';
 import { spellCount } from '../../../text/format.ts';
 import type { Moment, Opening, Question, QuestionCaption } from '../question.ts';
@@ -7,11 +7,11 @@ import { createSandboxRenderer } from './picture.ts';
 
 /** Nothing happens by itself: all that comes is the reader's own doing. */
 const opening = (): Opening => {
-  const { config } = SIX_COPIES;
+  const { config } = SIX_COPIES_PRESET;
   const workload = { ...config.workload, on: false };
   return {
     run: {
-      scenario: { ...SIX_COPIES, config: { ...config, replicas: 2, workload } },
+      scenario: { ...SIX_COPIES_PRESET, config: { ...config, replicas: 2, workload } },
       seed: 114,
       interventions: [],
     },

@@ -1,7 +1,7 @@
 import { PAGE_READ_STAGES, type PageReadLifecycle } from '../../../analysis/history/page-tale.ts';
 import type { Measure } from '../../../graphics/scene/drawing/display.ts';
 import type { Run } from '../../../scenario/run.ts';
-import { SIX_COPIES } from '../../../scenario/six-copies.ts';
+import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { SegmentPageView } from '../../../sim/aurora/view/view-copy.ts';
@@ -27,10 +27,10 @@ const BUILT = PAGE_READ_STAGES.indexOf('built') + 1;
 /** A page that no replica has was changed three times of late, and the next write is some milliseconds away. */
 const run: Run = {
   scenario: {
-    ...SIX_COPIES,
+    ...SIX_COPIES_PRESET,
     config: {
-      ...SIX_COPIES.config,
-      workload: { ...SIX_COPIES.config.workload, skewPermille: 0 },
+      ...SIX_COPIES_PRESET.config,
+      workload: { ...SIX_COPIES_PRESET.config.workload, skewPermille: 0 },
     },
   },
   seed: 340,

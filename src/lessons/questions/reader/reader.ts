@@ -1,5 +1,5 @@
-import { REPLICA_LAG } from '../../../scenario/published.ts';
-import { SIX_COPIES } from '../../../scenario/six-copies.ts';
+import { PUBLISHED_REPLICA_LAG_TEXT } from '../../../scenario/published.ts';
+import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import {
@@ -31,13 +31,13 @@ const NEAR_US = 1_000;
 const opening = (): Opening => ({
   run: {
     scenario: {
-      ...SIX_COPIES,
+      ...SIX_COPIES_PRESET,
       config: {
-        ...SIX_COPIES.config,
+        ...SIX_COPIES_PRESET.config,
         connections: 12,
         cachePages: 16,
         workload: {
-          ...SIX_COPIES.config.workload,
+          ...SIX_COPIES_PRESET.config.workload,
           perSecond: 3_000,
           readPermille: 300,
           skewPermille: 0,
@@ -133,7 +133,7 @@ function follows(moment: Moment, pursuit: Pursuit): QuestionCaption {
   }
   return {
     headline: `${id} has caught up: replica lag is ${msText(lateUs)}.`,
-    why: `AWS measured ${REPLICA_LAG} on real clusters under load (SIGMOD 2017, Table 4).`,
+    why: `AWS measured ${PUBLISHED_REPLICA_LAG_TEXT} on real clusters under load (SIGMOD 2017, Table 4).`,
     isAnswered: true,
   };
 }

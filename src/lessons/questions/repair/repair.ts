@@ -1,4 +1,4 @@
-import { SIX_COPIES } from '../../../scenario/six-copies.ts';
+import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import type { HostView } from '../../../sim/aurora/view/view.ts';
@@ -21,13 +21,13 @@ const RATE_US = seconds(2.4);
 /** A copy comes in sixteen parts: with so many of them it is told who brings them. */
 const ENOUGH_PARTS = 10;
 
-const { config } = SIX_COPIES;
+const { config } = SIX_COPIES_PRESET;
 
 /** A third machine in each zone, and few writes: what is to be seen here takes seconds. */
 const opening = (): Opening => ({
   run: {
     scenario: {
-      ...SIX_COPIES,
+      ...SIX_COPIES_PRESET,
       config: {
         ...config,
         hostsPerZone: 3,

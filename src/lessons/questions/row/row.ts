@@ -1,5 +1,5 @@
 import '../../../scenario/load-all-modules.ts';
-import { SIX_COPIES } from '../../../scenario/six-copies.ts';
+import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
 import { millis, START_POSITION } from '../../../sim/engine/time.ts';
 import { isNodeReachable, isOff, writerOf } from '../../../status/components/machines.ts';
@@ -33,11 +33,11 @@ const volume = {
 
 /** Some pages in each of several groups, and nobody who writes. */
 const opening = (): Opening => {
-  const { config } = SIX_COPIES;
+  const { config } = SIX_COPIES_PRESET;
   return {
     run: {
       scenario: {
-        ...SIX_COPIES,
+        ...SIX_COPIES_PRESET,
         config: {
           ...config,
           groups: GROUPS,

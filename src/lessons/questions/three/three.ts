@@ -1,4 +1,4 @@
-import { SIX_COPIES } from '../../../scenario/six-copies.ts';
+import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant, millis, seconds } from '../../../sim/engine/time.ts';
 import { FAILOVER_DELAY_TEXT, isFailoverPending } from '../../../status/cluster/heir.ts';
@@ -28,7 +28,7 @@ const TORN_US = millis(1);
 const WRITTEN_US = millis(2);
 const RECONNECT_AT_US = millis(4);
 
-const { config } = SIX_COPIES;
+const { config } = SIX_COPIES_PRESET;
 
 const tear = (on: boolean): readonly Act[] => {
   const [from, to] = HALVES;
@@ -45,7 +45,7 @@ const at = (timeUs: number, acts: readonly Act[]): readonly Intervention[] =>
 const written = (needed: 3 | 4): Opening => ({
   run: {
     scenario: {
-      ...SIX_COPIES,
+      ...SIX_COPIES_PRESET,
       config: {
         ...config,
         mutations: needed === 3 ? ['three-writes'] : [],

@@ -1,6 +1,6 @@
 import { groupQuorumStatus } from '../../../analysis/history/group-standing.ts';
 import type { WRITE_STAGES, WriteLifecycle } from '../../../analysis/history/write-tale.ts';
-import { SIX_COPIES } from '../../../scenario/six-copies.ts';
+import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { isNodeReachable, writerOf } from '../../../status/components/machines.ts';
 import { capitalize, formatCount, spellCount, spellNumber } from '../../../text/format.ts';
@@ -19,13 +19,13 @@ import { writePicture } from './picture.ts';
 
 /** Slow enough to see where each message goes. */
 const RATE_US = 250;
-const { config } = SIX_COPIES;
+const { config } = SIX_COPIES_PRESET;
 
 /** One write is over, and others are far apart: the reader's own is alone. */
 const opening = (): Opening => ({
   run: {
     scenario: {
-      ...SIX_COPIES,
+      ...SIX_COPIES_PRESET,
       // Its page is at hand: nothing but the change has to travel.
       config: { ...config, cachePages: 40, workload: { ...config.workload, perSecond: 10 } },
     },

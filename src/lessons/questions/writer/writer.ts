@@ -1,4 +1,4 @@
-import { SIX_COPIES } from '../../../scenario/six-copies.ts';
+import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { FAILOVER_DELAY_TEXT, isFailoverPending } from '../../../status/cluster/heir.ts';
@@ -23,7 +23,7 @@ const RATE_US = 500;
 /** Two replicas: one takes over, and one goes on reading. */
 const opening = (): Opening => ({
   run: {
-    scenario: { ...SIX_COPIES, config: { ...SIX_COPIES.config, replicas: 2 } },
+    scenario: { ...SIX_COPIES_PRESET, config: { ...SIX_COPIES_PRESET.config, replicas: 2 } },
     seed: 114,
     interventions: [],
   },

@@ -2,7 +2,7 @@ import {
   type GroupQuorumStatus,
   groupQuorumStatus,
 } from '../../../analysis/history/group-standing.ts';
-import { SIX_COPIES } from '../../../scenario/six-copies.ts';
+import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';
@@ -31,13 +31,13 @@ import type {
 import { writePasses } from '../until.ts';
 
 const RATE_US = 700;
-const { config } = SIX_COPIES;
+const { config } = SIX_COPIES_PRESET;
 
 /** One write follows upon the other: whatever happens is felt at once. */
 const opening = (): Opening => ({
   run: {
     scenario: {
-      ...SIX_COPIES,
+      ...SIX_COPIES_PRESET,
       config: { ...config, workload: { ...config.workload, perSecond: 700 } },
     },
     seed: 114,

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { printPage } from '../../../scenario/files/file.ts';
+import { buildStandalonePage } from '../../../scenario/files/file.ts';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import { type Exported, savedExport } from '../export.ts';
 import { inputFrom } from '../input.ts';
@@ -18,7 +18,7 @@ export function htmlCommand(
   const empty = emptyPage();
   if (!empty.ok) return empty;
   const sown = { ...run, seed: seed ?? run.seed };
-  const page = printPage(empty.value, sown, { ...viewState, at: at ?? viewState.at });
+  const page = buildStandalonePage(empty.value, sown, { ...viewState, at: at ?? viewState.at });
   if (!page.ok) return page;
   return savedExport({ file: page.value, remarks }, out);
 }

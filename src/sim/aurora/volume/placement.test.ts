@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { QUIET } from '../../../scenario/demonstrations/base-config.ts';
+import { IDLE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
 import { chooseHostForSlot } from '../control/control-hosts.ts';
 import { newRepairState, type RepairState, withMembership } from '../control/control-work.ts';
 import { assignHostPairs } from './grown-pairs.ts';
@@ -8,7 +8,7 @@ import { azOfSlot, type HostId, hostOfSegment } from './topology.ts';
 
 /** What the control plane itself chooses, one group after another, for a volume that begins empty. */
 function grownByControl(groups: number, hostsPerZone: number): readonly (readonly HostId[])[] {
-  let repair: RepairState = newRepairState({ ...QUIET, hostsPerZone }, 0);
+  let repair: RepairState = newRepairState({ ...IDLE_CONFIG, hostsPerZone }, 0);
   const found: (readonly HostId[])[] = [];
   for (let group = 0; group < groups; group++) {
     const { places, ...rest } = initialMembership(repair.settings, group);

@@ -1,7 +1,7 @@
 import type { Milestone } from '../../../app/reading/moment-of.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
-import type { Kind } from '../../../scenario/acts/act-kind.ts';
-import { OFFERS } from '../../../scenario/acts/acts.ts';
+import type { ActionTargetKind } from '../../../scenario/acts/act-kind.ts';
+import { ACTION_PROVIDERS } from '../../../scenario/acts/acts.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { hostIn } from '../../../status/components/machines.ts';
 import { type Action, actionOf, powerAction } from './power-action.ts';
@@ -23,11 +23,17 @@ const goes = (label: string, goTo: Milestone): Action => ({
 });
 
 /** Acts that can be done to a thing of these kinds. */
-const acts = (view: ClusterView, id: string, ...kinds: readonly Kind[]): readonly Action[] =>
-  OFFERS.filter(({ to }) => kinds.some((kind) => to.includes(kind))).flatMap((offer) => {
-    const action = offer.action(view, id);
-    return action ? [actionOf(offer, action)] : [];
-  });
+const acts = (
+  view: ClusterView,
+  id: string,
+  ...kinds: readonly ActionTargetKind[]
+): readonly Action[] =>
+  ACTION_PROVIDERS.filter(({ targets }) => kinds.some((kind) => targets.includes(kind))).flatMap(
+    (offer) => {
+      const action = offer.action(view, id);
+      return action ? [actionOf(offer, action)] : [];
+    },
+  );
 
 /** What goes before all else, by the names of acts; everything else is offered in the order of its kind. */
 const FIRST: Readonly<Partial<Record<EntityRef['kind'], readonly string[]>>> = {

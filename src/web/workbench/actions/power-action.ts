@@ -1,10 +1,13 @@
 import type { Milestone } from '../../../app/reading/moment-of.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
-import type { Deed, Offer } from '../../../scenario/acts/act-kind.ts';
-import { OFFERS } from '../../../scenario/acts/acts.ts';
-import { isolation, zoneIsolation } from '../../../scenario/acts/network.ts';
-import { power, zonePower } from '../../../scenario/acts/power.ts';
-import { press } from '../../../scenario/acts/press.ts';
+import type { ActionProvider, Deed } from '../../../scenario/acts/act-kind.ts';
+import { ACTION_PROVIDERS } from '../../../scenario/acts/acts.ts';
+import {
+  togglePartitionAction,
+  toggleZonePartitionAction,
+} from '../../../scenario/acts/network.ts';
+import { killOrRestartAction, killOrRestartZoneAction } from '../../../scenario/acts/power.ts';
+import { clickActionFor } from '../../../scenario/acts/press.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { zoneIn } from '../../../status/components/zones.ts';
@@ -33,13 +36,13 @@ export interface Action {
 
 /** A deed as an action; what is on already is healed by doing it again. */
 export const actionOf = (
-  { id, group, keys }: Pick<Offer, 'id' | 'group' | 'keys'>,
-  { title: label, act, reason, on, short, description }: Deed,
+  { id, group, keys }: Pick<ActionProvider, 'id' | 'group' | 'keys'>,
+  { title: label, act, reason, on, shortTitle, description }: Deed,
 ): Action => ({
   id,
   group: on ? 'Heal' : group,
   label,
-  short,
+  short: shortTitle,
   keys,
   description,
   blocked: reason ?? undefined,
@@ -47,19 +50,22 @@ export const actionOf = (
 });
 
 /** By the act that a press does, what gives it its name. */
-const NAMED = { isolate: isolation, 'isolate-zone': zoneIsolation } as const;
+const NAMED = {
+  isolate: togglePartitionAction,
+  'isolate-zone': toggleZonePartitionAction,
+} as const;
 
 /** What is offered under a name, done to one thing; null where there is nothing to do it to. */
 export function offered(view: ClusterView, name: string, id: string): Action | null {
-  const offer = OFFERS.find((each) => each.id === name);
+  const offer = ACTION_PROVIDERS.find((each) => each.id === name);
   const action = offer?.action(view, id);
   return offer && action ? actionOf(offer, action) : null;
 }
 
 /** The power button of a machine or a zone: it does what a press does in every picture. */
 export function powerAction(view: ClusterView, id: string): Action {
-  const op = press(view, id).act?.op;
-  const usual = zoneIn(view, id) ? zonePower : power;
+  const op = clickActionFor(view, id).act?.op;
+  const usual = zoneIn(view, id) ? killOrRestartZoneAction : killOrRestartAction;
   const createAction = op === 'isolate' || op === 'isolate-zone' ? NAMED[op] : usual;
   return actionOf({ id: 'power', group: 'Fault' }, createAction(view, id));
 }

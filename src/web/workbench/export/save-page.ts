@@ -1,6 +1,6 @@
 import type { AppParts } from '../../../app/app.ts';
-import { printPage } from '../../../scenario/files/file.ts';
-import { publishedIn } from '../../../scenario/files/run-page.ts';
+import { buildStandalonePage } from '../../../scenario/files/file.ts';
+import { findPublicBaseUrl } from '../../../scenario/files/run-page.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { err } from '../../../sim/engine/result.ts';
 import { versionOnScreen } from '../offline/keep-offline.ts';
@@ -23,9 +23,9 @@ export async function savePage({
   const { toast } = store.getState();
   const run = player.run();
   const at = player.position();
-  const viewState = { at, rateUs: player.rateUs(), page: publishedIn(location.href) };
+  const viewState = { at, rateUs: player.rateUs(), page: findPublicBaseUrl(location.href) };
   const page = await emptyPage().then(
-    (empty) => printPage(empty, run, viewState),
+    (empty) => buildStandalonePage(empty, run, viewState),
     () => err(NOT_LOADED),
   );
   if (!page.ok) {

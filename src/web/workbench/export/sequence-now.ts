@@ -4,7 +4,10 @@ import { finishedAtOnce } from '../../../app/clock/errand.ts';
 import { firstFrom } from '../../../app/run/first-from.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { AppStore } from '../../../app/store/app-store.ts';
-import { type SequenceSubject, sequenceDiagram } from '../../../scenario/sequence/sequence.ts';
+import {
+  buildSequenceDiagram,
+  type SequenceDiagramScope,
+} from '../../../scenario/sequence/sequence.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
@@ -42,8 +45,8 @@ export interface SequenceSources {
  * or where nothing is kept of it, of the loop or of the last milliseconds.
  */
 export function sequenceNow({ player, store, link }: SequenceSources): SequenceNow {
-  const draw = (subject: SequenceSubject, { events }: Read) =>
-    sequenceDiagram(events, player.run(), link, subject);
+  const draw = (subject: SequenceDiagramScope, { events }: Read) =>
+    buildSequenceDiagram(events, player.run(), link, subject);
   const txn = selectedTxn(store);
   const ofTxn = txn === null ? NOTHING : aroundTxn(player, txn);
   const txnDiagram = txn === null ? null : draw({ kind: 'transaction', txn }, ofTxn);

@@ -1,7 +1,7 @@
 import { firstFrom } from '../../../app/run/first-from.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { toNodeEvents } from '../../../scenario/tools/machine-events.ts';
-import { TOOLS, type ToolId } from '../../../scenario/tools/tools.ts';
+import { TRACE_VIEWERS, type TraceViewerId } from '../../../scenario/tools/tools.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { eventsBetween } from './happenings-between.ts';
@@ -23,8 +23,8 @@ interface ToolFile {
  * What happened in the loop, or else up to this moment: of that the newest, as much as the tool takes. Null when
  * nothing did.
  */
-export function toolFile(player: Shown, link: string, id: ToolId): ToolFile | null {
-  const { name, ending, maxEvents, write } = TOOLS[id];
+export function toolFile(player: Shown, link: string, id: TraceViewerId): ToolFile | null {
+  const { name, extension, maxEvents, write } = TRACE_VIEWERS[id];
   const run = player.run();
   const simEvents = shown(player, maxEvents);
   const [first] = simEvents;
@@ -34,7 +34,7 @@ export function toolFile(player: Shown, link: string, id: ToolId): ToolFile | nu
   if (from === undefined || to === undefined) return null;
   const [begins, ends] = [from, to].map(({ event }) => formatClockTime(event.timeUs));
   const description = `Saved for ${name}: all events from ${begins} to ${ends}.`;
-  return { ending, content: write(events, run, link), description };
+  return { ending: extension, content: write(events, run, link), description };
 }
 
 function shown(player: Shown, maxEvents: number): readonly AuroraEvent[] {

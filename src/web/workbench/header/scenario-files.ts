@@ -1,9 +1,9 @@
 import type { AppParts } from '../../../app/app.ts';
 import { describeOpened } from '../../../app/browser/description.ts';
 import { notifyAdjustedSettings } from '../../../app/url/link.ts';
-import { parseFile, printFile } from '../../../scenario/files/file.ts';
-import { fileText, MAX_FILE_BYTES } from '../../../scenario/files/file-text.ts';
-import { engineNotice } from '../../../scenario/links/link.ts';
+import { parseScenarioFile, serializeScenarioFile } from '../../../scenario/files/file.ts';
+import { decodeFileText, MAX_FILE_BYTES } from '../../../scenario/files/file-text.ts';
+import { newerEngineWarning } from '../../../scenario/links/link.ts';
 import { downloadText } from '../export/download.ts';
 import { LINK_HEAD } from '../export/table-text.ts';
 
@@ -16,11 +16,11 @@ export async function openUserFile(page: Around, file: File): Promise<void> {
   const { player, store } = page;
   const { toast, setLinkProblem } = store.getState();
   const bytes = new Uint8Array(await file.slice(0, MAX_FILE_BYTES).arrayBuffer());
-  const { text, adjusted } = fileText(bytes);
+  const { text, adjusted } = decodeFileText(bytes);
   // What Redoscope has saved as CSV carries its run.
   if (TABLES.test(file.name) && !text.includes(LINK_HEAD))
     return openTables(page, file, { text, adjusted });
-  const opened = parseFile(text);
+  const opened = parseScenarioFile(text);
   if (!opened.ok) {
     toast(opened.problem, { tone: 'problem' });
     return;
@@ -40,14 +40,14 @@ export async function openUserFile(page: Around, file: File): Promise<void> {
   }
   toast(`Opened ${file.name}`);
   notifyAdjustedSettings(store, [...adjusted, ...opened.value.adjusted]);
-  const notice = engineNotice(madeWith);
+  const notice = newerEngineWarning(madeWith);
   if (notice !== null) toast(notice, { tone: 'problem' });
 }
 
 async function openTables(
   page: Around,
   file: File,
-  read: ReturnType<typeof fileText>,
+  read: ReturnType<typeof decodeFileText>,
 ): Promise<void> {
   if (file.size >= MAX_FILE_BYTES) {
     page.store
@@ -65,9 +65,9 @@ export function saveFile({ player, store }: Pick<Around, 'player' | 'store'>): v
   const run = player.run();
   const name = `${run.scenario.id}-${run.seed}.json`;
   const { tab, lab, toast } = store.getState();
-  const file = printFile(run, tab === 'lab' ? lab : '');
+  const file = serializeScenarioFile(run, tab === 'lab' ? lab : '');
   downloadText(name, file, 'application/json');
-  const opened = parseFile(file);
+  const opened = parseScenarioFile(file);
   if (!opened.ok)
     toast(`The file was saved, but Redoscope will not be able to open it. ${opened.problem}`, {
       tone: 'problem',

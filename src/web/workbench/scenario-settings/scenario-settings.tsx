@@ -1,6 +1,6 @@
 import { type ReactNode, type SyntheticEvent, useRef, useState } from 'react';
 import { REPLAY_LABEL } from '../../../app/run/current-engine.ts';
-import { presetConfig, reconfigured } from '../../../scenario/reconfigured.ts';
+import { presetConfig, reconfigureRun } from '../../../scenario/reconfigured.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { ENGINE_VERSION } from '../../../sim/aurora/settings/engine-version.ts';
 import { formatCount } from '../../../text/format.ts';
@@ -41,7 +41,7 @@ export function ScenarioSettings() {
   };
 
   const beginUnder = (config: ClusterConfig): void => {
-    const result = reconfigured(player.run(), config);
+    const result = reconfigureRun(player.run(), config);
     if (!result.ok) {
       setRefusal(result.problem);
       return;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { configSchema } from '../../../scenario/config-schema.ts';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
-import { checked } from '../../../scenario/problems.ts';
-import { reconfigured } from '../../../scenario/reconfigured.ts';
+import { validateWithSchema } from '../../../scenario/problems.ts';
+import { reconfigureRun } from '../../../scenario/reconfigured.ts';
 import {
   type ClusterConfig,
   type ClusterSettings,
@@ -24,9 +24,9 @@ const namesOf = ({ volume: _, mutations: __, ...rest }: ClusterSettings): readon
 
 /** Sentences about what was brought into range. */
 function adjusted(changed: ClusterConfig): readonly string[] {
-  const result = checked(configSchema, clusterSettingsOf(changed), 'It');
+  const result = validateWithSchema(configSchema, clusterSettingsOf(changed), 'It');
   if (!result.ok) throw new Error(result.problem);
-  return result.value.adjusted;
+  return result.value.adjustments;
 }
 
 describe('the switches of a scenario', () => {
@@ -51,7 +51,7 @@ describe('the switches of a scenario', () => {
     '%s: offers what a link may hold',
     (_, { options, write, read }) => {
       for (const { value } of options) {
-        const result = reconfigured(DEFAULT_RUN, write(config, value));
+        const result = reconfigureRun(DEFAULT_RUN, write(config, value));
         expect(result.ok && read(result.value.value.scenario.config)).toBe(value);
       }
     },

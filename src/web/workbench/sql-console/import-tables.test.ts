@@ -167,8 +167,8 @@ it('has room for as many rows as it says, and names the limit beyond', async () 
     [[MAX_IMPORT_ROWS]],
   ]);
   expect(await tablesIn('t.csv', sheetOf(MAX_IMPORT_ROWS + 1))).toMatchObject({
-    taken: [],
-    leftOut: [expect.stringContaining(`The limit is ${MAX_IMPORT_ROWS} rows per file`)],
+    tables: [],
+    warnings: [expect.stringContaining(`The limit is ${MAX_IMPORT_ROWS} rows per file`)],
   });
 });
 

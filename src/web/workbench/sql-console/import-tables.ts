@@ -5,8 +5,8 @@ import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import { printIdentifier } from '../../../sim/database/statements/print-words.ts';
 import { isSameName } from '../../../sim/database/statements/table.ts';
 import { importCsvRows } from '../../../sql/import/csv.ts';
-import { importedDump } from '../../../sql/import/dump.ts';
-import type { Imported } from '../../../sql/import/tables.ts';
+import { importSqlDump } from '../../../sql/import/dump.ts';
+import type { ImportPlan } from '../../../sql/import/tables.ts';
 import { formatCount } from '../../../text/format.ts';
 
 type Around = Pick<AppParts, 'player' | 'store' | 'sqlRunner'>;
@@ -40,9 +40,9 @@ const nameOf = (fileName: string): string =>
     .slice(0, 60) || 'sheet';
 
 /** What a `.sql` or `.csv` file has of tables that fit. */
-export const tablesIn = (fileName: string, text: string): Promise<Imported> =>
+export const tablesIn = (fileName: string, text: string): Promise<ImportPlan> =>
   /\.sql$/i.test(fileName)
-    ? importedDump(text)
+    ? importSqlDump(text)
     : importCsvRows(nameOf(fileName), parseDelimited(text));
 
 const lastOutcome = ({ store }: Around, id: number) =>
@@ -79,7 +79,7 @@ async function usedDatabase(
   page: Around,
   id: number,
   requestedName: string,
-  tables: Imported['taken'],
+  tables: ImportPlan['tables'],
 ) {
   for (let number = 1; ; number++) {
     const database = number === 1 ? requestedName : `${requestedName}_${number}`;
@@ -88,15 +88,15 @@ async function usedDatabase(
     const came = lastOutcome(page, id);
     const existing = (came?.kind === 'result' && came.tables.at(-1)?.rows.flat()) || [];
     const isTaken = tables.some(
-      (table) => table.isMade && existing.some((other) => isSameName(`${other}`, table.name)),
+      (table) => table.hasCreate && existing.some((other) => isSameName(`${other}`, table.name)),
     );
     if (refused !== null || !isTaken) return { database, refused };
   }
 }
 
 /** A table that is refused keeps no other from going in. */
-async function runTables(page: Around, id: number, tables: Imported['taken']) {
-  const imported: Imported['taken'][0][] = [];
+async function runTables(page: Around, id: number, tables: ImportPlan['tables']) {
+  const imported: ImportPlan['tables'][0][] = [];
   const problems: string[] = [];
   for (const table of tables) {
     const problem = await runAll(page, id, table.scripts);
@@ -110,12 +110,12 @@ async function runTables(page: Around, id: number, tables: Imported['taken']) {
 /** Makes tables of a file, in the database that it uses or one of its name, in a session of its own, and says what came of it. */
 export async function importTables(page: Around, fileName: string, text: string): Promise<void> {
   const { toast, openSession, setDraft, setLanding, showPanel } = page.store.getState();
-  const { database, taken, leftOut } = await tablesIn(fileName, text);
-  if (taken.length === 0) {
-    const why = leftOut[0] ?? 'The file has no CREATE TABLE statement.';
+  const { database, tables, warnings } = await tablesIn(fileName, text);
+  if (tables.length === 0) {
+    const why = warnings[0] ?? 'The file has no CREATE TABLE statement.';
     toast(`No tables were imported from ${fileName}. ${why}`, {
       tone: 'problem',
-      details: leftOut,
+      details: warnings,
     });
     return;
   }
@@ -124,13 +124,13 @@ export async function importTables(page: Around, fileName: string, text: string)
   page.player.pause();
   const id = openSession(CLUSTER_ENDPOINT);
   const requestedName = database ?? nameOf(fileName);
-  const { database: used, refused } = await usedDatabase(page, id, requestedName, taken);
+  const { database: used, refused } = await usedDatabase(page, id, requestedName, tables);
   const { whole: imported, problems } =
     refused === null
-      ? await runTables(page, id, taken)
+      ? await runTables(page, id, tables)
       : { whole: [], problems: [refused.message] };
   if (imported[0]) setDraft(id, `SELECT * FROM ${printIdentifier(imported[0].name)} LIMIT 10`);
-  const details = [...problems, ...leftOut];
+  const details = [...problems, ...warnings];
   const rows = sum(imported, (table) => table.rows);
   const where = used === requestedName ? '' : ` into database ${used}`;
   const done = `${fileName}: imported ${formatCount(imported.length, 'table')} with ${formatCount(rows, 'row')}${where}.`;

@@ -1,5 +1,5 @@
 import type { Command } from '../../../../app/commands/command.ts';
-import { OFFERS } from '../../../../scenario/acts/acts.ts';
+import { ACTION_PROVIDERS } from '../../../../scenario/acts/acts.ts';
 import { commandItem } from './palette-deeds.ts';
 import type { PaletteLine } from './palette-lines.ts';
 import { COMMAND_KEYWORDS } from './palette-words.ts';
@@ -32,7 +32,7 @@ const kindOf = ({ id, group }: Command): string => {
 
 /** What each act is called besides, by whatever it is offered as. */
 const ACT_KEYWORDS = new Map(
-  OFFERS.flatMap((offer) => ('others' in offer ? [[offer.id, offer.others]] : [])),
+  ACTION_PROVIDERS.flatMap((offer) => ('synonyms' in offer ? [[offer.id, offer.synonyms]] : [])),
 );
 
 export const searchKeywordsFor = (id: string): readonly string[] => [

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { openWorld } from '../../../../scenario/open.ts';
+import { createWorld } from '../../../../scenario/open.ts';
 import { DEFAULT_RUN } from '../../../../scenario/presets.ts';
 import { buildClusterView } from '../../../../sim/aurora/view/cluster-view.ts';
 import { subjectIn } from './palette-deeds.ts';
 
 describe('what is typed into the palette', () => {
-  const view = buildClusterView(openWorld(DEFAULT_RUN));
+  const view = buildClusterView(createWorld(DEFAULT_RUN));
 
   it.each([
     ['B2', { kind: 'node', id: 'B2' }],

@@ -1,7 +1,7 @@
 import { nextTask } from '../../../../app/clock/next-task.ts';
 import { turnTo } from '../../../../app/experiments/turn-to.ts';
 import { sessionNumber } from '../../../../app/store/sql-sessions.ts';
-import { openingOf } from '../../../../scenario/openings.ts';
+import { findPresetRun } from '../../../../scenario/openings.ts';
 import { CLUSTER_ENDPOINT } from '../../../../sim/aurora/volume/topology.ts';
 import { START_POSITION } from '../../../../sim/engine/time.ts';
 import { isUp } from '../../../../status/components/machines.ts';
@@ -295,7 +295,7 @@ function openExperiment({ store }: Pick<PageParts, 'store'>, question: string): 
 /** The same scenario and seed from where it opens, without what was done in it. Undo leads back. */
 function beginAnew({ player, store }: Pick<PageParts, 'player' | 'store'>): void {
   const { scenario, seed } = player.run();
-  const opening = openingOf(scenario.id);
+  const opening = findPresetRun(scenario.id);
   const interventions = opening?.run.interventions ?? [];
   // Another object is another world: the run is shown from there on, and not at the present moment.
   player.beginAnew(

@@ -1,5 +1,5 @@
-import { actDone } from '../../../../scenario/acts/acts.ts';
-import { linkMeter } from '../../../../scenario/links/link.ts';
+import { describeActWithTime } from '../../../../scenario/acts/acts.ts';
+import { rateLinkLength } from '../../../../scenario/links/link.ts';
 import type { Run } from '../../../../scenario/run.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { Position } from '../../../../sim/engine/time.ts';
@@ -22,7 +22,7 @@ interface LinkContentsProps {
 export function LinkContents({ link, run, title, at, also }: LinkContentsProps) {
   const { player } = usePage();
   const { scenario, seed, interventions } = run;
-  const meter = linkMeter(link);
+  const meter = rateLinkLength(link);
   const contents = [
     `the scenario “${scenario.title}”`,
     `seed ${seed}`,
@@ -41,7 +41,7 @@ export function LinkContents({ link, run, title, at, also }: LinkContentsProps) 
       <ol>
         {interventions.slice(0, MAX_LISTED_ACTS).map(({ at: done, act }) => (
           <li key={`${done.timeUs} ${done.n}`}>
-            {actDone(act, done.timeUs, player.writerAt(done))}
+            {describeActWithTime(act, done.timeUs, player.writerAt(done))}
           </li>
         ))}
         {interventions.length > MAX_LISTED_ACTS ? (

@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import type { Settings } from '../../../../app/store/storage.ts';
 import { encodeLink } from '../../../../scenario/links/link.ts';
-import type { ToolId } from '../../../../scenario/tools/tools.ts';
+import type { TraceViewerId } from '../../../../scenario/tools/tools.ts';
 import { billTable } from '../../export/bill-table.ts';
 import { commitsTable } from '../../export/commits-table.ts';
 import { download, downloadText, fileName } from '../../export/download.ts';
@@ -160,7 +160,7 @@ function Sequence() {
 /** What each machine did and heard, for programs that others wrote to show such things. */
 function TraceExport() {
   const { player, links, store } = usePage();
-  const save = async (tool: ToolId): Promise<void> => {
+  const save = async (tool: TraceViewerId): Promise<void> => {
     const { toolFile } = await import('../../export/tool-file.ts');
     const file = toolFile(player, links.linkHere(), tool);
     const { scenario, seed } = player.run();

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { publishedIn } from '../../../../scenario/files/run-page.ts';
-import { isPart } from '../../../../scenario/links/link.ts';
+import { findPublicBaseUrl } from '../../../../scenario/files/run-page.ts';
+import { isPartialLink } from '../../../../scenario/links/link.ts';
 import { elementCode, frameAddress, frameCode, type Wishes } from '../../../embed/embed-code.ts';
 import { usePage } from '../../hooks/page.ts';
 import { Button } from '../../kit/button.tsx';
@@ -37,7 +37,7 @@ export function ShareEmbed() {
   const [kind, setKind] = useState<keyof typeof CODES>('element');
   const copying = useCopying();
   const link = links.linkHere({ include: { look: false, rate: true, theme: false } });
-  if (isPart(link)) return <TooLarge />;
+  if (isPartialLink(link)) return <TooLarge />;
   const address = frameAddress(link, wishes);
   const copy = (snippetKind: keyof typeof CODES): void => {
     setKind(snippetKind);
@@ -78,7 +78,7 @@ export function ShareEmbed() {
         </Button>
         <Button onClick={() => copy('frame')}>{buttonLabel('frame', 'Copy as iframe')}</Button>
       </div>
-      {publishedIn(location.href) === null ? (
+      {findPublicBaseUrl(location.href) === null ? (
         <p className={styles['note']}>
           Only this computer can reach {location.host}. To embed this run for others, open it on a
           public Redoscope site first.

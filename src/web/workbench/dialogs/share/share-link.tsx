@@ -1,7 +1,7 @@
 import { Share2 } from 'lucide-react';
 import { useState } from 'react';
 import type { LinkIncludes } from '../../../../app/url/link.ts';
-import { isPart } from '../../../../scenario/links/link.ts';
+import { isPartialLink } from '../../../../scenario/links/link.ts';
 import { saveFile } from '../../header/scenario-files.ts';
 import { useApp, usePage, useSummary } from '../../hooks/page.ts';
 import { Button, IconButton } from '../../kit/button.tsx';
@@ -55,7 +55,7 @@ export function ShareLink() {
     include,
   });
   const link = start === 'question' ? here.replace(/#.*/s, question ?? '') : here;
-  if (isPart(link)) return <TooLarge />;
+  if (isPartialLink(link)) return <TooLarge />;
   return (
     <>
       {isCode ? <LinkCode link={link} /> : null}

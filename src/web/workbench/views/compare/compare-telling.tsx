@@ -1,7 +1,7 @@
 import type { Both } from '../../../../graphics/scene/compare/pairs.ts';
 import type { Comparison } from '../../../../graphics/scene/compare/picture.ts';
-import { slowness } from '../../../../scenario/acts/power.ts';
-import { PAPER_LOAD } from '../../../../scenario/comparison/paper-load.ts';
+import { toggleSlowAction } from '../../../../scenario/acts/power.ts';
+import { PAPER_LOAD_DEMO } from '../../../../scenario/comparison/paper-load.ts';
 import { usePage } from '../../hooks/page.ts';
 import { useHelp } from '../../hooks/use-help.ts';
 import { useIntervene } from '../../hooks/use-perform.ts';
@@ -25,7 +25,7 @@ export function ComparePanel(props: WriteChoiceProps & { readonly comparison: Co
   const help = useHelp();
   const intervene = useIntervene();
   const { shown } = comparison.moment;
-  const { act, on } = slowness(player.view(), SLOWED);
+  const { act, on } = toggleSlowAction(player.view(), SLOWED);
   const slow = act && {
     label: on ? 'Restore disk speed' : 'Slow down a disk',
     run: () => intervene(act),
@@ -43,7 +43,7 @@ export function ComparePanel(props: WriteChoiceProps & { readonly comparison: Co
         </Fold>
         <Fold
           name="Published results"
-          startsOpen={player.run().scenario.id === PAPER_LOAD.run.scenario.id}
+          startsOpen={player.run().scenario.id === PAPER_LOAD_DEMO.run.scenario.id}
         >
           <Published both={both} />
         </Fold>

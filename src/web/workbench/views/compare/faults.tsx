@@ -1,8 +1,12 @@
 import { perform } from '../../../../app/commands/acts.ts';
 import type { Deed } from '../../../../scenario/acts/act-kind.ts';
-import { actDone, whyNoCounterpart } from '../../../../scenario/acts/acts.ts';
-import { power, slowness, zonePower } from '../../../../scenario/acts/power.ts';
-import { withoutCounterpart } from '../../../../scenario/comparison/mirrored.ts';
+import { describeActWithTime, whyNoMysqlCounterpart } from '../../../../scenario/acts/acts.ts';
+import {
+  killOrRestartAction,
+  killOrRestartZoneAction,
+  toggleSlowAction,
+} from '../../../../scenario/acts/power.ts';
+import { auroraOnlyInterventions } from '../../../../scenario/comparison/mirrored.ts';
 import type { Run } from '../../../../scenario/run.ts';
 import type { Intervention } from '../../../../sim/aurora/intervention.ts';
 import { INITIAL_WRITER_ID } from '../../../../sim/aurora/volume/topology.ts';
@@ -43,22 +47,22 @@ export function Faults() {
       {fault(
         'Slow down one disk 10×',
         `Slows down storage node ${SLOWED} on Aurora and the standby’s EBS volume on MySQL`,
-        slowness(view, SLOWED),
+        toggleSlowAction(view, SLOWED),
       )}
       {fault(
         'Kill AZ B',
         'Aurora loses two of six copies and any replica there. MySQL loses its standby.',
-        zonePower(view, 'B'),
+        killOrRestartZoneAction(view, 'B'),
       )}
       {fault(
         'Kill AZ C',
         'Aurora loses two of six copies and any replica there. MySQL has nothing in AZ C.',
-        zonePower(view, 'C'),
+        killOrRestartZoneAction(view, 'C'),
       )}
       {fault(
         'Kill the writer',
         'Kills Aurora’s writer and MySQL’s primary',
-        power(view, database?.id ?? null),
+        killOrRestartAction(view, database?.id ?? null),
       )}
     </Buttons>
   );
@@ -66,7 +70,7 @@ export function Faults() {
 
 /** What was done by now and means nothing to the other side. */
 const unmatched = (run: Run, nowUs: number): readonly Intervention[] =>
-  withoutCounterpart(run).filter(({ at }) => at.timeUs <= nowUs);
+  auroraOnlyInterventions(run).filter(({ at }) => at.timeUs <= nowUs);
 
 /** Says what was done to Aurora alone, and why. */
 export function Unmatched() {
@@ -75,12 +79,12 @@ export function Unmatched() {
   const acts = unmatched(player.run(), nowUs);
   const last = acts.at(-1);
   if (!last) return null;
-  const done = actDone(last.act, last.at.timeUs, player.writerAt(last.at));
+  const done = describeActWithTime(last.act, last.at.timeUs, player.writerAt(last.at));
   const others = acts.length > 1 ? ` (and ${formatCount(acts.length - 1, 'earlier action')})` : '';
   return (
     <Note>
       <strong>Aurora only:</strong> {done}
-      {others}. MySQL has no equivalent: {whyNoCounterpart(last.act)}.
+      {others}. MySQL has no equivalent: {whyNoMysqlCounterpart(last.act)}.
     </Note>
   );
 }

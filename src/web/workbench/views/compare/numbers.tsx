@@ -3,7 +3,7 @@ import type { Side } from '../../../../graphics/scene/compare/moment.ts';
 import type { Both } from '../../../../graphics/scene/compare/pairs.ts';
 import { type Shift, scoresAt, shiftsAt } from '../../../../graphics/scene/compare/scores.ts';
 import { bytesText, lengthText } from '../../../../graphics/scene/metrics/axis-words.ts';
-import { actDone, isFault } from '../../../../scenario/acts/acts.ts';
+import { describeActWithTime, isFault } from '../../../../scenario/acts/acts.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { usePage, useSummary } from '../../hooks/page.ts';
 import { Note } from '../frame/panel.tsx';
@@ -88,7 +88,7 @@ export function SinceFault({ both }: Pick<BoardProps, 'both'>) {
   if (!last) return null;
   const { timeUs } = last.at;
   const { aurora, mysql } = shiftsAt(both(), timeUs, nowUs);
-  const done = actDone(last.act, timeUs, player.writerAt(last.at));
+  const done = describeActWithTime(last.act, timeUs, player.writerAt(last.at));
   return (
     <Note>
       {done}. Median commit latency before and after: <b>Aurora {shiftText(aurora)}</b>,{' '}

@@ -2,10 +2,13 @@ import type { Side } from '../../../../graphics/scene/compare/moment.ts';
 import type { Both } from '../../../../graphics/scene/compare/pairs.ts';
 import { scoresAt } from '../../../../graphics/scene/compare/scores.ts';
 import { figure, lengthText } from '../../../../graphics/scene/metrics/axis-words.ts';
-import { PUBLISHED } from '../../../../scenario/comparison/compare.ts';
-import { aboutIos, OFFERED_LOAD } from '../../../../scenario/comparison/explained.ts';
-import { PAPER_LOAD } from '../../../../scenario/comparison/paper-load.ts';
-import { openingOf } from '../../../../scenario/openings.ts';
+import { PUBLISHED_IO_RESULTS } from '../../../../scenario/comparison/compare.ts';
+import {
+  ioComparisonCaveats,
+  OFFERED_LOAD_CAVEAT,
+} from '../../../../scenario/comparison/explained.ts';
+import { PAPER_LOAD_DEMO } from '../../../../scenario/comparison/paper-load.ts';
+import { findPresetRun } from '../../../../scenario/openings.ts';
 import { engineHasRule } from '../../../../sim/aurora/settings/engine-version.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { useCommand, usePage, useSummary } from '../../hooks/page.ts';
@@ -23,9 +26,9 @@ export function Published({ both }: { both(): Both }) {
   );
   const { id, config } = player.run().scenario;
   // Load brings Aurora's figure down, and size MySQL's up: one after the other.
-  const isLoaded = id === PAPER_LOAD.run.scenario.id;
-  const shows = isLoaded ? openingOf('many-pages') : PAPER_LOAD;
-  const { putIn, left } = aboutIos(config.engine);
+  const isLoaded = id === PAPER_LOAD_DEMO.run.scenario.id;
+  const shows = isLoaded ? findPresetRun('many-pages') : PAPER_LOAD_DEMO;
+  const { putIn, left } = ioComparisonCaveats(config.engine);
   const isCalibrated = engineHasRule(config.engine, 'one sender');
   const iosText = (side: Side, ios: number | null): string =>
     some(ios, (value) => `${figure(value)}${side === 'aurora' && isCalibrated ? '*' : ''}`);
@@ -34,7 +37,10 @@ export function Published({ both }: { both(): Both }) {
       <Sides
         name="Published and simulated"
         rows={[
-          ['I/Os per commit, published', (side) => String(PUBLISHED[side].iosPerTransaction)],
+          [
+            'I/Os per commit, published',
+            (side) => String(PUBLISHED_IO_RESULTS[side].iosPerTransaction),
+          ],
           ['I/Os per commit, simulated', (side) => iosText(side, scores[side].ios)],
           ['Disk writes per commit, all copies', (side) => iosText(side, scores[side].storedIos)],
           ['Last recovery time, simulated', (side) => some(scores[side].recoveryUs, lengthText)],
@@ -51,7 +57,7 @@ export function Published({ both }: { both(): Both }) {
           than on MySQL.
         </Note>
       ) : null}
-      <Note>{OFFERED_LOAD}</Note>
+      <Note>{OFFERED_LOAD_CAVEAT}</Note>
       <Buttons name="Other loads">
         {shows ? (
           <Button onClick={() => player.beginAnew(shows.run, shows.at)}>
@@ -61,7 +67,7 @@ export function Published({ both }: { both(): Both }) {
         <Button onClick={() => void cost.run()}>{cost.title()}</Button>
       </Buttons>
       <Note>
-        {`Published (${PUBLISHED.source}): in 30\u00a0minutes of write-only SysBench on 100\u00a0GB, Aurora committed ${formatNumber(PUBLISHED.aurora.transactions)} transactions and MySQL ${formatNumber(PUBLISHED.mysql.transactions)}. I/Os are counted at the database instance, so they include all six of Aurora’s copies but not MySQL’s mirrors or standby.`}
+        {`Published (${PUBLISHED_IO_RESULTS.source}): in 30\u00a0minutes of write-only SysBench on 100\u00a0GB, Aurora committed ${formatNumber(PUBLISHED_IO_RESULTS.aurora.transactions)} transactions and MySQL ${formatNumber(PUBLISHED_IO_RESULTS.mysql.transactions)}. I/Os are counted at the database instance, so they include all six of Aurora’s copies but not MySQL’s mirrors or standby.`}
       </Note>
     </>
   );

@@ -3,7 +3,7 @@ import { SEGMENTS_A_HOST } from '../../../../analysis/history/fleet/fleet-at-sca
 import { SCALES } from '../../../../analysis/history/fleet/fleet-scales.ts';
 import type { FleetSketch } from '../../../../graphics/scene/fleet/fleet-sketch.ts';
 import { MATRIX_GROUPS } from '../../../../graphics/scene/fleet/matrix.ts';
-import { zonePower } from '../../../../scenario/acts/power.ts';
+import { killOrRestartZoneAction } from '../../../../scenario/acts/power.ts';
 import {
   VOLUME_SIZE_LIMITS,
   volumeLimitsText,
@@ -38,7 +38,7 @@ export function FleetPanel({ sketch: { description, plan }, target, ...fields }:
   const intervene = useIntervene();
   const { fleet } = plan;
   const view = player.view();
-  const { act, on } = zonePower(view, 'C');
+  const { act, on } = killOrRestartZoneAction(view, 'C');
   const zone = act && {
     label: on ? 'Restart AZ C' : 'Kill AZ C',
     run: () => intervene(act),

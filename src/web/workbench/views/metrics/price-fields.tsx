@@ -1,10 +1,10 @@
 import { useId } from 'react';
 import {
+  describePriceSource,
   PRICE_NAMES,
   type PriceName,
   PUBLISHED_PRICES,
-  priceSource,
-  pricesWith,
+  pricesWithOverrides,
 } from '../../../../scenario/cost/prices.ts';
 import { useApp, usePage } from '../../hooks/page.ts';
 import { useTyping } from '../../hooks/use-typing.ts';
@@ -19,7 +19,7 @@ export function PriceFields() {
   const hasOverrides = Object.keys(typed).length > 0;
   return (
     <details>
-      <summary>Prices: {priceSource(typed)}</summary>
+      <summary>Prices: {describePriceSource(typed)}</summary>
       <div className={styles['prices']}>
         {PRICE_NAMES.map((name) => (
           <PriceField key={name} name={name} />
@@ -40,7 +40,7 @@ function PriceField({ name }: { readonly name: PriceName }) {
   const typed = useApp((state) => state.settings.prices);
   const { title, unit, value, page, ...range } = PUBLISHED_PRICES[name];
   const read = (text: string) => readNumber({ ...range, unit: '' }, text);
-  const typing = useTyping(String(pricesWith(typed)[name]), (text) => {
+  const typing = useTyping(String(pricesWithOverrides(typed)[name]), (text) => {
     const parsed = read(text);
     if ('problem' in parsed) return;
     const { [name]: _, ...others } = typed;

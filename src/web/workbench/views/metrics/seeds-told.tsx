@@ -1,4 +1,4 @@
-import { actDone } from '../../../../scenario/acts/acts.ts';
+import { describeActWithTime } from '../../../../scenario/acts/acts.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
 import { usePage } from '../../hooks/page.ts';
@@ -42,7 +42,7 @@ function SeedRunsSummary() {
       {idle.map(({ act, at }, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the acts of a run keep their places.
         <span key={i}>
-          {`In ${formatCount(refused.get(at.timeUs) ?? 0, 'seed')}, “${actDone(act, at.timeUs, player.writerAt(at))}” had no effect. `}
+          {`In ${formatCount(refused.get(at.timeUs) ?? 0, 'seed')}, “${describeActWithTime(act, at.timeUs, player.writerAt(at))}” had no effect. `}
         </span>
       ))}
       {waiting > 0

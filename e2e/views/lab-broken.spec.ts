@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import type { BrokenStory } from '../../src/analysis/experiments/broken/broken-story.ts';
-import { FIND_BROKEN } from '../../src/analysis/experiments/broken/find-broken.ts';
-import { SHORTEN_BROKEN } from '../../src/analysis/experiments/broken/shorten-broken.ts';
+import type { Counterexample } from '../../src/analysis/experiments/broken/broken-story.ts';
+import { FIND_VIOLATIONS_EXPERIMENT } from '../../src/analysis/experiments/broken/find-broken.ts';
+import { SHRINK_FAILURES_EXPERIMENT } from '../../src/analysis/experiments/broken/shorten-broken.ts';
 import type { MutationName } from '../../src/sim/aurora/settings/mutations.ts';
 import '../../src/scenario/load-all-modules.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
@@ -20,12 +20,18 @@ const linkTo = (rule: MutationName): string =>
   });
 
 /** What the page should find, computed here in one thread. */
-function storyInNode(rule: MutationName): BrokenStory {
-  let search = FIND_BROKEN.begin({ rule });
-  for (let seed = 1; !FIND_BROKEN.isEnough?.(search); seed++)
-    search = FIND_BROKEN.add(search, FIND_BROKEN.carryOut({ rule }, seed, seed));
+function storyInNode(rule: MutationName): Counterexample {
+  let search = FIND_VIOLATIONS_EXPERIMENT.initialResult({ rule });
+  for (let seed = 1; !FIND_VIOLATIONS_EXPERIMENT.canStopEarly?.(search); seed++)
+    search = FIND_VIOLATIONS_EXPERIMENT.merge(
+      search,
+      FIND_VIOLATIONS_EXPERIMENT.runBatch({ rule }, seed, seed),
+    );
   const setup = { rule, seeds: search.failed };
-  const story = SHORTEN_BROKEN.add(null, SHORTEN_BROKEN.carryOut(setup, 1, setup.seeds.length));
+  const story = SHRINK_FAILURES_EXPERIMENT.merge(
+    null,
+    SHRINK_FAILURES_EXPERIMENT.runBatch(setup, 1, setup.seeds.length),
+  );
   if (story === null) throw new Error(`nothing was found for ${rule}`);
   return story;
 }

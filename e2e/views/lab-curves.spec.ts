@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { csvParse } from 'd3-dsv';
-import { swept } from '../../src/analysis/experiments/curves/sweep.testkit.ts';
+import { runSweep } from '../../src/analysis/experiments/curves/sweep.testkit.ts';
 import { THROUGHPUT_EXPERIMENT } from '../../src/analysis/experiments/throughput/throughput-experiment.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
@@ -33,7 +33,7 @@ test('Search leads to recovery, whose points and check are read by keys', async 
 
 test('a link to throughput gives what Node gives, in table and file', async ({ page }) => {
   await open(page, { view: 'lab', lab: 'throughput?load=reads' });
-  const { answer, curves } = swept(THROUGHPUT_EXPERIMENT, 'load=reads');
+  const { answer, curves } = runSweep(THROUGHPUT_EXPERIMENT, 'load=reads');
   await soon(page.getByText(answer)).toBeVisible();
   await page.keyboard.press('Shift+T');
   expect((await columnOf(page, 'Paper')).slice(-2)).toEqual([

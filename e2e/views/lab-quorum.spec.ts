@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { csvParse } from 'd3-dsv';
 import { QUORUM_EXPERIMENT } from '../../src/analysis/experiments/quorum/quorum-experiment.ts';
-import { quorumReport } from '../../src/analysis/experiments/quorum/quorum-report.ts';
+import { buildQuorumReport } from '../../src/analysis/experiments/quorum/quorum-report.ts';
 import {
   failureTimesFromParams,
-  readQuorum,
+  parseQuorumParams,
 } from '../../src/analysis/experiments/quorum/quorum-settings.ts';
 import { timesText } from '../../src/graphics/scene/experiments/quorum-words.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
@@ -68,11 +68,15 @@ test('the table has the figures that Node gives, and the file has every bit of t
   const lab = 'quorum?node=90d&zone=1y&groups=640';
   await openPage(page, linkTo(lab));
   await page.keyboard.press('Shift+T');
-  const asked = readQuorum(new Map(Object.entries({ node: '90d', zone: '1y', groups: '640' })));
+  const asked = parseQuorumParams(
+    new Map(Object.entries({ node: '90d', zone: '1y', groups: '640' })),
+  );
   const failures = failureTimesFromParams(asked);
-  const { begin, add, carryOut, size } = QUORUM_EXPERIMENT;
-  const samples = add(begin(failures), carryOut(failures, 1, size(failures)));
-  const risks = quorumReport(failures, 640, samples).flatMap((row) => Object.values(row.risks));
+  const { initialResult, merge, runBatch, jobCount } = QUORUM_EXPERIMENT;
+  const samples = merge(initialResult(failures), runBatch(failures, 1, jobCount(failures)));
+  const risks = buildQuorumReport(failures, 640, samples).flatMap((row) =>
+    Object.values(row.risks),
+  );
   expect(await columnOf(page, 'Times per year (calculated)')).toEqual(
     risks.map(({ perYear }) => timesText(perYear)),
   );

@@ -1,9 +1,12 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { csvParse } from 'd3-dsv';
-import { ruleFigures } from '../../src/analysis/experiments/rules/figures.ts';
-import { RULES_EXPERIMENT } from '../../src/analysis/experiments/rules/rules-experiment.ts';
-import { conditionsOf, readRules } from '../../src/analysis/experiments/rules/rules-settings.ts';
+import { computeRuleStatistics } from '../../src/analysis/experiments/rules/figures.ts';
+import { QUORUM_RULES_EXPERIMENT } from '../../src/analysis/experiments/rules/rules-experiment.ts';
+import {
+  parseRulesParams,
+  runConditionsFor,
+} from '../../src/analysis/experiments/rules/rules-settings.ts';
 import { shareEstimate, waitEstimate } from '../../src/graphics/scene/experiments/rules-words.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
@@ -45,11 +48,13 @@ test('a link asks the same, a few runs answer at once, and all give the figures 
   await expect(page.getByText(/^The calculation estimates write availability/)).toBeVisible();
   await page.keyboard.press('Shift+T');
   const pairs = SETTINGS.split('&').map((pair) => pair.split('=') as [string, string]);
-  const setup = { run: DEFAULT_RUN, asked: readRules(new Map(pairs)) };
-  const { begin, add, carryOut } = RULES_EXPERIMENT;
-  const result = add(begin(setup), carryOut(setup, 1, 60));
-  const { untilUs } = conditionsOf(setup);
-  const figures = (['4/6', '2/3'] as const).map((rule) => ruleFigures(result[rule]!, untilUs)!);
+  const setup = { run: DEFAULT_RUN, asked: parseRulesParams(new Map(pairs)) };
+  const { initialResult, merge, runBatch } = QUORUM_RULES_EXPERIMENT;
+  const result = merge(initialResult(setup), runBatch(setup, 1, 60));
+  const { untilUs } = runConditionsFor(setup);
+  const figures = (['4/6', '2/3'] as const).map(
+    (rule) => computeRuleStatistics(result[rule]!, untilUs)!,
+  );
   expect(await columnOf(page, 'Write availability')).toEqual(
     figures.map(({ writable }) => shareEstimate(writable)),
   );

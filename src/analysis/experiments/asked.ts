@@ -3,20 +3,20 @@
  * line beside a run. What is left out is as usual.
  */
 export interface ExperimentQuery {
-  readonly question: string;
+  readonly experiment: string;
   readonly settings: ReadonlyMap<string, string>;
 }
 
 export function parseExperimentQuery(text: string): ExperimentQuery {
-  const [question = '', settings = ''] = text.split('?', 2);
+  const [experiment = '', settings = ''] = text.split('?', 2);
   const pairs = settings.split('&').flatMap((pair): [string, string][] => {
-    const at = pair.indexOf('=');
-    return at < 1 ? [] : [[pair.slice(0, at), pair.slice(at + 1)]];
+    const separator = pair.indexOf('=');
+    return separator < 1 ? [] : [[pair.slice(0, separator), pair.slice(separator + 1)]];
   });
-  return { question, settings: new Map(pairs) };
+  return { experiment, settings: new Map(pairs) };
 }
 
-export function formatExperimentQuery({ question, settings }: ExperimentQuery): string {
+export function formatExperimentQuery({ experiment, settings }: ExperimentQuery): string {
   const pairs = [...settings].map(([name, value]) => `${name}=${value}`);
-  return pairs.length === 0 ? question : `${question}?${pairs.join('&')}`;
+  return pairs.length === 0 ? experiment : `${experiment}?${pairs.join('&')}`;
 }

@@ -8,21 +8,21 @@ import type { StallReport } from '../../scenario/links/stall-link.ts';
 export interface Experiment<Setup, Batch, Result> {
   readonly id: string;
   /** How many parts there are. */
-  size(setup: Setup): number;
+  jobCount(setup: Setup): number;
   /** Carries out the parts from one to another, both included. Setup and batch are plain data: they travel. */
-  carryOut(setup: Setup, from: number, to: number): Batch;
+  runBatch(setup: Setup, from: number, to: number): Batch;
   /** What is known before anything has come. */
-  begin(setup: Setup): Result;
+  initialResult(setup: Setup): Result;
   /** What is known with the next parts. It may not matter how many came at once. */
-  add(result: Result, batch: Batch): Result;
+  merge(result: Result, batch: Batch): Result;
   /** Whether what came of one setup counts for the other as well: then only the parts that are missing are played. */
-  continues?(before: Setup, setup: Setup): boolean;
+  canResume?(previous: Setup, setup: Setup): boolean;
   /** Whether the parts that are left can add nothing. */
-  isEnough?(result: Result): boolean;
+  canStopEarly?(result: Result): boolean;
 }
 
 /** Some parts of an experiment, as a thread is asked for them. */
-export interface PartsOrder {
+export interface BatchRequest {
   readonly experiment: string;
   readonly setup: unknown;
   readonly from: number;
@@ -30,19 +30,19 @@ export interface PartsOrder {
 }
 
 /** What is needed of a thread. */
-export interface Thread {
+export interface WorkerThread {
   onmessage: ((event: { readonly data: unknown }) => void) | null;
   onerror: ((event: unknown) => void) | null;
-  postMessage(order: PartsOrder): void;
+  postMessage(request: BatchRequest): void;
   terminate(): void;
 }
 
 /** Where experiments are carried out. */
-export interface Threads {
+export interface ThreadProvider {
   /** Begins a thread; throws when there can be none. */
-  thread(): Thread;
+  spawn(): WorkerThread;
   /** How many may run at once. */
-  readonly count: number;
+  readonly maxThreads: number;
   /** The wall clock, in milliseconds. */
   now(): number;
 }
@@ -52,5 +52,5 @@ export interface StalledBatch {
   readonly stall: StallReport;
 }
 
-export const isStalled = (batch: unknown): batch is StalledBatch =>
+export const isStalledBatch = (batch: unknown): batch is StalledBatch =>
   typeof batch === 'object' && batch !== null && 'stall' in batch;

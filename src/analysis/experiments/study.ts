@@ -1,20 +1,20 @@
 import type { StallReport } from '../../scenario/links/stall-link.ts';
 import {
+  type BatchRequest,
   type Experiment,
-  isStalled,
-  type PartsOrder,
-  type Thread,
-  type Threads,
+  isStalledBatch,
+  type ThreadProvider,
+  type WorkerThread,
 } from './experiment.ts';
 
 /** What has come is told after so much work of one thread, more or less. */
-const BATCH_MS = 250;
+const TARGET_BATCH_MS = 250;
 /** Nobody knows yet how long a part takes. */
-const FIRST_BATCH = 4;
-const FAILED = 'This could not be computed because a worker thread failed.';
+const INITIAL_BATCH_SIZE = 4;
+const WORKER_FAILED_MESSAGE = 'This could not be computed because a worker thread failed.';
 
 /** How far a study is, and what it has found. */
-export interface StudyState<Setup, Result> {
+export interface ExperimentState<Setup, Result> {
   readonly isRunning: boolean;
   /** What is asked, or was; null before anybody asked. */
   readonly setup: Setup | null;
@@ -24,57 +24,57 @@ export interface StudyState<Setup, Result> {
   readonly done: number;
   readonly size: number;
   /** Wall time so far, and what is left of it as far as can be told. */
-  readonly spentMs: number;
+  readonly elapsedMs: number;
   readonly leftMs: number | null;
   /** Why it could not be done; null when it could. */
-  readonly problem: string | null;
+  readonly error: string | null;
   /** Set when the problem is a run that stopped making progress. */
   readonly stall?: StallReport;
 }
 
-const NOTHING: StudyState<never, never> = {
+const INITIAL_STATE: ExperimentState<never, never> = {
   isRunning: false,
   setup: null,
   result: null,
   done: 0,
   size: 0,
-  spentMs: 0,
+  elapsedMs: 0,
   leftMs: null,
-  problem: null,
+  error: null,
 };
 
 /** Carries an experiment out to its end. `tell` hears how far it is. */
 export function runExperiment<Setup, Batch, Result>(
   experiment: Experiment<Setup, Batch, Result>,
   setup: Setup,
-  threads: Threads,
-  onProgress: (state: StudyState<Setup, Result>) => void = () => {},
-): Promise<StudyState<Setup, Result>> {
-  const study = new Study(experiment, threads);
+  threads: ThreadProvider,
+  onProgress: (state: ExperimentState<Setup, Result>) => void = () => {},
+): Promise<ExperimentState<Setup, Result>> {
+  const runner = new ExperimentRunner(experiment, threads);
   return new Promise((resolve) => {
-    study.subscribe(() => {
-      const state = study.state();
+    runner.subscribe(() => {
+      const state = runner.state();
       onProgress(state);
       if (!state.isRunning) resolve(state);
     });
-    study.begin(setup);
+    runner.start(setup);
   });
 }
 
 /** Carries out one experiment at a time on all threads, and tells what has come of it so far. */
-export class Study<Setup, Batch, Result> {
+export class ExperimentRunner<Setup, Batch, Result> {
   readonly #experiment: Experiment<Setup, Batch, Result>;
-  readonly #threads: Threads;
+  readonly #threads: ThreadProvider;
   readonly #listeners = new Set<() => void>();
-  #state: StudyState<Setup, Result> = NOTHING;
-  #working: Thread[] = [];
+  #state: ExperimentState<Setup, Result> = INITIAL_STATE;
+  #workers: WorkerThread[] = [];
 
-  constructor(experiment: Experiment<Setup, Batch, Result>, threads: Threads) {
+  constructor(experiment: Experiment<Setup, Batch, Result>, threads: ThreadProvider) {
     this.#experiment = experiment;
     this.#threads = threads;
   }
 
-  readonly state = (): StudyState<Setup, Result> => this.#state;
+  readonly state = (): ExperimentState<Setup, Result> => this.#state;
 
   readonly subscribe = (listener: () => void): (() => void) => {
     this.#listeners.add(listener);
@@ -82,70 +82,79 @@ export class Study<Setup, Batch, Result> {
   };
 
   /** Begins, in place of whatever was there, or goes on from it. */
-  begin(setup: Setup): void {
-    this.#end();
-    const { now, count } = this.#threads;
+  start(setup: Setup): void {
+    this.#terminateWorkers();
+    const { now, maxThreads } = this.#threads;
     const experiment = this.#experiment;
-    const size = experiment.size(setup);
-    const begunMs = now();
+    const size = experiment.jobCount(setup);
+    const startMs = now();
     /** Batches that came before those with smaller numbers, by their first part. */
-    const early = new Map<number, { readonly batch: Batch; readonly to: number }>();
+    const outOfOrder = new Map<number, { readonly batch: Batch; readonly to: number }>();
     const resumed = this.#resumePoint(setup);
-    let result = resumed.result ?? experiment.begin(setup);
+    let result = resumed.result ?? experiment.initialResult(setup);
     let { done } = resumed;
     let next = done + 1;
     const onBatch = (from: number, to: number, batch: Batch): void => {
-      early.set(from, { batch, to });
-      let isOver = false;
-      for (let due = early.get(done + 1); due && !isOver; due = early.get(done + 1)) {
-        early.delete(done + 1);
-        result = experiment.add(result, due.batch);
-        done = due.to;
-        isOver = done === size || (experiment.isEnough?.(result) ?? false);
+      outOfOrder.set(from, { batch, to });
+      let isFinished = false;
+      for (
+        let ready = outOfOrder.get(done + 1);
+        ready && !isFinished;
+        ready = outOfOrder.get(done + 1)
+      ) {
+        outOfOrder.delete(done + 1);
+        result = experiment.merge(result, ready.batch);
+        done = ready.to;
+        isFinished = done === size || (experiment.canStopEarly?.(result) ?? false);
       }
-      publishProgress(!isOver);
+      publishProgress(!isFinished);
     };
     const publishProgress = (isRunning: boolean): void => {
-      if (!isRunning) this.#end();
-      const spentMs = now() - begunMs;
-      const doneNow = done - resumed.done;
-      this.#become({
+      if (!isRunning) this.#terminateWorkers();
+      const elapsedMs = now() - startMs;
+      const doneSinceStart = done - resumed.done;
+      this.#setState({
         isRunning,
         setup,
         result: done === 0 ? null : result,
         done,
         size,
-        spentMs,
-        leftMs: isRunning && doneNow > 0 ? ((size - done) * spentMs) / doneNow : null,
-        problem: null,
+        elapsedMs,
+        leftMs:
+          isRunning && doneSinceStart > 0 ? ((size - done) * elapsedMs) / doneSinceStart : null,
+        error: null,
       });
     };
-    const order = (thread: Thread, parts: number): void => {
+    const dispatchBatch = (thread: WorkerThread, batchSize: number): void => {
       if (next > size) return;
       const from = next;
-      const to = Math.min(size, from + parts - 1);
+      const to = Math.min(size, from + batchSize - 1);
       next = to + 1;
       const dispatchedMs = now();
       thread.onmessage = ({ data }) => {
-        if (isStalled(data)) {
+        if (isStalledBatch(data)) {
           this.#fail(data.stall);
           return;
         }
-        const perPartMs = Math.max((now() - dispatchedMs) / (to - from + 1), 0.001);
-        order(thread, Math.max(1, Math.round(BATCH_MS / perPartMs)));
+        const perJobMs = Math.max((now() - dispatchedMs) / (to - from + 1), 0.001);
+        dispatchBatch(thread, Math.max(1, Math.round(TARGET_BATCH_MS / perJobMs)));
         onBatch(from, to, data as Batch);
       };
-      thread.postMessage({ experiment: experiment.id, setup, from, to } satisfies PartsOrder);
+      thread.postMessage({ experiment: experiment.id, setup, from, to } satisfies BatchRequest);
     };
     if (done >= size) {
       publishProgress(false);
       return;
     }
-    this.#become({ ...NOTHING, isRunning: true, setup, size, ...resumed });
+    this.#setState({ ...INITIAL_STATE, isRunning: true, setup, size, ...resumed });
     try {
       // Where there are few parts, each thread gets some.
-      const first = Math.min(FIRST_BATCH, Math.ceil(size / (FIRST_BATCH * count)));
-      for (let i = 0; i < count && next <= size; i++) order(this.#thread(), first);
+      const firstBatchSize = Math.min(
+        INITIAL_BATCH_SIZE,
+        Math.ceil(size / (INITIAL_BATCH_SIZE * maxThreads)),
+      );
+      for (let i = 0; i < maxThreads && next <= size; i++)
+        dispatchBatch(this.#spawnWorker(), firstBatchSize);
     } catch {
       this.#fail();
     }
@@ -153,51 +162,51 @@ export class Study<Setup, Batch, Result> {
 
   /** What is known of it from before. */
   #resumePoint(setup: Setup): { readonly result: Result | null; readonly done: number } {
-    const { setup: before, result, done } = this.#state;
-    const goesOn = before !== null && (this.#experiment.continues?.(before, setup) ?? false);
-    return goesOn ? { result, done } : { result: null, done: 0 };
+    const { setup: previous, result, done } = this.#state;
+    const canResume = previous !== null && (this.#experiment.canResume?.(previous, setup) ?? false);
+    return canResume ? { result, done } : { result: null, done: 0 };
   }
 
   /** Ends it where it is: what has come stays. */
   stop(): void {
-    this.#end();
-    this.#become({ ...this.#state, isRunning: false, leftMs: null });
+    this.#terminateWorkers();
+    this.#setState({ ...this.#state, isRunning: false, leftMs: null });
   }
 
   /** Ends it, and forgets what has come. */
-  forget(): void {
-    this.#end();
-    this.#become(NOTHING);
+  reset(): void {
+    this.#terminateWorkers();
+    this.#setState(INITIAL_STATE);
   }
 
-  #thread(): Thread {
-    const thread = this.#threads.thread();
+  #spawnWorker(): WorkerThread {
+    const thread = this.#threads.spawn();
     thread.onerror = () => this.#fail();
-    this.#working.push(thread);
+    this.#workers.push(thread);
     return thread;
   }
 
   /** What was asked stays, so that whoever looks for an answer does not ask the same again at once. */
   #fail(stall?: StallReport): void {
-    this.#end();
-    this.#become({
-      ...NOTHING,
+    this.#terminateWorkers();
+    this.#setState({
+      ...INITIAL_STATE,
       setup: this.#state.setup,
-      problem: stall?.message ?? FAILED,
+      error: stall?.message ?? WORKER_FAILED_MESSAGE,
       ...(stall && { stall }),
     });
   }
 
-  #end(): void {
-    for (const thread of this.#working) {
+  #terminateWorkers(): void {
+    for (const thread of this.#workers) {
       thread.onmessage = null;
       thread.onerror = null;
       thread.terminate();
     }
-    this.#working = [];
+    this.#workers = [];
   }
 
-  #become(state: StudyState<Setup, Result>): void {
+  #setState(state: ExperimentState<Setup, Result>): void {
     this.#state = state;
     for (const listener of this.#listeners) listener();
   }

@@ -42,11 +42,11 @@ describe('the history of the log', () => {
     const lsns = history.entries.map(({ lsn }) => lsn);
     expect(lsns).toEqual(lsns.toSorted((a, b) => a - b));
     expect(lsns.at(-1)).toBe(view.volume.allocated);
-    for (const { lsn, issuedUs, sentUs, durableUs, volumeUs } of history.entries) {
-      expect(volumeUs !== null).toBe(lsn <= view.volume.vdl);
-      if (sentUs === null || durableUs === null || volumeUs === null) continue;
-      expect([issuedUs, sentUs, durableUs, volumeUs]).toEqual(
-        [issuedUs, sentUs, durableUs, volumeUs].toSorted((a, b) => a - b),
+    for (const { lsn, issuedUs, sentUs, durableUs, volumeDurableUs } of history.entries) {
+      expect(volumeDurableUs !== null).toBe(lsn <= view.volume.vdl);
+      if (sentUs === null || durableUs === null || volumeDurableUs === null) continue;
+      expect([issuedUs, sentUs, durableUs, volumeDurableUs]).toEqual(
+        [issuedUs, sentUs, durableUs, volumeDurableUs].toSorted((a, b) => a - b),
       );
     }
   });
@@ -54,7 +54,7 @@ describe('the history of the log', () => {
   it('tells what came by gossip from what came from the writer', () => {
     const { history } = played(700, [act(5, { op: 'drop-next', target: '0/e' })]);
     const ways = history.entries.flatMap(({ stored }) =>
-      [...stored.values()].map(({ how }) => how),
+      [...stored.values()].map(({ via }) => via),
     );
     expect(ways).toContain('gossip');
     expect(ways).toContain('write');

@@ -6,10 +6,10 @@ import type { Lsn, PageNo, TxnId } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
 /** How a record came to a copy: from the writer, from a peer, or as part of base pages. */
-export type Arrival = 'write' | 'gossip' | 'base page';
+export type RecordDeliveryPath = 'write' | 'gossip' | 'base page';
 
 /** One record of the log, and what has become of it so far. */
-export interface LogEntry {
+export interface RedoRecordHistory {
   readonly lsn: Lsn;
   readonly group: GroupId;
   /** The record before it in its group. */
@@ -23,24 +23,30 @@ export interface LogEntry {
   readonly issuedUs: Micros;
   /** When it left for the segments; null while it waits in the boxcar. */
   readonly sentUs: Micros | null;
-  readonly stored: ReadonlyMap<SegmentId, { readonly atUs: Micros; readonly how: Arrival }>;
+  readonly stored: ReadonlyMap<
+    SegmentId,
+    { readonly atUs: Micros; readonly via: RecordDeliveryPath }
+  >;
   readonly acked: ReadonlyMap<SegmentId, Micros>;
   /** Copies that have folded it into a page version. */
-  readonly folded: ReadonlySet<SegmentId>;
+  readonly coalesced: ReadonlySet<SegmentId>;
   /** When a write quorum of its group had it. */
   readonly durableUs: Micros | null;
   /** When everything before it was durable in every group, too. */
-  readonly volumeUs: Micros | null;
+  readonly volumeDurableUs: Micros | null;
   /** Cancelled by a recovery. */
   readonly annulled: boolean;
 }
 
-type Entry = {
-  -readonly [K in keyof LogEntry]: LogEntry[K] extends ReadonlyMap<infer A, infer B>
+type MutableEntry = {
+  -readonly [K in keyof RedoRecordHistory]: RedoRecordHistory[K] extends ReadonlyMap<
+    infer A,
+    infer B
+  >
     ? Map<A, B>
-    : LogEntry[K] extends ReadonlySet<infer A>
+    : RedoRecordHistory[K] extends ReadonlySet<infer A>
       ? Set<A>
-      : LogEntry[K];
+      : RedoRecordHistory[K];
 };
 
 /** Older ones are let go of. */
@@ -48,50 +54,52 @@ const MAX_ENTRIES = 2_000;
 
 /** The newest records of the log and what happened to each: who has it, since when, and how it came there. */
 export class LogHistory {
-  #entries: Entry[] = [];
+  #entries: MutableEntry[] = [];
 
   /** Oldest first. */
-  get entries(): readonly LogEntry[] {
+  get entries(): readonly RedoRecordHistory[] {
     return this.#entries;
   }
 
   read({ timeUs, notes }: AuroraEvent): void {
-    for (const note of notes) this.#note(note, timeUs);
+    for (const note of notes) this.#onNote(note, timeUs);
   }
 
-  #note(note: AuroraNote, atUs: Micros): void {
+  #onNote(note: AuroraNote, atUs: Micros): void {
     switch (note.type) {
       case 'mtr-closed':
-        this.#issued(note.records, atUs);
+        this.#onIssued(note.records, atUs);
         break;
       case 'batch-sent':
-        for (const entry of this.#between(note.group, note.first, note.last)) entry.sentUs ??= atUs;
+        for (const entry of this.#entriesInGroup(note.group, note.first, note.last))
+          entry.sentUs ??= atUs;
         break;
       case 'persisted':
-        this.#stored(note, 'write', atUs);
+        this.#onStored(note, 'write', atUs);
         break;
       case 'gossip-filled':
-        this.#stored(note, note.byBlocks ? 'base page' : 'gossip', atUs);
+        this.#onStored(note, note.byBlocks ? 'base page' : 'gossip', atUs);
         break;
       case 'acked':
-        this.#acked(note, atUs);
+        this.#onAcked(note, atUs);
         break;
       case 'pgcl':
-        for (const entry of this.#between(note.group, note.from + 1, note.to))
+        for (const entry of this.#entriesInGroup(note.group, note.from + 1, note.to))
           entry.durableUs ??= atUs;
         break;
       case 'vdl':
-        for (const entry of this.#range(note.from + 1, note.to)) entry.volumeUs ??= atUs;
+        for (const entry of this.#entriesInRange(note.from + 1, note.to))
+          entry.volumeDurableUs ??= atUs;
         break;
       case 'coalesced':
-        this.#folded(note);
+        this.#onCoalesced(note);
         break;
       case 'range-recorded':
-        for (const entry of this.#range(note.above + 1, note.upTo)) entry.annulled = true;
+        for (const entry of this.#entriesInRange(note.above + 1, note.upTo)) entry.annulled = true;
     }
   }
 
-  #issued(records: readonly LogRecord[], atUs: Micros): void {
+  #onIssued(records: readonly LogRecord[], atUs: Micros): void {
     for (const { lsn, group, prevSegmentLsn, mtr, txn, page, kind, cpl } of records)
       this.#entries.push({
         lsn,
@@ -106,26 +114,26 @@ export class LogHistory {
         sentUs: null,
         stored: new Map(),
         acked: new Map(),
-        folded: new Set(),
+        coalesced: new Set(),
         durableUs: null,
-        volumeUs: null,
+        volumeDurableUs: null,
         annulled: false,
       });
     if (this.#entries.length > 2 * MAX_ENTRIES) this.#entries = this.#entries.slice(-MAX_ENTRIES);
   }
 
-  #stored(
+  #onStored(
     { segment, first, last }: NoteOf<'persisted'> | NoteOf<'gossip-filled'>,
-    how: Arrival,
+    via: RecordDeliveryPath,
     atUs: Micros,
   ): void {
-    for (const { stored } of this.#between(parseSegmentId(segment).group, first, last))
-      if (!stored.has(segment)) stored.set(segment, { atUs, how });
+    for (const { stored } of this.#entriesInGroup(parseSegmentId(segment).group, first, last))
+      if (!stored.has(segment)) stored.set(segment, { atUs, via });
   }
 
-  #acked({ segment, scl }: NoteOf<'acked'>, atUs: Micros): void {
+  #onAcked({ segment, scl }: NoteOf<'acked'>, atUs: Micros): void {
     const { group } = parseSegmentId(segment);
-    for (let i = this.#firstAt(scl + 1) - 1; i >= 0; i--) {
+    for (let i = this.#lowerBound(scl + 1) - 1; i >= 0; i--) {
       const entry = this.#entries[i];
       if (entry === undefined || entry.group !== group) continue;
       // SCL is without gaps: whatever lies below was acknowledged before.
@@ -134,21 +142,21 @@ export class LogHistory {
     }
   }
 
-  #folded({ segment, page, from, to }: NoteOf<'coalesced'>): void {
-    for (const entry of this.#between(parseSegmentId(segment).group, from + 1, to))
-      if (entry.page === page) entry.folded.add(segment);
+  #onCoalesced({ segment, page, from, to }: NoteOf<'coalesced'>): void {
+    for (const entry of this.#entriesInGroup(parseSegmentId(segment).group, from + 1, to))
+      if (entry.page === page) entry.coalesced.add(segment);
   }
 
-  #between(group: GroupId, first: Lsn, last: Lsn): readonly Entry[] {
-    return this.#range(first, last).filter((entry) => entry.group === group);
+  #entriesInGroup(group: GroupId, first: Lsn, last: Lsn): readonly MutableEntry[] {
+    return this.#entriesInRange(first, last).filter((entry) => entry.group === group);
   }
 
-  #range(first: Lsn, last: Lsn): readonly Entry[] {
-    return this.#entries.slice(this.#firstAt(first), this.#firstAt(last + 1));
+  #entriesInRange(first: Lsn, last: Lsn): readonly MutableEntry[] {
+    return this.#entries.slice(this.#lowerBound(first), this.#lowerBound(last + 1));
   }
 
   /** The index of the first entry at or above an LSN. */
-  #firstAt(lsn: Lsn): number {
+  #lowerBound(lsn: Lsn): number {
     let low = 0;
     let high = this.#entries.length;
     while (low < high) {

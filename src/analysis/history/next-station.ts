@@ -1,23 +1,27 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import { type PageReadLifecycle, pageAfterEvent } from './page-tale.ts';
-import { afterEvent, type WriteLifecycle } from './write-tale.ts';
+import { advancePageReadLifecycle, type PageReadLifecycle } from './page-tale.ts';
+import { advanceWriteLifecycle, type WriteLifecycle } from './write-tale.ts';
 
 /** Ends a step where the newest write passes its next station, or where the next one begins. */
-export function nextOfWrite(from: WriteLifecycle | null): (event: AuroraEvent) => boolean {
-  let lifecycle = from;
+export function stopAtNextWriteStage(
+  initial: WriteLifecycle | null,
+): (event: AuroraEvent) => boolean {
+  let lifecycle = initial;
   return (event) => {
     const before = lifecycle;
-    lifecycle = afterEvent(lifecycle, event);
-    return lifecycle !== null && lifecycle.passed !== before?.passed;
+    lifecycle = advanceWriteLifecycle(lifecycle, event);
+    return lifecycle !== null && lifecycle.stages !== before?.stages;
   };
 }
 
 /** The same for a page that was asked for. */
-export function nextOfPage(from: PageReadLifecycle | null): (event: AuroraEvent) => boolean {
-  let lifecycle = from;
+export function stopAtNextPageReadStage(
+  initial: PageReadLifecycle | null,
+): (event: AuroraEvent) => boolean {
+  let lifecycle = initial;
   return (event) => {
     const before = lifecycle;
-    lifecycle = pageAfterEvent(lifecycle, event);
-    return lifecycle !== null && lifecycle.passed !== before?.passed;
+    lifecycle = advancePageReadLifecycle(lifecycle, event);
+    return lifecycle !== null && lifecycle.stages !== before?.stages;
   };
 }

@@ -15,69 +15,76 @@ export interface PageReadLifecycle {
   readonly segment: SegmentId;
   readonly rows: readonly Row[];
   /** How many records it takes; null until the copy has looked. */
-  readonly changes: number | null;
+  readonly recordCount: number | null;
   /** Which record wrote a row last, of those that were applied. */
-  readonly wroteBy: ReadonlyMap<Key, Lsn>;
-  readonly passed: readonly Position[];
+  readonly lsnByKey: ReadonlyMap<Key, Lsn>;
+  readonly stages: readonly Position[];
 }
 
-const placeOf = ({ timeUs, n }: Position): Position => ({ timeUs, n });
+const toPosition = ({ timeUs, n }: Position): Position => ({ timeUs, n });
 
 /** The rows that one record left otherwise than it found them. */
-const changed = (before: readonly Row[], after: readonly Row[]): readonly Row[] =>
+const changedRows = (before: readonly Row[], after: readonly Row[]): readonly Row[] =>
   after.filter((row) => !before.includes(row));
 
-type About = Extract<
+type PageReadNote = Extract<
   AuroraNote,
   { readonly type: 'page-base' | 'record-applied' | 'page-admitted' }
 >;
 
-const isAbout = ({ page, instance }: PageReadLifecycle, note: AuroraNote): note is About =>
+const belongsToRead = (
+  { page, instance }: PageReadLifecycle,
+  note: AuroraNote,
+): note is PageReadNote =>
   (note.type === 'page-base' || note.type === 'record-applied' || note.type === 'page-admitted') &&
   note.page === page &&
   note.instance === instance;
 
 /** A question for a page begins a tale of its own; a second copy that is asked for speed tells nothing new. */
-function begun(note: AuroraNote, at: Position): PageReadLifecycle | null {
+function startLifecycle(note: AuroraNote, at: Position): PageReadLifecycle | null {
   if (note.type !== 'page-requested' || note.hedged) return null;
   const { page, instance, segment } = note;
-  const nothing = { rows: [], changes: null, wroteBy: new Map() };
-  return { page, instance, segment, ...nothing, passed: [placeOf(at)] };
+  const initial = { rows: [], recordCount: null, lsnByKey: new Map() };
+  return { page, instance, segment, ...initial, stages: [toPosition(at)] };
 }
 
-function noted(lifecycle: PageReadLifecycle, note: About, at: Position): PageReadLifecycle {
-  const passed = [...lifecycle.passed, placeOf(at)];
+function applyNote(
+  lifecycle: PageReadLifecycle,
+  note: PageReadNote,
+  at: Position,
+): PageReadLifecycle {
+  const stages = [...lifecycle.stages, toPosition(at)];
   switch (note.type) {
     case 'page-base': {
       const { segment, rows, records } = note;
-      const changes = records.length;
+      const recordCount = records.length;
       // Without later records the old page is the page.
-      const built = changes > 0 ? passed : [...passed, placeOf(at)];
-      return { ...lifecycle, segment, rows, changes, passed: built };
+      const built = recordCount > 0 ? stages : [...stages, toPosition(at)];
+      return { ...lifecycle, segment, rows, recordCount, stages: built };
     }
     case 'record-applied': {
-      const wroteBy = new Map(lifecycle.wroteBy);
-      for (const { key } of changed(note.before, note.after)) wroteBy.set(key, note.lsn);
+      const lsnByKey = new Map(lifecycle.lsnByKey);
+      for (const { key } of changedRows(note.before, note.after)) lsnByKey.set(key, note.lsn);
       return {
         ...lifecycle,
         rows: note.after,
-        wroteBy,
-        passed: note.left === 0 ? passed : lifecycle.passed,
+        lsnByKey,
+        stages: note.left === 0 ? stages : lifecycle.stages,
       };
     }
     case 'page-admitted':
-      return { ...lifecycle, passed };
+      return { ...lifecycle, stages };
   }
 }
 
 /** The newest page asked for, after one more event; null before the first. */
-export const pageAfterEvent = (
+export const advancePageReadLifecycle = (
   lifecycle: PageReadLifecycle | null,
   event: AuroraEvent,
 ): PageReadLifecycle | null =>
   event.notes.reduce<PageReadLifecycle | null>(
     (current, note) =>
-      begun(note, event) ??
-      (current && isAbout(current, note) ? noted(current, note, event) : current),
+      startLifecycle(note, event) ??
+      (current && belongsToRead(current, note) ? applyNote(current, note, event) : current),
     lifecycle,
   );

@@ -8,36 +8,36 @@ export type RecordSource = { readonly from: 'writer' } | { readonly from: Segmen
 
 const notesOf = ({ notes }: AuroraEvent): readonly AuroraNote[] => notes;
 
-const sessionOf = (event: AuroraEvent, lsn: Lsn): SessionId | null =>
+const sessionThatLogged = (event: AuroraEvent, lsn: Lsn): SessionId | null =>
   notesOf(event).flatMap((note) =>
     note.type === 'mtr-closed' && note.records.some((record) => record.lsn === lsn)
       ? [note.session]
       : [],
   )[0] ?? null;
 
-const queryOf = ({ envelope }: AuroraEvent, session: SessionId): string | null => {
+const queryTextOf = ({ envelope }: AuroraEvent, session: SessionId): string | null => {
   if (envelope.type !== 'QUERY') return null;
   const query = envelope.message;
   return query.session === session ? query.text : null;
 };
 
 /** Looks through events, the newest first, for the statement that a record was written for. */
-export function originOf(events: Iterable<AuroraEvent>, lsn: Lsn): string | null {
+export function findStatementForRecord(events: Iterable<AuroraEvent>, lsn: Lsn): string | null {
   let session: SessionId | null = null;
   for (const event of events) {
-    session ??= sessionOf(event, lsn);
-    const text = session === null ? null : queryOf(event, session);
+    session ??= sessionThatLogged(event, lsn);
+    const text = session === null ? null : queryTextOf(event, session);
     if (text !== null) return text;
   }
   return null;
 }
 
-const holds = ({ first, last }: { first: Lsn; last: Lsn }, lsn: Lsn): boolean =>
+const rangeContains = ({ first, last }: { first: Lsn; last: Lsn }, lsn: Lsn): boolean =>
   lsn >= first && lsn <= last;
 
-function cameBy(note: AuroraNote, segment: SegmentId, lsn: Lsn): readonly RecordSource[] {
+function recordSourcesIn(note: AuroraNote, segment: SegmentId, lsn: Lsn): readonly RecordSource[] {
   if (note.type !== 'persisted' && note.type !== 'gossip-filled') return [];
-  if (note.segment !== segment || !holds(note, lsn)) return [];
+  if (note.segment !== segment || !rangeContains(note, lsn)) return [];
   return [{ from: note.type === 'persisted' ? 'writer' : note.peer }];
 }
 
@@ -48,8 +48,8 @@ export function findRecordSource(
   lsn: Lsn,
 ): RecordSource | null {
   for (const event of events) {
-    const [origin] = notesOf(event).flatMap((note) => cameBy(note, segment, lsn));
-    if (origin) return origin;
+    const [source] = notesOf(event).flatMap((note) => recordSourcesIn(note, segment, lsn));
+    if (source) return source;
   }
   return null;
 }

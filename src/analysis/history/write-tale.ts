@@ -17,20 +17,21 @@ export interface WriteLifecycle {
   /** Its records, oldest first. */
   readonly records: readonly Lsn[];
   /** The record that makes it lasting; null until it is written. */
-  readonly commit: Lsn | null;
+  readonly commitLsn: Lsn | null;
   /** The newest record that was sent since the write was asked for; it may leave before its commit is queued. */
-  readonly sent: Lsn;
+  readonly sentLsn: Lsn;
   /** The first copy that had it on disk. */
   readonly storedBy: string | null;
   /** Where it passed each station, in order. */
-  readonly passed: readonly Position[];
+  readonly stages: readonly Position[];
 }
 
-const WRITES: readonly Statement['kind'][] = ['insert', 'update', 'delete'];
+const WRITE_STATEMENT_KINDS: readonly Statement['kind'][] = ['insert', 'update', 'delete'];
 
-const isWrite = ({ statement }: QueryMessage): boolean => WRITES.includes(statement.kind);
+const isWrite = ({ statement }: QueryMessage): boolean =>
+  WRITE_STATEMENT_KINDS.includes(statement.kind);
 
-function begun({ envelope, ...at }: AuroraEvent): WriteLifecycle | null {
+function startLifecycle({ envelope, ...at }: AuroraEvent): WriteLifecycle | null {
   if (envelope.type !== 'QUERY') return null;
   const query = envelope.message;
   if (!isWrite(query)) return null;
@@ -39,60 +40,64 @@ function begun({ envelope, ...at }: AuroraEvent): WriteLifecycle | null {
     text: query.text,
     sinceUs: envelope.sentUs,
     records: [],
-    commit: null,
-    sent: 0,
+    commitLsn: null,
+    sentLsn: 0,
     storedBy: null,
-    passed: [placeOf(at)],
+    stages: [toPosition(at)],
   };
 }
 
-const placeOf = ({ timeUs, n }: Position): Position => ({ timeUs, n });
+const toPosition = ({ timeUs, n }: Position): Position => ({ timeUs, n });
 
 /** Whether a note takes a write past the station that comes next. */
-function passes({ commit, sent, passed }: WriteLifecycle, note: AuroraNote): boolean {
-  if (commit === null) return false;
-  switch (WRITE_STAGES[passed.length]) {
+function reachesNextStage(
+  { commitLsn, sentLsn, stages }: WriteLifecycle,
+  note: AuroraNote,
+): boolean {
+  if (commitLsn === null) return false;
+  switch (WRITE_STAGES[stages.length]) {
     case 'sent':
-      return sent >= commit;
+      return sentLsn >= commitLsn;
     case 'stored':
-      return note.type === 'persisted' && note.last >= commit;
+      return note.type === 'persisted' && note.last >= commitLsn;
     case 'durable':
-      return note.type === 'commit-returned' && note.lsn === commit;
+      return note.type === 'commit-returned' && note.lsn === commitLsn;
     default:
       return false;
   }
 }
 
 /** What is known of its records after one more note. */
-function recorded(lifecycle: WriteLifecycle, note: AuroraNote): WriteLifecycle {
-  if (note.type === 'batch-sent') return { ...lifecycle, sent: note.last };
+function trackRecords(lifecycle: WriteLifecycle, note: AuroraNote): WriteLifecycle {
+  if (note.type === 'batch-sent') return { ...lifecycle, sentLsn: note.last };
   if (!('session' in note) || note.session !== lifecycle.session) return lifecycle;
   if (note.type === 'mtr-closed') {
     return { ...lifecycle, records: [...lifecycle.records, ...note.records.map(({ lsn }) => lsn)] };
   }
-  return note.type === 'commit-queued' ? { ...lifecycle, commit: note.lsn } : lifecycle;
+  return note.type === 'commit-queued' ? { ...lifecycle, commitLsn: note.lsn } : lifecycle;
 }
 
-function noted(before: WriteLifecycle, note: AuroraNote, at: Position): WriteLifecycle {
-  const lifecycle = recorded(before, note);
-  if (!passes(lifecycle, note)) return lifecycle;
+function applyNote(before: WriteLifecycle, note: AuroraNote, at: Position): WriteLifecycle {
+  const lifecycle = trackRecords(before, note);
+  if (!reachesNextStage(lifecycle, note)) return lifecycle;
   const storedBy = note.type === 'persisted' ? note.host : lifecycle.storedBy;
-  return { ...lifecycle, storedBy, passed: [...lifecycle.passed, placeOf(at)] };
+  return { ...lifecycle, storedBy, stages: [...lifecycle.stages, toPosition(at)] };
 }
 
-const isClientReply = ({ session, passed }: WriteLifecycle, { envelope }: AuroraEvent): boolean =>
-  passed.length === WRITE_STAGES.length - 1 &&
+const isClientReply = ({ session, stages }: WriteLifecycle, { envelope }: AuroraEvent): boolean =>
+  stages.length === WRITE_STAGES.length - 1 &&
   envelope.type === 'REPLY' &&
   envelope.message.session === session;
 
 /** The newest write after one more event; null before the first. */
-export function afterEvent(
+export function advanceWriteLifecycle(
   lifecycle: WriteLifecycle | null,
   event: AuroraEvent,
 ): WriteLifecycle | null {
-  const fresh = begun(event);
-  const now = fresh ?? lifecycle;
-  if (now === null) return null;
-  if (isClientReply(now, event)) return { ...now, passed: [...now.passed, placeOf(event)] };
-  return event.notes.reduce((updated, note) => noted(updated, note, event), now);
+  const started = startLifecycle(event);
+  const current = started ?? lifecycle;
+  if (current === null) return null;
+  if (isClientReply(current, event))
+    return { ...current, stages: [...current.stages, toPosition(event)] };
+  return event.notes.reduce((updated, note) => applyNote(updated, note, event), current);
 }

@@ -12,7 +12,7 @@ import {
 import type { Lsn, SessionId, TxnId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Position } from '../../sim/engine/time.ts';
-import { openReplicas } from '../../status/components/machines.ts';
+import { runningReplicas } from '../../status/components/machines.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import {
   type Following,
@@ -318,7 +318,7 @@ export function followSubject(player: Pick<RunPlayer, 'run' | 'view'>, txn: TxnI
   const { hostsPerZone } = player.run().scenario.config;
   return {
     txn,
-    replicas: openReplicas(player.view()).map(({ id }) => id),
+    replicas: runningReplicas(player.view()).map(({ id }) => id),
     hostOf: (segment) => hostOfSegment(hostsPerZone, segment),
   };
 }

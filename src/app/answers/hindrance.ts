@@ -1,14 +1,14 @@
 import type { ClientView, ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
 import { clientOfSession, sessionOfClient } from '../../sim/database/statements/connections.ts';
-import { servesReads } from '../../status/components/behind.ts';
-import { worstGroup } from '../../status/components/groups.ts';
+import { canGroupServeReads } from '../../status/components/behind.ts';
+import { leastHealthyGroup } from '../../status/components/groups.ts';
 import {
-  instanceIn,
-  isComing,
+  currentWriter,
+  findInstanceView,
+  isActiveWriter,
+  isComingOnline,
   isNodeReachable,
-  isWriting,
-  writerOf,
 } from '../../status/components/machines.ts';
 import { segmentAvailabilityText } from '../reading/cluster-words.ts';
 import { waitsForSomebody } from '../reading/standstill.ts';
@@ -21,10 +21,10 @@ export const isWaiting = ({ waitingSinceUs, queued }: ClientView): boolean =>
 /** Whether a session asks whoever writes, and has not found anybody who does. */
 export function seeksWriter(session: SqlSession, view: ClusterView): boolean {
   const client = view.clients.find(({ id }) => id === clientOfSession(session.id));
-  const writer = writerOf(view);
+  const writer = currentWriter(view);
   // Who has asked nothing yet finds whoever writes at once.
   const knows = client === undefined || client.endpoint === writer?.id;
-  return session.endpoint === CLUSTER_ENDPOINT && !(writer && isWriting(writer) && knows);
+  return session.endpoint === CLUSTER_ENDPOINT && !(writer && isActiveWriter(writer) && knows);
 }
 
 /**
@@ -54,21 +54,21 @@ const sessionAt = (instance: InstanceView | undefined, { id }: ClientView) =>
 
 /** Whom a client has asked, or the writer if that one has forwarded it. */
 function workingFor(client: ClientView, view: ClusterView): InstanceView | undefined {
-  const instance = instanceIn(view, client.endpoint);
+  const instance = findInstanceView(view, client.endpoint);
   return sessionAt(instance, client)?.state === 'waiting for the writer'
-    ? writerOf(view)
+    ? currentWriter(view)
     : instance;
 }
 
 /** Why nobody answers who has to write. */
 function unwritable(instance: InstanceView | undefined, view: ClusterView): string | null {
-  const worst = worstGroup(view);
+  const worst = leastHealthyGroup(view);
   if (worst && waitsForSomebody(view))
     return `${segmentAvailabilityText(worst)}, too few for a write quorum. Restart or reconnect a storage node, then resume playback.`;
   // Who asks at an old address finds the new writer by itself.
-  if (view.instances.some(isWriting)) return null;
-  const writer = writerOf(view);
-  if (writer && isComing(writer)) return null;
+  if (view.instances.some(isActiveWriter)) return null;
+  const writer = currentWriter(view);
+  if (writer && isComingOnline(writer)) return null;
   if (!instance || !isNodeReachable(instance))
     return 'The writer is not responding. Restart or reconnect it, or resume playback to wait for a failover.';
   return null;
@@ -78,7 +78,7 @@ function unwritable(instance: InstanceView | undefined, view: ClusterView): stri
 function unreadable({ pendingReads }: InstanceView, view: ClusterView): string | null {
   const group = view.groups.find(
     (each) =>
-      !servesReads(view, each) &&
+      !canGroupServeReads(view, each) &&
       pendingReads.some(({ page }) => page >= each.firstPage && page <= each.lastPage),
   );
   return group

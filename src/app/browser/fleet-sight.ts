@@ -1,4 +1,4 @@
-import { SCALES } from '../../analysis/history/fleet/fleet-scales.ts';
+import { VOLUME_SIZE_PRESETS } from '../../analysis/history/fleet/fleet-scales.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import { DEFAULT_FLEET_VIEW_SETTINGS, FLEET_FORMS, type FleetViewSettings } from '../store/look.ts';
 
@@ -8,7 +8,7 @@ export function parseFleetLinkOptions(ui: LinkUiSettings): {
   readonly adjusted: readonly string[];
 } {
   const { fleet, form } = ui;
-  const scale = SCALES.find(({ groups }) => groups === fleet)?.groups;
+  const scale = VOLUME_SIZE_PRESETS.find(({ groups }) => groups === fleet)?.groups;
   const validForm = FLEET_FORMS.find((each) => each === form);
   const adjusted = [
     ...(fleet === undefined || scale !== undefined

@@ -1,4 +1,4 @@
-import { newestGroup } from '../../status/components/groups.ts';
+import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
 
@@ -8,6 +8,6 @@ export const FASTEST_US = 5_000;
 /** Lets the focus go with the newest write, so that the meter shows the record at hand. */
 export function leadFocus(player: RunPlayer, store: AppStore): void {
   if (player.state() === 'playing' && player.rateUs() > FASTEST_US) return;
-  const group = newestGroup(player.view());
+  const group = lastWrittenGroupId(player.view());
   if (group !== null) store.getState().leadFocus(group);
 }

@@ -1,7 +1,7 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import { openReplicas } from '../../status/components/machines.ts';
+import { runningReplicas } from '../../status/components/machines.ts';
 import { lackedRow } from '../reading/lacked-row.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { drawsCluster } from '../store/look.ts';
@@ -29,7 +29,7 @@ const findPageRequest = ({ notes }: AuroraEvent): PageRequestedNote | undefined 
 /** True, or why no page has to be built. */
 function isMissing(player: RunPlayer): true | string {
   if (lackedRow(player)) return true;
-  return openReplicas(player.view()).length > 0
+  return runningReplicas(player.view()).length > 0
     ? 'The replica has no modified page to fetch from storage yet. Run some writes first.'
     : 'No read replica is available.';
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
-import { writerOf } from '../../status/components/machines.ts';
+import { currentWriter } from '../../status/components/machines.ts';
 import { testApp } from '../app.testkit.ts';
 import { perform } from './acts.ts';
 
@@ -50,7 +50,7 @@ describe('skipping to what happens next', () => {
     act({ op: 'crash', target: 'W' });
     expect(situation()).toMatchObject({ awaits: true, awaited: null });
     await press(6);
-    expect(writerOf(player.view())).toMatchObject({ id: 'R1', state: 'open' });
+    expect(currentWriter(player.view())).toMatchObject({ id: 'R1', state: 'open' });
     expect(player.position().timeUs).toBeGreaterThan(5_000_000);
   });
 
@@ -96,7 +96,7 @@ describe('skipping to what happens next', () => {
     act(QUIET, ...faults, { op: 'promote', target: null });
     expect(skip.enabled()).toBe(true);
     await press(2);
-    expect(writerOf(player.view())).toMatchObject({ id: 'R1', state: 'open' });
+    expect(currentWriter(player.view())).toMatchObject({ id: 'R1', state: 'open' });
   });
 
   it('says why nothing will come', async () => {

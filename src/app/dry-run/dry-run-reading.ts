@@ -4,14 +4,14 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Quorum } from '../../sim/aurora/volume/quorum.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import { behindIn } from '../../status/components/behind.ts';
+import { laggingSegments } from '../../status/components/behind.ts';
 import {
-  isComing,
+  isComingOnline,
   isNodeReachable,
   type NodeOrInstanceView,
-  openReplicas,
+  runningReplicas,
 } from '../../status/components/machines.ts';
-import { isControlUp } from '../../status/components/services.ts';
+import { isControlPlaneUp } from '../../status/components/services.ts';
 import type { Fork } from '../run/run-timeline.ts';
 
 /** How one group stands. */
@@ -141,10 +141,10 @@ function readingOf(view: ClusterView, afterUs: Micros): DryRunReading {
     writer: reachableWriter(view),
     copying: copyingIn(view, afterUs),
     busy: isBusy(view),
-    readers: openReplicas(view).length,
+    readers: runningReplicas(view).length,
     hostsAway: hosts.filter(isAway).length,
     instancesAway: instances.filter(isAway).length,
-    controlUp: isControlUp(view),
+    controlUp: isControlPlaneUp(view),
     restored: restored?.state === 'open',
   };
 }
@@ -180,6 +180,6 @@ const isBusy = ({ instances, hosts, groups, control, endpoint, restored }: Clust
   control.growing !== null ||
   control.patching.length > 0 ||
   (restored !== null && restored.state !== 'open') ||
-  instances.some((each) => isComing(each) || each.patch?.phase === 'waiting') ||
-  hosts.some((host) => isComing(host) || host.patching) ||
-  groups.some((group) => behindIn(group).length > 0);
+  instances.some((each) => isComingOnline(each) || each.patch?.phase === 'waiting') ||
+  hosts.some((host) => isComingOnline(host) || host.patching) ||
+  groups.some((group) => laggingSegments(group).length > 0);

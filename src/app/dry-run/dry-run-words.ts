@@ -1,6 +1,6 @@
 import { formatDuration } from '../../sim/aurora/narration/words.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import { soundness } from '../../status/components/groups.ts';
+import { groupHealthScore } from '../../status/components/groups.ts';
 import { formatCount, formatList, formatNumber, spellCount } from '../../text/format.ts';
 import type { DryRun, DryRunReading, GroupHealthSample } from './dry-run-reading.ts';
 
@@ -35,7 +35,7 @@ function describeSegmentImpact(runs: Runs): string | null {
   const { groups } = beforeAct(runs);
   const lowest = groups.map((before) => lowestOf(runs.done, before));
   const fallen = lowest.filter(
-    (low, i) => soundness(low) < soundness(groups[i] ?? low) && !isBoundTo(runs, low),
+    (low, i) => groupHealthScore(low) < groupHealthScore(groups[i] ?? low) && !isBoundTo(runs, low),
   );
   if (fallen.length > 0) {
     const worst = worstOf(fallen);
@@ -44,7 +44,11 @@ function describeSegmentImpact(runs: Runs): string | null {
   const end = runs.done.last.groups;
   const risen = end.filter((now) => {
     const before = groups.find(({ id }) => id === now.id);
-    return before !== undefined && soundness(now) > soundness(before) && !isHealedAnyway(runs, now);
+    return (
+      before !== undefined &&
+      groupHealthScore(now) > groupHealthScore(before) &&
+      !isHealedAnyway(runs, now)
+    );
   });
   if (!runs.over || risen.length === 0) return null;
   const worst = worstOf(risen);
@@ -64,14 +68,14 @@ function forHowLong(runs: Runs, { id }: GroupHealthSample): string {
 }
 
 const worstOf = (groups: readonly GroupHealthSample[]): GroupHealthSample =>
-  groups.reduce((a, b) => (soundness(b) < soundness(a) ? b : a));
+  groups.reduce((a, b) => (groupHealthScore(b) < groupHealthScore(a) ? b : a));
 
 /** A group as it stands when it stands worst. */
 function lowestOf({ readings }: DryRun, before: GroupHealthSample): GroupHealthSample {
   let lowest = before;
   for (const { groups } of readings) {
     const now = groups.find(({ id }) => id === before.id);
-    if (now && soundness(now) < soundness(lowest)) lowest = now;
+    if (now && groupHealthScore(now) < groupHealthScore(lowest)) lowest = now;
   }
   return lowest;
 }
@@ -83,12 +87,12 @@ const sameGroup = (
 
 const hasRisen = (reading: DryRunReading, to: GroupHealthSample): boolean => {
   const now = sameGroup(reading, to);
-  return now !== undefined && soundness(now) >= soundness(to);
+  return now !== undefined && groupHealthScore(now) >= groupHealthScore(to);
 };
 
 /** It would come so far down without the act as well. */
 const isBoundTo = ({ without }: Runs, low: GroupHealthSample): boolean =>
-  soundness(lowestOf(without, sameGroup(without.last, low) ?? low)) <= soundness(low);
+  groupHealthScore(lowestOf(without, sameGroup(without.last, low) ?? low)) <= groupHealthScore(low);
 
 const isHealedAnyway = ({ without, done }: Runs, now: GroupHealthSample): boolean =>
   without.readings.some((reading) => hasRisen(reading, now) && reading.afterUs <= done.afterUs);
@@ -98,7 +102,7 @@ function whoHave(
   concerned: readonly GroupHealthSample[],
   worst: GroupHealthSample,
 ): string {
-  const alike = concerned.filter((group) => soundness(group) === soundness(worst));
+  const alike = concerned.filter((group) => groupHealthScore(group) === groupHealthScore(worst));
   const who = groupsText(alike, beforeAct(runs).groups.length);
   return `${who} would have ${worst.healthy} of ${worst.copies} segments`;
 }

@@ -1,12 +1,12 @@
 /** A thread of its own for experiments, so that the page stays quick. */
 import '../../scenario/load-all-modules.ts';
-import type { PartsOrder } from '../../analysis/experiments/experiment.ts';
-import { carryOutParts } from '../../analysis/experiments/experiments.ts';
+import type { BatchRequest } from '../../analysis/experiments/experiment.ts';
+import { runExperimentBatch } from '../../analysis/experiments/experiments.ts';
 
 interface Scope {
-  addEventListener(type: 'message', listener: (event: MessageEvent<PartsOrder>) => void): void;
+  addEventListener(type: 'message', listener: (event: MessageEvent<BatchRequest>) => void): void;
   postMessage(batch: unknown): void;
 }
 
 const scope = self as unknown as Scope;
-scope.addEventListener('message', ({ data }) => scope.postMessage(carryOutParts(data)));
+scope.addEventListener('message', ({ data }) => scope.postMessage(runExperimentBatch(data)));

@@ -1,8 +1,8 @@
 import { formatSpokenClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { WorkloadConfig } from '../../sim/database/workload.ts';
-import { groupStatus, worstGroup } from '../../status/components/groups.ts';
-import { isWriting } from '../../status/components/machines.ts';
+import { groupStatusText, leastHealthyGroup } from '../../status/components/groups.ts';
+import { isActiveWriter } from '../../status/components/machines.ts';
 import { formatCount, formatList } from '../../text/format.ts';
 import {
   lagSentence,
@@ -45,10 +45,10 @@ export interface Announcement {
 
 /** The state of the cluster as far as a change of it is worth saying. */
 function healthOf(view: ClusterView): string {
-  const group = worstGroup(view);
+  const group = leastHealthyGroup(view);
   const down = whatIsDown(view);
   return [
-    ...(group ? [segmentAvailabilityText(group), groupStatus(view, group)] : []),
+    ...(group ? [segmentAvailabilityText(group), groupStatusText(view, group)] : []),
     ...(down.length > 0 ? [down.join(', ')] : []),
   ].join('; ');
 }
@@ -76,12 +76,12 @@ function whilePlaying(memory: AnnouncerMemory, { view }: AnnouncedMoment): strin
 
 /** What a group's copies mean is said when it has changed; what all is well means need not be. */
 function healthSentences(view: ClusterView, changed: boolean): readonly string[] {
-  const group = worstGroup(view);
+  const group = leastHealthyGroup(view);
   if (!group) return [];
-  const includeStatus = changed && !(group.writesOk && view.instances.some(isWriting));
+  const includeStatus = changed && !(group.writesOk && view.instances.some(isActiveWriter));
   return [
     includeStatus
-      ? `${segmentAvailabilityText(group)}: ${groupStatus(view, group)}`
+      ? `${segmentAvailabilityText(group)}: ${groupStatusText(view, group)}`
       : segmentAvailabilityText(group),
   ];
 }
@@ -139,7 +139,7 @@ export function statusNow(
   view: ClusterView,
   { shownUs, state, workload }: AnnouncedPlaying,
 ): string {
-  const group = worstGroup(view);
+  const group = leastHealthyGroup(view);
   const replica = slowestReplica(view);
   const down = whatIsDown(view);
   const waiting = view.instances.reduce((sum, i) => sum + i.waitingCommits.length, 0);
@@ -150,7 +150,7 @@ export function statusNow(
       ? `Workload: ${formatCount(workload.perSecond, 'transaction')} per second`
       : 'Workload off',
     `Durable up to LSN ${view.volume.vdl}`,
-    ...(group ? [`${segmentAvailabilityText(group)}: ${groupStatus(view, group)}`] : []),
+    ...(group ? [`${segmentAvailabilityText(group)}: ${groupStatusText(view, group)}`] : []),
     down.length > 0 ? `Down: ${formatList(down)}` : 'Nothing is down',
     ...(replica ? [lagSentence(replica)] : []),
     ...(waiting > 0 ? [`${formatCount(waiting, 'commit is', 'commits are')} waiting`] : []),

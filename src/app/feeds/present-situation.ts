@@ -1,7 +1,7 @@
 import type { Lsn } from '../../sim/database/ids.ts';
-import { describeLatestWrite, type LookedAt } from '../../status/cluster/newest-write.ts';
+import { describeLatestWrite, type SelectedNodeAck } from '../../status/cluster/newest-write.ts';
 import { describeClusterStatus } from '../../status/cluster/situation.ts';
-import { newestGroup } from '../../status/components/groups.ts';
+import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import { spellCount } from '../../text/format.ts';
 import { FASTEST_US } from '../browser/focus.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -12,20 +12,20 @@ import type { EntityRef, StatusSummary } from '../store/app-store.ts';
 const FARTHEST = 500;
 
 /** Which it was to answer for a change. */
-function placeOf(player: RunPlayer, host: string, lsn: Lsn): LookedAt | null {
-  let place: number | null = null;
+function placeOf(player: RunPlayer, host: string, lsn: Lsn): SelectedNodeAck | null {
+  let ackRank: number | null = null;
   for (let count = player.count(); count > player.count() - FARTHEST; count--) {
     const notes = player.eventAt(count)?.notes;
     if (!notes) break;
     for (const note of notes)
-      if (note.type === 'acked' && note.host === host && note.lsn === lsn) place = note.copies;
+      if (note.type === 'acked' && note.host === host && note.lsn === lsn) ackRank = note.copies;
   }
-  return place === null ? null : { host, place };
+  return ackRank === null ? null : { host, ackRank };
 }
 
-function lookedAt(player: RunPlayer, selection: EntityRef | null): LookedAt | null {
+function lookedAt(player: RunPlayer, selection: EntityRef | null): SelectedNodeAck | null {
   const { groups, hosts } = player.view();
-  const meter = groups[newestGroup(player.view()) ?? -1]?.meter;
+  const meter = groups[lastWrittenGroupId(player.view()) ?? -1]?.meter;
   const host = hosts.find(
     ({ id, segments }) =>
       id === selection?.id || segments.some((segment) => segment === selection?.id),
@@ -45,11 +45,17 @@ function computeStatus(
   const view = player.view();
   const status = describeClusterStatus(view, player.run().scenario.config.detection);
   if (status) {
-    const { headline, action, awaits, isHalted } = status;
+    const { headline, action, isWaiting, blocksWrites } = status;
     const hasUnhealthySegments = view.groups.some(({ healthy, copies }) => healthy < copies);
     // Writes that go on without some copies are worth watching: nobody waits for the others.
-    const why = isHalted || !hasUnhealthySegments ? status.why : '';
-    return { headline, why, action, awaits, awaited: (isHalted && action?.target) || null };
+    const why = blocksWrites || !hasUnhealthySegments ? status.detail : '';
+    return {
+      headline,
+      why,
+      action,
+      awaits: isWaiting,
+      awaited: (blocksWrites && action?.target) || null,
+    };
   }
   const headline = isFast
     ? `Writes continue. All ${spellCount(view.groups[0]?.copies ?? 0, 'segment')} are available.`

@@ -1,4 +1,4 @@
-import { placesPages } from '../../analysis/history/fleet/placements.ts';
+import { changesPageOwnership } from '../../analysis/history/fleet/placements.ts';
 import { createTimeline } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
@@ -41,7 +41,7 @@ export const ALONE: Surroundings = {
 };
 
 const isLandmark = (event: AuroraEvent): boolean =>
-  changesClusterStatus(event) || placesPages(event);
+  changesClusterStatus(event) || changesPageOwnership(event);
 
 const openAurora: OpenTimeline = (run) =>
   overTimeline(createTimeline(run, isLandmark), buildClusterView);

@@ -16,7 +16,7 @@ import { deepEqual } from '../../scenario/plain.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import { newestGroup } from '../../status/components/groups.ts';
+import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import { LifecycleTracker } from '../reading/tales.ts';
 import { happensByItself } from '../run/happens-by-itself.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -201,7 +201,7 @@ export class QuestionController {
     const { write, page } = this.#lifecycles.now();
     const cached = this.#moment;
     if (cached?.view === view && cached.write === write && cached.page === page) return cached;
-    const group = view.groups[newestGroup(view) ?? 0] ?? view.groups[0];
+    const group = view.groups[lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
     if (!group) throw new Error('every volume has a group');
     this.#moment = {
       run: player.run(),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { writerOf } from '../../status/components/machines.ts';
+import { currentWriter } from '../../status/components/machines.ts';
 import { openTestQuestion } from './asking.testkit.ts';
 
 describe('a cluster of one’s own', () => {
@@ -37,7 +37,7 @@ describe('a cluster of one’s own', () => {
       rest();
     }
     expect(caption().headline).toBe('Writes continue with four segments.');
-    expect(writerOf(player.view())?.id).not.toBe('W');
+    expect(currentWriter(player.view())?.id).not.toBe('W');
     expect(questions.moment().lost).toBeNull();
   });
 });

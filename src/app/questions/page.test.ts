@@ -17,7 +17,7 @@ it('builds a page from the log of one copy when somebody reads a row of it', asy
   expect(ms).toBeLessThan(5_000);
   expect(ms).toBeGreaterThan(2_000);
   expect(caption()).toMatchObject({ headline: BUILT, isAnswered: true });
-  expect(questions.moment().page).toMatchObject({ segment: '0/c', changes: 3 });
+  expect(questions.moment().page).toMatchObject({ segment: '0/c', recordCount: 3 });
   // Three more of its pages have changed.
   for (let pages = 0; pages < 3; pages++) {
     expect(await press()).toBeLessThan(5_000);

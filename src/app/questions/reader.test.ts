@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
-import { instanceIn } from '../../status/components/machines.ts';
+import { findInstanceView } from '../../status/components/machines.ts';
 import { openTestQuestion } from './asking.testkit.ts';
 
 type Asked = Awaited<ReturnType<typeof openTestQuestion>>;
@@ -18,7 +18,7 @@ const commitsOf = ({ player }: Asked) =>
 /** How old the oldest committed change is that R1 does not show. */
 function missesUs(question: Asked): number {
   const { player } = question;
-  const point = instanceIn(player.view(), 'R1')?.readPoint ?? 0;
+  const point = findInstanceView(player.view(), 'R1')?.readPoint ?? 0;
   const oldest = commitsOf(question).find(({ lsn }) => lsn > point);
   return oldest ? player.view().timeUs - oldest.timeUs : 0;
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { writerOf } from '../../status/components/machines.ts';
+import { currentWriter } from '../../status/components/machines.ts';
 import { openTestQuestion } from './asking.testkit.ts';
 
 type Asked = Awaited<ReturnType<typeof openTestQuestion>>;
@@ -43,7 +43,7 @@ it.each(SEEDS)(
     const host = /^(\w+) writes the records to disk/.exec(caption().headline)?.[1];
     const { group, write } = questions.moment();
     const holder = group.segments.find((segment) => segment.host === host);
-    expect(holder?.scl).toBe(write?.commit);
+    expect(holder?.scl).toBe(write?.commitLsn);
 
     expect(await press()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({
@@ -81,7 +81,7 @@ it('writes at whoever has taken over', async () => {
   const { caption, press, rest, questions, player } = await openTestQuestion('write');
   await questions.act({ op: 'crash', target: 'W' });
   rest();
-  expect(writerOf(player.view())?.id).toBe('R1');
+  expect(currentWriter(player.view())?.id).toBe('R1');
   while (caption().action) await press();
   expect(caption().headline).toBe('Committed. A write sends redo records, never pages.');
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { writerOf } from '../../status/components/machines.ts';
+import { currentWriter } from '../../status/components/machines.ts';
 import { openTestQuestion } from './asking.testkit.ts';
 
 it('loses nothing when the writer dies, and goes on writing at a replica', async () => {
@@ -10,7 +10,7 @@ it('loses nothing when the writer dies, and goes on writing at a replica', async
   expect(caption().headline).toBe('R1 finds the end of the log: the volume complete LSN (VCL).');
   expect(caption().isAnswered).toBeUndefined();
   expect(await press()).toBeLessThan(5_000);
-  expect(writerOf(player.view())?.id).toBe('R1');
+  expect(currentWriter(player.view())?.id).toBe('R1');
   expect(caption()).toMatchObject({
     headline: 'Failover: R1 is promoted, and no commit is lost.',
     why: expect.stringContaining('Writes paused for 7 seconds. R1 raised the epoch to 2'),

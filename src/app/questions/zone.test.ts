@@ -17,7 +17,7 @@ it.each(SEEDS)(
 
     expect(await press()).toBeLessThan(5_000);
     expect(caption().headline).toBe('Availability Zone C is down. Writes continue.');
-    expect(questions.moment().write?.passed.at(-1)?.timeUs).toBeGreaterThan(burntUs);
+    expect(questions.moment().write?.stages.at(-1)?.timeUs).toBeGreaterThan(burntUs);
     expect(questions.moment().group).toMatchObject({ healthy: 4, writesOk: true });
 
     expect(await press()).toBeLessThan(5_000);
@@ -41,9 +41,9 @@ it.each(SEEDS)(
     expect(caption().headline).toBe('B2 is back, and the write commits.');
     expect(questions.moment().write).toMatchObject({
       sinceUs: waits?.sinceUs,
-      commit: waits?.commit,
+      commitLsn: waits?.commitLsn,
     });
-    expect(questions.moment().write?.passed).toHaveLength(5);
+    expect(questions.moment().write?.stages).toHaveLength(5);
     expect(caption().action).toBeUndefined();
   },
 );

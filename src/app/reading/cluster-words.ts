@@ -1,5 +1,9 @@
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
-import { isOff, type NodeOrInstanceView, openReplicas } from '../../status/components/machines.ts';
+import {
+  isDownOrDestroyed,
+  type NodeOrInstanceView,
+  runningReplicas,
+} from '../../status/components/machines.ts';
 import { zoneStatus } from '../../status/components/zones.ts';
 
 export const segmentAvailabilityText = ({ id, healthy, copies }: GroupView): string =>
@@ -8,7 +12,7 @@ export const segmentAvailabilityText = ({ id, healthy, copies }: GroupView): str
 /** The open replica furthest behind the writer. */
 export function slowestReplica(view: ClusterView): InstanceView | null {
   let slowest: InstanceView | null = null;
-  for (const instance of openReplicas(view)) {
+  for (const instance of runningReplicas(view)) {
     if (slowest === null || instance.lagUs > slowest.lagUs) slowest = instance;
   }
   return slowest;
@@ -26,7 +30,7 @@ export function whatIsDown(view: ClusterView): readonly string[] {
     .filter((zone) => zoneStatus(view, zone).name === 'down')
     .map(({ az }) => az);
   const isAlone = (nodeOrInstance: NodeOrInstanceView): boolean =>
-    isOff(nodeOrInstance) && !zones.includes(nodeOrInstance.az);
+    isDownOrDestroyed(nodeOrInstance) && !zones.includes(nodeOrInstance.az);
   return [
     ...zones.map((az) => `Availability Zone ${az}`),
     ...view.instances

@@ -1,11 +1,11 @@
 import type { ChartedMoment } from '../../graphics/scene/metrics/plots.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
-import { worstGroup } from '../../status/components/groups.ts';
+import { leastHealthyGroup } from '../../status/components/groups.ts';
 
 /** What charts show of a moment: the quorums of the group that is worst off, and the commits that wait. */
 export function presentOf(view: ClusterView | null, nowUs: number): ChartedMoment {
-  const worst = view && worstGroup(view);
+  const worst = view && leastHealthyGroup(view);
   const needs = {
     write: worst ? minQuorumSize(worst.write) : 0,
     read: worst ? minQuorumSize(worst.read) : 0,

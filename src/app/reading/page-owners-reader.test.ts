@@ -12,7 +12,7 @@ function counted({ player }: AppParts, reader: PageOwnersReader): Readonly<Recor
   const owners = reader.now(player);
   const counts: Record<string, number> = {};
   for (const { id } of player.view().groups)
-    for (const { database, count } of owners.group(id).databases)
+    for (const { database, count } of owners.groupPages(id).databases)
       counts[database] = (counts[database] ?? 0) + count;
   return counts;
 }
@@ -39,7 +39,7 @@ describe('whose pages are, in a run that somebody watches', () => {
     await api.seek(300_000);
     expect(counted(app, reader)).toEqual(later);
     expect(counted(app, new PageOwnersReader())).toEqual(later);
-    expect(reader.now(app.player).group(0)).toEqual(before.group(0));
+    expect(reader.now(app.player).groupPages(0)).toEqual(before.groupPages(0));
 
     app.player.undo();
     expect(await app.player.settled()).toBe(true);

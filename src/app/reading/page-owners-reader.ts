@@ -1,5 +1,5 @@
-import { PageOwners } from '../../analysis/history/fleet/page-owners.ts';
-import { placesPages } from '../../analysis/history/fleet/placements.ts';
+import { PageOwnerIndex } from '../../analysis/history/fleet/page-owners.ts';
+import { changesPageOwnership } from '../../analysis/history/fleet/placements.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { bootstrapVolume } from '../../sim/database/volume.ts';
@@ -9,17 +9,17 @@ import type { RunPlayer } from '../run/run-player.ts';
 export class PageOwnersReader {
   #config: ClusterConfig | null = null;
   #last: AuroraEvent | null = null;
-  #owners: PageOwners | null = null;
+  #owners: PageOwnerIndex | null = null;
 
-  now(player: RunPlayer): PageOwners {
+  now(player: RunPlayer): PageOwnerIndex {
     const { config } = player.run().scenario;
-    const events = player.landmarks().filter(placesPages);
+    const events = player.landmarks().filter(changesPageOwnership);
     const last = events.at(-1) ?? null;
     // Another past has other accounts: the last of them stands for all before it.
     if (this.#owners === null || config !== this.#config || last !== this.#last) {
       this.#config = config;
       this.#last = last;
-      this.#owners = new PageOwners(bootstrapVolume(config.volume, config), config, events);
+      this.#owners = new PageOwnerIndex(bootstrapVolume(config.volume, config), config, events);
     }
     return this.#owners;
   }

@@ -1,6 +1,9 @@
-import { lostCommit } from '../../analysis/history/commits/lost-commit.ts';
-import { type PageReadLifecycle, pageAfterEvent } from '../../analysis/history/page-tale.ts';
-import { afterEvent, type WriteLifecycle } from '../../analysis/history/write-tale.ts';
+import { findLostCommitLsn } from '../../analysis/history/commits/lost-commit.ts';
+import {
+  advancePageReadLifecycle,
+  type PageReadLifecycle,
+} from '../../analysis/history/page-tale.ts';
+import { advanceWriteLifecycle, type WriteLifecycle } from '../../analysis/history/write-tale.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { findNewWriter } from '../../sim/aurora/narration/handover.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
@@ -76,7 +79,7 @@ export class LifecycleTracker {
     while (opened && !this.#found && this.#sought < count) {
       const notes = player.eventAt(++this.#sought)?.notes;
       if (notes?.some(({ type }) => type === 'recovery-points'))
-        this.#found = { count: this.#sought, lost: lostCommit(this.back(this.#sought)) };
+        this.#found = { count: this.#sought, lost: findLostCommitLsn(this.back(this.#sought)) };
     }
     return this.#found && this.#found.count <= count ? this.#found.lost : null;
   }
@@ -96,13 +99,13 @@ export class LifecycleTracker {
     for (let count = after + 1; count <= upTo; count++) {
       const event = this.#player.eventAt(count);
       if (event === null) continue;
-      const passed = lifecycles.write?.passed;
+      const passed = lifecycles.write?.stages;
       lifecycles = {
-        write: afterEvent(lifecycles.write, event),
-        page: pageAfterEvent(lifecycles.page, event),
+        write: advanceWriteLifecycle(lifecycles.write, event),
+        page: advancePageReadLifecycle(lifecycles.page, event),
       };
-      const last = lifecycles.write?.passed.at(-1);
-      if (last && lifecycles.write?.passed !== passed) stagePositions.push(last);
+      const last = lifecycles.write?.stages.at(-1);
+      if (last && lifecycles.write?.stages !== passed) stagePositions.push(last);
     }
     if (stagePositions.length > 0)
       this.#stagePositions = [...this.#stagePositions, ...stagePositions].slice(-FARTHEST);

@@ -1,4 +1,4 @@
-import type { Track } from '../../analysis/history/track/track-history.ts';
+import type { TimelineData } from '../../analysis/history/track/track-history.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { TrackReader } from './track.ts';
 
@@ -16,7 +16,7 @@ export class TrackFeed {
   }
 
   /** As far as anybody has seen; null before its code is there. */
-  track(): Track | null {
+  track(): TimelineData | null {
     return this.#reader?.upToEdge(this.#player) ?? null;
   }
 }

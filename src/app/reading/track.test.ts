@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
-import type { Track } from '../../analysis/history/track/track-history.ts';
+import type { TimelineData } from '../../analysis/history/track/track-history.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { testApp } from '../app.testkit.ts';
 import { at } from '../player/player.testkit.ts';
 import { TrackReader } from './track.ts';
 
-const told = ({ commits, beats, stretches, availability, epochs, unread }: Track) => ({
+const told = ({ commits, keyEvents, incidents, availability, epochs, gaps }: TimelineData) => ({
   commits: [...commits.times],
-  beats: [...beats.times],
+  beats: [...keyEvents.times],
   levels: availability.map(({ fromUs, writes, reads }) => `${fromUs} ${writes} ${reads}`),
-  stretches,
+  stretches: incidents,
   epochs,
-  unread,
+  unread: gaps,
 });
 
 it('what a fork leaves as it was is kept, and the rest is read anew', async () => {
@@ -52,9 +52,9 @@ it('a long way is read as it is gone; of what nobody read only the end is claime
   expect(told(app.track.track()!).commits.length).toBeGreaterThan(500);
 
   const late = new TrackReader();
-  const { unread, stretches } = late.upToEdge(player);
-  expect(unread).toEqual([{ fromUs: 0, toUs: 2_000_000 }]);
-  expect(stretches.map(({ id, fromUs }) => [id, fromUs])).toEqual([['B2', 2_000_000]]);
+  const { gaps, incidents } = late.upToEdge(player);
+  expect(gaps).toEqual([{ fromUs: 0, toUs: 2_000_000 }]);
+  expect(incidents.map(({ id, fromUs }) => [id, fromUs])).toEqual([['B2', 2_000_000]]);
 
   // B2 is down since long before: who begins anew where nobody read has to know it.
   player.seek(at(1_000_000));

@@ -1,4 +1,4 @@
-import { type Track, TrackHistory } from '../../analysis/history/track/track-history.ts';
+import { type TimelineData, TimelineHistory } from '../../analysis/history/track/track-history.ts';
 import type { Run } from '../../scenario/run.ts';
 import {
   comparePositions,
@@ -18,8 +18,8 @@ export function forkOf(one: Run, other: Run): Micros {
 }
 
 /** As far back as a change at this time leaves something that was read: how things stood in a gap nobody knows. */
-const readBefore = (fromUs: Micros, { unread }: Track): Micros =>
-  unread.find((gap) => gap.fromUs < fromUs && fromUs <= gap.toUs)?.fromUs ?? fromUs;
+const readBefore = (fromUs: Micros, { gaps }: TimelineData): Micros =>
+  gaps.find((gap) => gap.fromUs < fromUs && fromUs <= gap.toUs)?.fromUs ?? fromUs;
 
 /**
  * What the timeline is painted from, gathered from events as they come. Only events after the last look are
@@ -30,10 +30,10 @@ export class TrackReader {
   #upTo: Position = START_POSITION;
   /** The number of the last event read; 0 when that is not known. */
   #count = 0;
-  #history: TrackHistory | null = null;
+  #history: TimelineHistory | null = null;
 
   /** The track of a player's run, up to the furthest moment computed as far as accounts of it are at hand. */
-  upToEdge(player: RunPlayer): Track {
+  upToEdge(player: RunPlayer): TimelineData {
     const run = player.run();
     const history = this.#historyOf(run);
     this.#run = run;
@@ -41,22 +41,22 @@ export class TrackReader {
     return history;
   }
 
-  #historyOf(run: Run): TrackHistory {
+  #historyOf(run: Run): TimelineHistory {
     const fromUs = this.#run ? forkOf(this.#run, run) : 0;
     if (this.#history === null || fromUs === 0) {
-      this.#history = new TrackHistory(run.scenario.config);
+      this.#history = new TimelineHistory(run.scenario.config);
       this.#upTo = START_POSITION;
       this.#count = 0;
     } else if (fromUs <= this.#upTo.timeUs) {
       const backUs = readBefore(fromUs, this.#history);
-      this.#history.forget(backUs);
+      this.#history.truncateFrom(backUs);
       this.#upTo = { timeUs: backUs, n: 0 };
       this.#count = 0;
     }
     return this.#history;
   }
 
-  #readOn(player: RunPlayer, history: TrackHistory): void {
+  #readOn(player: RunPlayer, history: TimelineHistory): void {
     const edge = player.edge();
     if (comparePositions(edge, this.#upTo) < 0) return;
     const { from, to } = player.cachedRange();
@@ -64,7 +64,7 @@ export class TrackReader {
     if (oldest && comparePositions(this.#upTo, oldest) < 0) {
       // How things stand is seen only of the present: until that is the edge, nothing is said.
       if (comparePositions(player.position(), edge) < 0) return;
-      history.skip({ fromUs: this.#upTo.timeUs, toUs: edge.timeUs }, player.view());
+      history.skipGap({ fromUs: this.#upTo.timeUs, toUs: edge.timeUs }, player.view());
     } else for (const event of player.events(this.#upTo, edge)) history.read(event);
     this.#upTo = { timeUs: edge.timeUs, n: edge.n + 1 };
     this.#count = to;

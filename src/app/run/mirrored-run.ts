@@ -1,4 +1,4 @@
-import { MirroredCommits } from '../../analysis/history/commits/mirrored-commits.ts';
+import { MysqlCommitHistory } from '../../analysis/history/commits/mirrored-commits.ts';
 import {
   type MysqlTimeline,
   mysqlInterventions,
@@ -31,7 +31,7 @@ export class MirroredRun {
   readonly #listeners = new Set<() => void>();
   #run: Run | null = null;
   #timeline: MysqlTimeline | null = null;
-  #commits = new MirroredCommits();
+  #commits = new MysqlCommitHistory();
   #read = 0;
   #version = 0;
   #view: BaselineView | null = null;
@@ -44,7 +44,7 @@ export class MirroredRun {
   }
 
   /** What it has committed up to the furthest moment computed. */
-  get commits(): MirroredCommits {
+  get commits(): MysqlCommitHistory {
     return this.#commits;
   }
 
@@ -130,7 +130,7 @@ export class MirroredRun {
   }
 
   #forget(read: number): void {
-    this.#commits = new MirroredCommits();
+    this.#commits = new MysqlCommitHistory();
     this.#read = read;
   }
 

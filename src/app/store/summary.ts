@@ -2,7 +2,7 @@ import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { NarrationLine } from '../../sim/aurora/narration/told.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
-import type { Help } from '../../status/cluster/help.ts';
+import type { SuggestedAction } from '../../status/cluster/help.ts';
 import { type CheckerVerdict, NOTHING_CHECKED } from '../reading/verdict.ts';
 import type { PlayerState } from '../run/contract.ts';
 import type { Loop } from '../run/course.ts';
@@ -30,7 +30,7 @@ export interface StatusSummary {
   readonly headline: string;
   /** One line more; empty where what happens is worth more. */
   readonly why: string;
-  readonly action: Help | null;
+  readonly action: SuggestedAction | null;
   /** Time alone changes how the cluster stands. */
   readonly awaits: boolean;
   /** The machine or zone that everybody waits for; null while nobody has to. */

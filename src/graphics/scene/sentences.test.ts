@@ -1,8 +1,8 @@
 import { max, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { liveFleet } from '../../analysis/history/fleet/fleet.ts';
+import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
 import { LogHistory } from '../../analysis/history/log-history.ts';
-import { act, played } from '../../analysis/history/messages/played.testkit.ts';
+import { interventionAt, recordRun } from '../../analysis/history/messages/played.testkit.ts';
 import { MetricsHistory } from '../../analysis/history/metrics/metrics-history.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import { describeFleet } from './fleet/fleet-words.ts';
@@ -14,16 +14,19 @@ import { testViewport } from './texts.testkit.ts';
 
 const TROUBLES = [
   [],
-  [act(9, { op: 'crash', target: 'A1' })],
-  [act(9, { op: 'crash-zone', az: 'C' })],
-  [act(9, { op: 'slow', target: 'B1', on: true })],
-  [act(5, { op: 'drop-next', target: '0/e' })],
-  [act(9, { op: 'crash-zone', az: 'C' }), act(20, { op: 'crash', target: 'B1' })],
+  [interventionAt(9, { op: 'crash', target: 'A1' })],
+  [interventionAt(9, { op: 'crash-zone', az: 'C' })],
+  [interventionAt(9, { op: 'slow', target: 'B1', on: true })],
+  [interventionAt(5, { op: 'drop-next', target: '0/e' })],
+  [
+    interventionAt(9, { op: 'crash-zone', az: 'C' }),
+    interventionAt(20, { op: 'crash', target: 'B1' }),
+  ],
 ];
 
 /** Every seed meets one kind of trouble, and is stopped at a moment of its own. */
 const RUNS = range(1, 61).map((seed) =>
-  played(40 + seed * 0.73, TROUBLES[seed % TROUBLES.length], seed),
+  recordRun(40 + seed * 0.73, TROUBLES[seed % TROUBLES.length], seed),
 );
 
 const NUMBERS = 'no one two three four five six'.split(' ');
@@ -31,7 +34,7 @@ const UNTOUCHED = { selected: null, cursor: null } as const;
 
 describe('what a view says first is what the run did, in sixty seeds', () => {
   it('Log: so many copies have stored every record up to the line', () => {
-    for (const { happenings: events, view } of RUNS) {
+    for (const { events, view } of RUNS) {
       const log = new LogHistory();
       for (const event of events) log.read(event);
       for (const { id, segments } of view.groups) {
@@ -95,7 +98,7 @@ describe('what a view says first is what the run did, in sixty seeds', () => {
 
   it('Fleet: groups that cannot write are counted, and none is called whole with a copy away', () => {
     const said = RUNS.map(({ view }, i) => {
-      const words = describeFleet(liveFleet(view));
+      const words = describeFleet(fleetFromView(view));
       const stuck = view.groups.filter(({ writesOk }) => !writesOk).length;
       const [, count = '0'] =
         /(\d+) (?:of \d+ )?protection groups cannot accept writes/.exec(words) ?? [];
@@ -109,7 +112,7 @@ describe('what a view says first is what the run did, in sixty seeds', () => {
   });
 
   it('Metrics: no commit took longer than it says', () => {
-    const checked = RUNS.filter(({ happenings: events, history, view: { timeUs } }) => {
+    const checked = RUNS.filter(({ events, history, view: { timeUs } }) => {
       const metrics = new MetricsHistory(DEFAULT_RUN.scenario.config);
       for (const event of events) metrics.read(event);
       const all = timeRange(metrics, { nowUs: timeUs, edgeUs: timeUs }, 'all');

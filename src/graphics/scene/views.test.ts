@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { liveFleet } from '../../analysis/history/fleet/fleet.ts';
+import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
 import { LogHistory } from '../../analysis/history/log-history.ts';
 import { MessageHistory } from '../../analysis/history/messages/message-history.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
@@ -61,7 +61,7 @@ const SCENES: Readonly<Record<string, (room: Room) => Scene>> = {
   fleet: (room) => {
     const camera = { k: 1, x: 0, y: 0 };
     const look = { theme: 'dark', form: 'comb', camera, cursor: null, selected: null } as const;
-    return fleetSketch(liveFleet(view), { ...look, hosts: new Set() }, room, measure).scene;
+    return fleetSketch(fleetFromView(view), { ...look, hosts: new Set() }, room, measure).scene;
   },
 };
 

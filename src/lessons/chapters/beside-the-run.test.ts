@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { PageOwners } from '../../analysis/history/fleet/page-owners.ts';
-import { placesPages } from '../../analysis/history/fleet/placements.ts';
+import { PageOwnerIndex } from '../../analysis/history/fleet/page-owners.ts';
+import { changesPageOwnership } from '../../analysis/history/fleet/placements.ts';
 import { openMysqlTimeline } from '../../scenario/comparison/mirrored.ts';
 import { createTimeline } from '../../scenario/open.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
@@ -31,11 +31,11 @@ describe('whose pages are where, in the chapter on growing', () => {
     while (timeline.position.timeUs < end.at.timeUs) {
       const event = timeline.stepForward();
       if (event === null) break;
-      if (placesPages(event)) placing.push(event);
+      if (changesPageOwnership(event)) placing.push(event);
     }
-    const owners = new PageOwners(bootstrapVolume(config.volume, config), config, placing);
+    const owners = new PageOwnerIndex(bootstrapVolume(config.volume, config), config, placing);
     return view.groups.map((group) =>
-      owners.group(group.id).databases.map(({ database }) => database),
+      owners.groupPages(group.id).databases.map(({ database }) => database),
     );
   }
 

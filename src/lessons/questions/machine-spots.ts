@@ -2,8 +2,8 @@ import type { Rect } from '../../graphics/scene/drawing/display.ts';
 import type { EntityKind, HitTarget } from '../../graphics/scene/drawing/picture.ts';
 import { clickActionFor } from '../../scenario/acts/press.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { hostIn, instanceIn, writerOf } from '../../status/components/machines.ts';
-import { zoneIn } from '../../status/components/zones.ts';
+import { currentWriter, findHostView, findInstanceView } from '../../status/components/machines.ts';
+import { findZoneView } from '../../status/components/zones.ts';
 import { nodeDisplayName } from './describe-machines.ts';
 
 /** Fingers need so much. */
@@ -19,14 +19,14 @@ const large = ({ x, y, w, h }: Rect): Rect => {
 
 /** What has power; null for all else that has a place. */
 function kindOf(view: ClusterView, id: string): EntityKind | null {
-  if (zoneIn(view, id)) return 'zone';
-  if (instanceIn(view, id)) return 'instance';
-  return hostIn(view, id) ? 'node' : null;
+  if (findZoneView(view, id)) return 'zone';
+  if (findInstanceView(view, id)) return 'instance';
+  return findHostView(view, id) ? 'node' : null;
 }
 
 function nameOf(view: ClusterView, kind: EntityKind, id: string): string {
   if (kind === 'zone') return `Availability Zone ${id}`;
-  return id === 'W' && writerOf(view)?.id !== id ? 'the old writer' : nodeDisplayName(id);
+  return id === 'W' && currentWriter(view)?.id !== id ? 'the old writer' : nodeDisplayName(id);
 }
 
 /** Everything in a picture that has power can be killed and brought back where it stands. */

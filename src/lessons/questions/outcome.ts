@@ -2,7 +2,7 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { findFailoverTarget } from '../../status/cluster/heir.ts';
-import { isNodeReachable, writerOf } from '../../status/components/machines.ts';
+import { currentWriter, isNodeReachable } from '../../status/components/machines.ts';
 import type { Until } from './question.ts';
 import { CLAIMED, commits, isOpened } from './until.ts';
 
@@ -27,7 +27,7 @@ function comesBack(count: number): Until {
 
 /** Whether an act silences the writer, and another can take over. */
 function passesOn(view: ClusterView, act: Act): boolean {
-  const writer = writerOf(view);
+  const writer = currentWriter(view);
   if (!writer || !isNodeReachable(writer)) return false;
   const az = act.op === 'crash-zone' ? act.az : null;
   const isHit = az === writer.az || (act.op === 'crash' && act.target === writer.id);

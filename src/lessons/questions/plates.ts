@@ -16,8 +16,8 @@ import { travelled } from '../../graphics/scene/travel/progress.ts';
 import { drawBurnt } from '../../graphics/scene/world/burnt-zone.ts';
 import { layoutSixNodes, sixNodeBoxes } from '../../graphics/scene/world/six-plates.ts';
 import { drawZoneNames, zoneLabelsBetween } from '../../graphics/scene/world/zone-names.ts';
-import { recoveringIn, writerOf } from '../../status/components/machines.ts';
-import { zonesDown } from '../../status/components/zones.ts';
+import { currentWriter, findRecoveringInstance } from '../../status/components/machines.ts';
+import { downZoneIds } from '../../status/components/zones.ts';
 import { layered } from './layered.ts';
 import { powerHitTargets } from './machine-spots.ts';
 import type { DrawMoment, Moment } from './question.ts';
@@ -30,8 +30,16 @@ const HIDDEN = 0.2;
 
 /** A moment as six plates show it. */
 export function toLandingMoment({ view, group, write }: Moment): LandingMoment {
-  const { needed, waits } = groupQuorumStatus(view, group, write);
-  return { view, group, write, page: null, needed, waits, selectedLsn: null };
+  const { writeQuorum, isWriteStalled } = groupQuorumStatus(view, group, write);
+  return {
+    view,
+    group,
+    write,
+    page: null,
+    needed: writeQuorum,
+    waits: isWriteStalled,
+    selectedLsn: null,
+  };
 }
 
 /** What one question shows besides, and otherwise. */
@@ -47,13 +55,17 @@ interface Besides {
 export function createSixNodeRenderer(measure: Measure, besides: Besides = {}): DrawMoment {
   const { shown = toLandingMoment, draw, places, obstacles } = besides;
   const placesOf = ({ view, group }: Moment, layout: LandingLayout) => ({
-    ...sixNodeBoxes(layout, hostsInSlots({ group }), (recoveringIn(view) ?? writerOf(view))?.id),
+    ...sixNodeBoxes(
+      layout,
+      hostsInSlots({ group }),
+      (findRecoveringInstance(view) ?? currentWriter(view))?.id,
+    ),
     ...places?.(layout),
   });
   return layered(measure, {
     layout: (moment, viewport) => {
       const layout = layoutSixNodes(viewport);
-      const burnt = zonesDown(moment.view);
+      const burnt = downZoneIds(moment.view);
       return { layout, routes: buildLandingRoutes(layout), burnt, now: shown(moment) };
     },
     ground: (pen, { layout, burnt }) => {

@@ -5,11 +5,11 @@ import type { Moment, QuestionCaption } from './question.ts';
 export function clusterStatusCaption({ view, group, run }: Moment): QuestionCaption | null {
   const status = describeClusterStatus(view, run.scenario.config.detection, group);
   if (!status) return null;
-  const { headline, why, action, awaits } = status;
+  const { headline, detail, action, isWaiting } = status;
   return {
     headline,
-    why,
-    awaits,
+    why: detail,
+    awaits: isWaiting,
     ...(action ? { action: { label: action.label, acts: [action.act] } } : {}),
   };
 }

@@ -1,5 +1,5 @@
 import {
-  afterEvent,
+  advanceWriteLifecycle,
   WRITE_STAGES,
   type WriteLifecycle,
 } from '../../analysis/history/write-tale.ts';
@@ -41,8 +41,8 @@ export function writePasses(
   let lifecycle = from;
   return {
     comes: (event) => {
-      lifecycle = afterEvent(lifecycle, event);
-      return lifecycle !== null && lifecycle.passed.length > WRITE_STAGES.indexOf(stage);
+      lifecycle = advanceWriteLifecycle(lifecycle, event);
+      return lifecycle !== null && lifecycle.stages.length > WRITE_STAGES.indexOf(stage);
     },
     withinUs,
   };

@@ -66,11 +66,11 @@ function lower(a: FailedSeed | null, b: FailedSeed | null): FailedSeed | null {
 /** Fuzzing as an experiment: each part is a seed. */
 export const FUZZ: Experiment<FuzzTask, FuzzBatchResult, Totals> = {
   id: 'fuzz',
-  size: ({ from, to }) => to - from + 1,
-  carryOut: (task, from, to) =>
+  jobCount: ({ from, to }) => to - from + 1,
+  runBatch: (task, from, to) =>
     runFuzzBatch({ ...task, from: task.from + from - 1, to: task.from + to - 1 }),
-  begin: () => NO_RUNS,
-  add: withBatch,
+  initialResult: () => NO_RUNS,
+  merge: withBatch,
 };
 
 /** The middle run's events, to the thousand below. */

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { linkOf } from '../../analysis/experiments/broken/broken-run.ts';
+import { encodeFailureLink } from '../../analysis/experiments/broken/broken-run.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { type FuzzTask, runFuzzBatch, shrinkFailedSeed } from '../../verify/fuzz/batch.ts';
@@ -18,7 +18,7 @@ it('a failing run comes with a link that shows it, at the moment it fails', () =
   const [failed] = runFuzzBatch({ ...broken, from: 1, to: 1 }).failed;
   if (failed === undefined) throw new Error('nobody noticed');
   const failure = shrinkFailedSeed(broken, failed);
-  const url = linkOf(failure);
+  const url = encodeFailureLink(failure);
   const opened = decodeLink(url);
   expect(opened).toMatchObject({ ok: true, value: { adjusted: [] } });
   if (!opened.ok) return;

@@ -1,5 +1,5 @@
-import { linkOf } from '../../analysis/experiments/broken/broken-run.ts';
-import type { PartsOrder } from '../../analysis/experiments/experiment.ts';
+import { encodeFailureLink } from '../../analysis/experiments/broken/broken-run.ts';
+import type { BatchRequest } from '../../analysis/experiments/experiment.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { formatCount, formatNumber } from '../../text/format.ts';
@@ -122,8 +122,8 @@ const taskOf = ({ from, to, faults, mutations, shows, engine }: FuzzCommand): Fu
 });
 
 /** Whoever asks next is given the next stretch. */
-function* stretchesOf(task: FuzzTask, before: ReadonlySet<number>): Generator<PartsOrder> {
-  const size = FUZZ.size(task);
+function* stretchesOf(task: FuzzTask, before: ReadonlySet<number>): Generator<BatchRequest> {
+  const size = FUZZ.jobCount(task);
   for (let from = 1; from <= size; from += STRETCH)
     if (!before.has(task.from + from - 1))
       yield { experiment: FUZZ.id, setup: task, from, to: Math.min(size, from + STRETCH - 1) };
@@ -133,7 +133,7 @@ const failedIn = (task: FuzzTask, { failed }: FuzzBatchResult): readonly string[
   failed.map(({ profile, seed, violation }) => {
     const line = `${profile} ${seed}: ${violation.invariant}, ${violation.says}`;
     if (violation.invariant !== STALL_VIOLATION_ID) return line;
-    return `${line}\n${linkOf({ schedule: scheduleForSeed(task, seed), violation })}`;
+    return `${line}\n${encodeFailureLink({ schedule: scheduleForSeed(task, seed), violation })}`;
   });
 
 const reportOf = (task: FuzzTask, totals: Totals): Found => ({
@@ -163,7 +163,7 @@ function shown(task: FuzzTask, failed: FailedSeed): First {
     seed: failed.seed,
     invariant,
     atUs: at.timeUs,
-    url: linkOf(failure),
+    url: encodeFailureLink(failure),
     says,
     faults: failed.profile,
   };

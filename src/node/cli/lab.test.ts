@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { carryOutParts } from '../../analysis/experiments/experiments.ts';
+import { runExperimentBatch } from '../../analysis/experiments/experiments.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import { labCommand } from './lab.ts';
@@ -39,7 +39,7 @@ it('joins the results of an older engine as its answer, and says when some are m
   const lines = [...shardPieces(size, SINGLE_SHARD)].map((piece) => ({
     ...piece,
     cpuMs: 1,
-    batch: carryOutParts(order(piece)),
+    batch: runExperimentBatch(order(piece)),
   }));
   const joined = (from: number) => {
     const path = join(folder, 'results.jsonl');

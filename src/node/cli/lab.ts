@@ -1,30 +1,39 @@
 import { formatExperimentQuery, parseExperimentQuery } from '../../analysis/experiments/asked.ts';
 import { validateExperimentQuery } from '../../analysis/experiments/asked-problems.ts';
 import { mutationFromSettings } from '../../analysis/experiments/broken/asked-rule.ts';
-import { BROKEN_CHECK, brokenReport } from '../../analysis/experiments/broken/broken-report.ts';
-import { FIND_BROKEN } from '../../analysis/experiments/broken/find-broken.ts';
-import { SHORTEN_BROKEN } from '../../analysis/experiments/broken/shorten-broken.ts';
-import type { Sweep, SweepRuns } from '../../analysis/experiments/curves/sweep.ts';
+import {
+  BROKEN_RULE_CROSS_CHECK,
+  buildCounterexampleReport,
+} from '../../analysis/experiments/broken/broken-report.ts';
+import { FIND_VIOLATIONS_EXPERIMENT } from '../../analysis/experiments/broken/find-broken.ts';
+import { SHRINK_FAILURES_EXPERIMENT } from '../../analysis/experiments/broken/shorten-broken.ts';
+import type {
+  SweepExperiment,
+  SweepMeasurements,
+} from '../../analysis/experiments/curves/sweep.ts';
 import type { Experiment } from '../../analysis/experiments/experiment.ts';
-import { quorumCheck } from '../../analysis/experiments/quorum/quorum-check.ts';
+import { crossCheckLossRates } from '../../analysis/experiments/quorum/quorum-check.ts';
 import {
   QUORUM_EXPERIMENT,
-  type Samples,
+  type QuorumSamples,
 } from '../../analysis/experiments/quorum/quorum-experiment.ts';
-import { quorumReport } from '../../analysis/experiments/quorum/quorum-report.ts';
+import { buildQuorumReport } from '../../analysis/experiments/quorum/quorum-report.ts';
 import {
   failureTimesFromParams,
-  readQuorum,
+  parseQuorumParams,
 } from '../../analysis/experiments/quorum/quorum-settings.ts';
 import { RECOVERY_EXPERIMENT } from '../../analysis/experiments/recovery/recovery-experiment.ts';
-import { countRules, rulesCheck } from '../../analysis/experiments/rules/rules-check.ts';
 import {
-  RULES_EXPERIMENT,
-  type RulesResult,
+  crossCheckAvailability,
+  estimateAvailabilityByRule,
+} from '../../analysis/experiments/rules/rules-check.ts';
+import {
+  QUORUM_RULES_EXPERIMENT,
+  type ResultsByRule,
 } from '../../analysis/experiments/rules/rules-experiment.ts';
-import { rulesReport } from '../../analysis/experiments/rules/rules-report.ts';
-import { readRules } from '../../analysis/experiments/rules/rules-settings.ts';
-import { runExperiment, type StudyState } from '../../analysis/experiments/study.ts';
+import { buildRulesReport } from '../../analysis/experiments/rules/rules-report.ts';
+import { parseRulesParams } from '../../analysis/experiments/rules/rules-settings.ts';
+import { type ExperimentState, runExperiment } from '../../analysis/experiments/study.ts';
 import { THROUGHPUT_EXPERIMENT } from '../../analysis/experiments/throughput/throughput-experiment.ts';
 import { encodeLink, isPartialLink } from '../../scenario/links/link.ts';
 import { StalledRunError } from '../../scenario/links/stall-link.ts';
@@ -39,7 +48,7 @@ import { nodeThreads } from './shards/workers.ts';
 
 type LabCommand = Extract<CliCommand, { readonly name: 'lab' }>;
 
-const printProgress = ({ done, size }: StudyState<unknown, unknown>): void =>
+const printProgress = ({ done, size }: ExperimentState<unknown, unknown>): void =>
   console.error(`${done} of ${size} done`);
 
 /** What is asked about a run, and how many processes may answer. */
@@ -53,30 +62,30 @@ interface LabRequest {
 type ExperimentRunner = (request: LabRequest) => Promise<unknown>;
 
 function rulesSpec({ run, settings }: LabRequest) {
-  const setup = { run, asked: readRules(settings) };
-  const report = (result: RulesResult) => ({
+  const setup = { run, asked: parseRulesParams(settings) };
+  const report = (result: ResultsByRule) => ({
     asked: setup.asked,
-    rules: rulesReport(setup, result),
-    check: rulesCheck(setup, result, countRules(setup)),
+    rules: buildRulesReport(setup, result),
+    check: crossCheckAvailability(setup, result, estimateAvailabilityByRule(setup)),
   });
-  return { experiment: RULES_EXPERIMENT, setup, report };
+  return { experiment: QUORUM_RULES_EXPERIMENT, setup, report };
 }
 
 function quorumSpec({ settings }: LabRequest) {
-  const asked = readQuorum(settings);
+  const asked = parseQuorumParams(settings);
   const setup = failureTimesFromParams(asked);
-  const report = (samples: Samples) => {
-    const rules = quorumReport(setup, Number(asked.groups), samples);
-    return { asked, rules, check: quorumCheck(rules) };
+  const report = (samples: QuorumSamples) => {
+    const rules = buildQuorumReport(setup, Number(asked.groups), samples);
+    return { asked, rules, check: crossCheckLossRates(rules) };
   };
   return { experiment: QUORUM_EXPERIMENT, setup, report };
 }
 
 const SWEEPS = [RECOVERY_EXPERIMENT, THROUGHPUT_EXPERIMENT];
 
-function sweepSpec(sweep: Sweep, { settings }: LabRequest) {
-  const setup = sweep.read(settings);
-  const report = (runs: SweepRuns) => ({ ...sweep.report(setup, runs), asked: setup });
+function sweepSpec(sweep: SweepExperiment, { settings }: LabRequest) {
+  const setup = sweep.parseSettings(settings);
+  const report = (runs: SweepMeasurements) => ({ ...sweep.report(setup, runs), asked: setup });
   return { experiment: sweep, setup, report };
 }
 
@@ -108,15 +117,17 @@ const QUESTIONS: Readonly<Record<string, ExperimentRunner>> = {
   broken: async ({ run, settings, workers }) => {
     const { engine } = run.scenario.config;
     const { id: rule } = mutationFromSettings(settings);
-    const search = await resultOf(FIND_BROKEN, { rule, engine }, workers);
+    const search = await resultOf(FIND_VIOLATIONS_EXPERIMENT, { rule, engine }, workers);
     if (search === null) return null;
     const { seeds, events, failed, stall } = search;
     if (stall) console.error(`Skipped: ${stall.message}\n${stall.link}`);
     const tried = { rule, seeds, events, failed };
     if (failed.length === 0) return tried;
     const setup = { rule, engine, seeds: failed };
-    const story = await resultOf(SHORTEN_BROKEN, setup, workers);
-    return story && { ...tried, ...brokenReport(story), check: BROKEN_CHECK };
+    const story = await resultOf(SHRINK_FAILURES_EXPERIMENT, setup, workers);
+    return (
+      story && { ...tried, ...buildCounterexampleReport(story), check: BROKEN_RULE_CROSS_CHECK }
+    );
   },
   quorum: (request) => runAndReport(quorumSpec(request), request.workers),
   ...Object.fromEntries(
@@ -144,22 +155,22 @@ const playedBy = (run: Run, engine: EngineVersion): Run => ({
 export function labQuestion(command: LabCommand, older?: EngineVersion): Result<ShardedQuestion> {
   const read = readLab(command, older !== undefined);
   if (!read.ok) return read;
-  const { question, request } = read.value;
+  const { question: experiment, request } = read.value;
   const { run, settings } = request;
   // Other machines need not have the file, and need not be told of a preset.
   const input = findPresetRun(command.input)
     ? command.input
     : encodeLink({ run, at: null, play: false, title: '', ui: {} });
   if (isPartialLink(input)) return err('This run is too large to record in a results file.');
-  const words = ['lab', input, '--ask', formatExperimentQuery({ question, settings })];
+  const words = ['lab', input, '--ask', formatExperimentQuery({ experiment, settings })];
   const meant = older && older < run.scenario.config.engine ? playedBy(run, older) : run;
-  if (question === 'rules')
+  if (experiment === 'rules')
     return ok(shardedQuestion(words, rulesSpec({ ...request, run: meant })));
-  if (question === 'quorum') return ok(shardedQuestion(words, quorumSpec(request)));
-  const sweep = SWEEPS.find(({ id }) => id === question);
+  if (experiment === 'quorum') return ok(shardedQuestion(words, quorumSpec(request)));
+  const sweep = SWEEPS.find(({ id }) => id === experiment);
   if (sweep) return ok(shardedQuestion(words, sweepSpec(sweep, request)));
   return err(
-    `"${question}" stops as soon as it finds enough failures, so it cannot be used with --results or --shard.`,
+    `"${experiment}" stops as soon as it finds enough failures, so it cannot be used with --results or --shard.`,
   );
 }
 
@@ -176,9 +187,9 @@ function readLab({ input: source, ask, workers }: LabCommand, isJoining = false)
   const { run, lab, remarks } = input.value;
   for (const remark of remarks) console.error(remark);
   const text = ask ?? (lab || 'rules');
-  const { question, settings } = parseExperimentQuery(text);
-  const runner = Object.hasOwn(QUESTIONS, question) ? QUESTIONS[question] : undefined;
+  const { experiment, settings } = parseExperimentQuery(text);
+  const runner = Object.hasOwn(QUESTIONS, experiment) ? QUESTIONS[experiment] : undefined;
   const problems = validateExperimentQuery(text);
   if (!runner || (problems.length > 0 && !isJoining)) return err(problems.join('\n'));
-  return ok({ question, runner, request: { run, settings, workers } });
+  return ok({ question: experiment, runner, request: { run, settings, workers } });
 }

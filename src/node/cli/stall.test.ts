@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { FIND_BROKEN } from '../../analysis/experiments/broken/find-broken.ts';
-import type { Thread } from '../../analysis/experiments/experiment.ts';
-import { carryOutParts } from '../../analysis/experiments/experiments.ts';
-import { RULES_EXPERIMENT } from '../../analysis/experiments/rules/rules-experiment.ts';
-import { readRules } from '../../analysis/experiments/rules/rules-settings.ts';
+import { FIND_VIOLATIONS_EXPERIMENT } from '../../analysis/experiments/broken/find-broken.ts';
+import type { WorkerThread } from '../../analysis/experiments/experiment.ts';
+import { runExperimentBatch } from '../../analysis/experiments/experiments.ts';
+import { QUORUM_RULES_EXPERIMENT } from '../../analysis/experiments/rules/rules-experiment.ts';
+import { parseRulesParams } from '../../analysis/experiments/rules/rules-settings.ts';
 import { runExperiment } from '../../analysis/experiments/study.ts';
 import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
@@ -77,35 +77,42 @@ describe('a stalled run is reported with its seed and link', () => {
 
   it('by the search for a broken rule, which skips the seed', () => {
     const setup = { rule: RULE, engine: 6 } as const;
-    const batch = FIND_BROKEN.carryOut(setup, 207, 208);
-    const search = FIND_BROKEN.add(FIND_BROKEN.begin(setup), batch);
+    const batch = FIND_VIOLATIONS_EXPERIMENT.runBatch(setup, 207, 208);
+    const search = FIND_VIOLATIONS_EXPERIMENT.merge(
+      FIND_VIOLATIONS_EXPERIMENT.initialResult(setup),
+      batch,
+    );
     expect(search).toMatchObject({ seeds: 208, stall: { message: MESSAGE } });
     expect(search.failed).not.toContain(207);
     expectLinkIn(search.stall?.link ?? '');
   });
 
   it('by an experiment', async () => {
-    const thread = () => {
-      const worker: Thread = {
+    const spawn = () => {
+      const worker: WorkerThread = {
         onmessage: null,
         onerror: null,
         postMessage: (order) =>
           queueMicrotask(() =>
-            worker.onmessage?.({ data: carryOutParts({ ...order, from: 207, to: 207 }) }),
+            worker.onmessage?.({ data: runExperimentBatch({ ...order, from: 207, to: 207 }) }),
           ),
         terminate: () => undefined,
       };
       return worker;
     };
-    const threads = { thread, count: 1, now: () => 0 };
-    const asked = readRules(
+    const threads = { spawn, maxThreads: 1, now: () => 0 };
+    const asked = parseRulesParams(
       new Map([
         ['of', '4/6'],
         ['fails', 'by-hand'],
       ]),
     );
-    const state = await runExperiment(RULES_EXPERIMENT, { run: stallingRun(), asked }, threads);
-    expect(state).toMatchObject({ isRunning: false, problem: MESSAGE });
+    const state = await runExperiment(
+      QUORUM_RULES_EXPERIMENT,
+      { run: stallingRun(), asked },
+      threads,
+    );
+    expect(state).toMatchObject({ isRunning: false, error: MESSAGE });
     expectLinkIn(state.stall?.link ?? '');
   });
 });

@@ -2,7 +2,7 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { type NodeOrInstanceView, nodeStatus } from '../../status/components/machines.ts';
-import { isControlUp } from '../../status/components/services.ts';
+import { isControlPlaneUp } from '../../status/components/services.ts';
 import { currentDisplayName } from './name-now.ts';
 
 /** What a name may be the name of. `anybody`: it may be left open, as null. */
@@ -104,7 +104,7 @@ export const disableIfBlocked = (reason: string | null, action: Deed): Deed =>
 
 /** Whatever the control plane decides waits for it. */
 export const controlPlaneDownReason = (view: ClusterView): string | null =>
-  isControlUp(view) ? null : 'This needs the control plane, which is down.';
+  isControlPlaneUp(view) ? null : 'This needs the control plane, which is down.';
 
 /** Storage nodes and instances. */
 export const NODE_OR_INSTANCE: readonly ActTargetType[] = ['host', 'instance'];

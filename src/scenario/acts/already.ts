@@ -2,13 +2,13 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Az } from '../../sim/aurora/volume/topology.ts';
 import {
+  findHostView,
+  findInstanceView,
   findNodeOrInstance,
-  hostIn,
-  instanceIn,
-  isOff,
+  isDownOrDestroyed,
   isUp,
 } from '../../status/components/machines.ts';
-import { zoneIn } from '../../status/components/zones.ts';
+import { findZoneView } from '../../status/components/zones.ts';
 import { controlPlaneDownReason } from './act-kind.ts';
 import { currentDisplayName } from './name-now.ts';
 import { whyCannotRestart } from './press.ts';
@@ -19,7 +19,7 @@ export const whyCannotGrow = ({ control }: ClusterView): string | null =>
 
 /** Why an instance takes no patch; null for all else. */
 export function whyCannotPatchInstance(view: ClusterView, id: string): string | null {
-  const instance = instanceIn(view, id);
+  const instance = findInstanceView(view, id);
   if (!instance) return null;
   if (instance.patching || instance.patch?.phase === 'waiting')
     return 'A patch is already in progress.';
@@ -28,8 +28,8 @@ export function whyCannotPatchInstance(view: ClusterView, id: string): string | 
 
 /** Why no instance can be created in a zone; null if one can. */
 export function whyCannotAddInstance(view: ClusterView, az: Az): string | null {
-  if (zoneIn(view, az)?.unavailable) return `Availability Zone ${az} is unavailable.`;
-  if (zoneIn(view, az)?.isFull)
+  if (findZoneView(view, az)?.unavailable) return `Availability Zone ${az} is unavailable.`;
+  if (findZoneView(view, az)?.isFull)
     return `Availability Zone ${az} already has the maximum of five replicas.`;
   return controlPlaneDownReason(view);
 }
@@ -40,21 +40,23 @@ export function whyActIsNoOp(getView: () => ClusterView, act: Act): string | nul
     case 'crash': {
       const view = getView();
       const node = findNodeOrInstance(view, act.target);
-      return node && isOff(node)
+      return node && isDownOrDestroyed(node)
         ? `${currentDisplayName(view, act.target)} is already down.`
         : null;
     }
     case 'crash-zone': {
       const { hosts, instances } = getView();
       const inZone = [...hosts, ...instances].filter(({ az }) => az === act.az);
-      return inZone.every(isOff) ? `Availability Zone ${act.az} is already down.` : null;
+      return inZone.every(isDownOrDestroyed)
+        ? `Availability Zone ${act.az} is already down.`
+        : null;
     }
     case 'restore':
       return whyCannotRestart(getView(), act.target);
     case 'add-instance':
       return whyCannotAddInstance(getView(), act.az);
     case 'lose':
-      return hostIn(getView(), act.target)?.state === 'lost'
+      return findHostView(getView(), act.target)?.state === 'lost'
         ? `${act.target} is already destroyed.`
         : null;
     case 'isolate': {

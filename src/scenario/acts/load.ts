@@ -1,7 +1,7 @@
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import { instanceIn, isUp, openReplicas } from '../../status/components/machines.ts';
+import { findInstanceView, isUp, runningReplicas } from '../../status/components/machines.ts';
 import { capitalize, formatCount, spellCount } from '../../text/format.ts';
 import {
   type ActDefinitions,
@@ -19,10 +19,10 @@ const BURST_SIZE = 20;
 /** One read: at the instance selected, else at a replica, else at the writer. */
 function readAction(view: ClusterView, selected: ActorId | null): Deed {
   const title = 'Read a row';
-  const selectedInstance = instanceIn(view, selected);
+  const selectedInstance = findInstanceView(view, selected);
   if (selectedInstance && !isUp(selectedInstance))
     return disabledAction(title, notRunningReason(view, selectedInstance));
-  const instance = selectedInstance ?? openReplicas(view)[0] ?? view.instances.find(isUp);
+  const instance = selectedInstance ?? runningReplicas(view)[0] ?? view.instances.find(isUp);
   if (!instance) return disabledAction(title, 'No instance is available to read from.');
   const targetName = instance.role === 'writer' ? 'the writer' : instance.id;
   return {

@@ -2,8 +2,8 @@ import { formatPpmAsPercent } from '../../sim/aurora/narration/words.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { CONTROL_PLANE_ID } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import { findNodeOrInstance, isOff, isUp } from '../../status/components/machines.ts';
-import { hostsOfZone, zoneIn } from '../../status/components/zones.ts';
+import { findNodeOrInstance, isDownOrDestroyed, isUp } from '../../status/components/machines.ts';
+import { findZoneView, hostsInZone } from '../../status/components/zones.ts';
 import { formatList } from '../../text/format.ts';
 import {
   type ActDefinitions,
@@ -26,7 +26,7 @@ function dropNextAction(view: ClusterView, target: ActorId | null): Deed {
   const fullTitle = `${title} to ${name}`;
   const node = findNodeOrInstance(view, target);
   const shortTitle = 'Drop a message';
-  if (node && isOff(node))
+  if (node && isDownOrDestroyed(node))
     return { ...disabledAction(fullTitle, notRunningReason(view, node)), shortTitle };
   return node && 'dropNext' in node && node.dropNext
     ? {
@@ -60,9 +60,9 @@ export function togglePartitionAction(view: ClusterView, target: ActorId | null)
 }
 
 export function toggleZonePartitionAction(view: ClusterView, id: string | null): Deed {
-  const az = zoneIn(view, id)?.az;
+  const az = findZoneView(view, id)?.az;
   if (!az) return disabledAction('Partition an Availability Zone', NO_ZONE_SELECTED_MESSAGE);
-  const isPartitioned = hostsOfZone(view, az).every(({ isolated }) => isolated);
+  const isPartitioned = hostsInZone(view, az).every(({ isolated }) => isolated);
   return {
     ...enabledAction(
       `${isPartitioned ? 'Reconnect' : 'Partition'} Availability Zone ${az}`,

@@ -1,15 +1,15 @@
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import {
+  findHostView,
   findNodeOrInstance,
-  hostIn,
-  isOff,
+  isDownOrDestroyed,
   isUp,
   nodeStatus,
-  openReplicas,
+  runningReplicas,
 } from '../../status/components/machines.ts';
-import { isControlUp } from '../../status/components/services.ts';
-import { zoneIn } from '../../status/components/zones.ts';
+import { isControlPlaneUp } from '../../status/components/services.ts';
+import { findZoneView } from '../../status/components/zones.ts';
 import {
   type ActDefinitions,
   controlPlaneDownReason,
@@ -41,7 +41,7 @@ export function killOrRestartAction(view: ClusterView, target: ActorId | null): 
 }
 
 export function killOrRestartZoneAction(view: ClusterView, id: string | null): Deed {
-  const zone = zoneIn(view, id);
+  const zone = findZoneView(view, id);
   if (!zone) return disabledAction('Kill an Availability Zone', NO_ZONE_SELECTED_MESSAGE);
   const toggle = toggleZonePower(view, zone);
   const shortTitle = toggle.on ? 'Restart' : 'Kill';
@@ -50,7 +50,7 @@ export function killOrRestartZoneAction(view: ClusterView, id: string | null): D
 
 export function toggleSlowAction(view: ClusterView, target: ActorId | null): Deed {
   const title = 'Slow down';
-  const host = hostIn(view, target);
+  const host = findHostView(view, target);
   if (!host) return disabledAction(title, 'Select a storage node first.');
   const { id, slow } = host;
   if (!isUp(host))
@@ -61,7 +61,7 @@ export function toggleSlowAction(view: ClusterView, target: ActorId | null): Dee
 }
 
 function killOrRestartControlAction(view: ClusterView): Deed {
-  const up = isControlUp(view);
+  const up = isControlPlaneUp(view);
   return {
     ...enabledAction(
       up ? 'Kill the control plane' : 'Restart the control plane',
@@ -77,7 +77,7 @@ function killOrRestartControlAction(view: ClusterView): Deed {
 
 const promoteAction = (view: ClusterView, id: ActorId): Deed => ({
   ...disableIfBlocked(
-    openReplicas(view).some((each) => each.id === id)
+    runningReplicas(view).some((each) => each.id === id)
       ? controlPlaneDownReason(view)
       : `${id} is not a running replica.`,
     enabledAction(`Promote ${id} to writer`, { op: 'promote', target: id }),
@@ -89,8 +89,8 @@ const promoteAction = (view: ClusterView, id: ActorId): Deed => ({
 
 /** The control plane creates a writer only in the zone of the first one. */
 const whyCannotFailOver = (view: ClusterView): string | null =>
-  zoneIn(view, view.instances[0]?.az ?? null)?.unavailable &&
-  view.instances.every((each) => isOff(each) || each.isolated)
+  findZoneView(view, view.instances[0]?.az ?? null)?.unavailable &&
+  view.instances.every((each) => isDownOrDestroyed(each) || each.isolated)
     ? 'No instance is available. Restart or reconnect the Availability Zone, or create an instance in another one.'
     : null;
 
@@ -101,13 +101,13 @@ const failoverAction = (view: ClusterView): Deed => ({
   ),
   shortTitle: 'Fail over',
   description:
-    openReplicas(view).length > 0
+    runningReplicas(view).length > 0
       ? 'The lowest-numbered replica opens the volume in a new epoch, which fences the old writer.'
       : 'With no replica to promote, the control plane creates a new instance, which takes longer.',
 });
 
 function addInstanceAction(view: ClusterView, id: string): Deed | null {
-  const zone = zoneIn(view, id);
+  const zone = findZoneView(view, id);
   if (!zone) return null;
   const { az } = zone;
   return {

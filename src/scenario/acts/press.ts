@@ -2,12 +2,12 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView, ZoneView } from '../../sim/aurora/view/view.ts';
 import {
   findNodeOrInstance,
-  isOff,
-  isStarting,
+  isDownOrDestroyed,
+  isNodeRestarting,
   type NodeOrInstanceView,
   nodeStatus,
 } from '../../status/components/machines.ts';
-import { outageOf, zoneIn, zoneStatus } from '../../status/components/zones.ts';
+import { findOutageZone, findZoneView, zoneStatus } from '../../status/components/zones.ts';
 import type { Deed } from './act-kind.ts';
 import { currentDisplayName } from './name-now.ts';
 
@@ -24,21 +24,21 @@ const inProgressAction = (name: string, status = 'restarting'): ClickAction => (
 
 /** Why an instance cannot restart; null if it can. */
 export function whyCannotRestart(view: ClusterView, id: string): string | null {
-  const az = outageOf(view, id);
+  const az = findOutageZone(view, id);
   return az && `${id} cannot start while Availability Zone ${az} is down. Restart the AZ first.`;
 }
 
 /** Crash what is up, restore what is down. */
 export function togglePower(view: ClusterView, node: NodeOrInstanceView): ClickAction {
   const { id: target } = node;
-  if (isStarting(node))
+  if (isNodeRestarting(node))
     return inProgressAction(
       currentDisplayName(view, target),
       'isNew' in node ? 'starting' : undefined,
     );
   const reason = whyCannotRestart(view, target);
   if (reason) return { act: null, reason, on: true };
-  return isOff(node)
+  return isDownOrDestroyed(node)
     ? repairAction({ op: 'restore', target })
     : faultAction({ op: 'crash', target });
 }
@@ -58,7 +58,7 @@ export function toggleZonePower(view: ClusterView, zone: ZoneView): ClickAction 
  * dead or cut off.
  */
 export function clickActionFor(view: ClusterView, id: string): ClickAction {
-  const zone = zoneIn(view, id);
+  const zone = findZoneView(view, id);
   if (zone)
     return zoneStatus(view, zone).name === 'isolated'
       ? repairAction({ op: 'isolate-zone', az: zone.az, on: false })

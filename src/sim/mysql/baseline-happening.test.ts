@@ -1,6 +1,6 @@
 import { expectTypeOf, it } from 'vitest';
-import { AuroraCommits } from '../../analysis/history/commits/aurora-commits.ts';
-import { MirroredCommits } from '../../analysis/history/commits/mirrored-commits.ts';
+import { AuroraCommitHistory } from '../../analysis/history/commits/aurora-commits.ts';
+import { MysqlCommitHistory } from '../../analysis/history/commits/mirrored-commits.ts';
 import type { AuroraEvent } from '../aurora/aurora-happening.ts';
 import type { SimEvent } from '../engine/happening.ts';
 import type { SystemTypes } from '../engine/model.ts';
@@ -8,8 +8,8 @@ import type { BaselineEvent } from './baseline-happening.ts';
 
 // The compiler holds these: `tsc` fails when one system's readers take what happened on the other.
 it('what happened on one system is refused by readers of the other', () => {
-  expectTypeOf(new AuroraCommits().read).parameter(0).toEqualTypeOf<AuroraEvent>();
-  expectTypeOf(new MirroredCommits().read).parameter(0).toEqualTypeOf<BaselineEvent>();
+  expectTypeOf(new AuroraCommitHistory().read).parameter(0).toEqualTypeOf<AuroraEvent>();
+  expectTypeOf(new MysqlCommitHistory().read).parameter(0).toEqualTypeOf<BaselineEvent>();
   expectTypeOf<BaselineEvent>().not.toExtend<AuroraEvent>();
   expectTypeOf<AuroraEvent>().not.toExtend<BaselineEvent>();
   expectTypeOf<BaselineEvent['notes']>().not.toExtend<AuroraEvent['notes']>();

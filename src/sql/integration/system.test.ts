@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { assert, describe, expect, it } from 'vitest';
 import {
-  availabilityOf,
+  computeAvailability,
   initialVolumeStatus,
   volumeStatusAfterEvent,
 } from '../../analysis/history/track/standing.ts';
@@ -192,7 +192,7 @@ describe('ALTER SYSTEM SIMULATE', () => {
     expect(failing.map(({ scl }) => scl < view.volume.vdl)).toEqual([true, true]);
     expect(describeClusterStatus(view, testConfig().detection)).toMatchObject({
       headline: 'Writes continue. A query injected a disk failure.',
-      why: '4 of 6 segments are available. The fault ends within 1 s.',
+      detail: '4 of 6 segments are available. The fault ends within 1 s.',
     });
     const after = viewAt(cluster, 4_000);
     expect(describeClusterStatus(after, testConfig().detection)).toBeNull();
@@ -212,10 +212,13 @@ describe('ALTER SYSTEM SIMULATE', () => {
       /^Writes are blocked/,
     );
     expect(waitsForSomebody(viewAt(cluster, 1_500))).toBe(false);
-    expect(availabilityOf(standing, testConfig()).worst?.healthy).toBe(0);
+    expect(computeAvailability(standing, testConfig()).worst?.healthy).toBe(0);
     cluster.runTo(5_000);
     expect(replyTimesMs[2]).toBeGreaterThan(2_000);
-    expect(availabilityOf(standing, testConfig())).toMatchObject({ writes: 'yes', worst: null });
+    expect(computeAvailability(standing, testConfig())).toMatchObject({
+      writes: 'yes',
+      worst: null,
+    });
   });
 
   it('congestion delays a commit by what was asked for', async () => {
@@ -272,12 +275,12 @@ describe('ALTER SYSTEM SIMULATE', () => {
       expect(commitsAt(1_000)).toBe(commitsAt(1_500));
       expect(describeClusterStatus(viewAt(cluster, 1_500), testConfig().detection)).toMatchObject({
         headline: 'Writes are waiting for undo space.',
-        why: expect.stringContaining('R1 is not responding'),
-        isHalted: true,
+        detail: expect.stringContaining('R1 is not responding'),
+        blocksWrites: true,
       });
       expect(commitsAt(3_500)).toBeLessThan(commitsAt(4_000));
       expect(
-        describeClusterStatus(viewAt(cluster, 4_000), testConfig().detection)?.isHalted,
+        describeClusterStatus(viewAt(cluster, 4_000), testConfig().detection)?.blocksWrites,
       ).not.toBe(true);
     },
   );

@@ -4,7 +4,12 @@
  * first script, so it contains no text.
  */
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
-import { isStarting, isWriting, recoveringIn, writerOf } from '../components/machines.ts';
+import {
+  currentWriter,
+  findRecoveringInstance,
+  isActiveWriter,
+  isNodeRestarting,
+} from '../components/machines.ts';
 
 /** `instance` is the writer or, during recovery, the instance that is about to become the writer. */
 type WriterStatus =
@@ -12,17 +17,17 @@ type WriterStatus =
   | { readonly state: 'unavailable'; readonly instance: InstanceView | undefined };
 
 export function classifyWriter(view: ClusterView): WriterStatus {
-  const instance = writerOf(view);
-  if (instance && isWriting(instance)) return { state: 'writing', instance };
-  const recovering = recoveringIn(view);
+  const instance = currentWriter(view);
+  if (instance && isActiveWriter(instance)) return { state: 'writing', instance };
+  const recovering = findRecoveringInstance(view);
   if (recovering) return { state: 'recovering', instance: recovering };
-  if (instance && isStarting(instance)) return { state: 'restarting', instance };
+  if (instance && isNodeRestarting(instance)) return { state: 'restarting', instance };
   return { state: 'unavailable', instance };
 }
 
 /** Storage nodes that come back just now. */
-export const startingIn = ({ hosts }: ClusterView): readonly string[] =>
-  hosts.filter(isStarting).map(({ id }) => id);
+export const restartingHostIds = ({ hosts }: ClusterView): readonly string[] =>
+  hosts.filter(isNodeRestarting).map(({ id }) => id);
 
 /**
  * A restart takes precedence over a lost quorum, because it may restore the quorum. A caller that also accounts for
@@ -33,7 +38,7 @@ export function classifyStorage(
   group: GroupView,
   hasQuorum = group.writesOk,
 ): 'restarting' | 'no-quorum' | 'degraded' | 'healthy' {
-  if (view.hosts.some(isStarting)) return 'restarting';
+  if (view.hosts.some(isNodeRestarting)) return 'restarting';
   if (!hasQuorum) return 'no-quorum';
   return group.healthy < group.copies ? 'degraded' : 'healthy';
 }

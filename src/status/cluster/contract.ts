@@ -1,18 +1,18 @@
 import type { FailureDetectionConfig } from '../../sim/aurora/settings/config.ts';
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
-import type { Help } from './help.ts';
+import type { SuggestedAction } from './help.ts';
 
 /** What a cluster does and waits for, in one sentence, and what ends the wait. */
 export interface ClusterStatus {
   readonly headline: string;
   /** One line more, for whoever has the room. */
-  readonly why: string;
+  readonly detail: string;
   /** What somebody can do about it; null where nothing is amiss, or nothing helps. */
-  readonly action: Help | null;
+  readonly action: SuggestedAction | null;
   /** Nobody is answered who writes, until something changes. */
-  readonly isHalted: boolean;
+  readonly blocksWrites: boolean;
   /** Time alone changes how the cluster stands. */
-  readonly awaits: boolean;
+  readonly isWaiting: boolean;
 }
 
 /** What a situation is made of. */
@@ -20,8 +20,8 @@ export interface StatusContext {
   readonly view: ClusterView;
   readonly detection: FailureDetectionConfig;
   /** Who needs the copies: the writer, or whoever opens the volume. */
-  readonly asker: InstanceView | undefined;
+  readonly writer: InstanceView | undefined;
   /** The protection group that is worst off, and how many more copies it needs. */
   readonly group: GroupView;
-  readonly lack: number;
+  readonly quorumShortfall: number;
 }

@@ -1,5 +1,10 @@
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
-import { instanceIn, isNodeReachable, isOff, writerOf } from '../components/machines.ts';
+import {
+  currentWriter,
+  findInstanceView,
+  isDownOrDestroyed,
+  isNodeReachable,
+} from '../components/machines.ts';
 
 /** The instance that a failover would promote now. `lostZone`: if that zone went down as well. */
 export function findFailoverTarget(
@@ -8,13 +13,13 @@ export function findFailoverTarget(
 ): InstanceView | undefined {
   const { failover, failoverOrder } = view.control;
   return [failover?.target ?? null, ...failoverOrder]
-    .map((id) => instanceIn(view, id))
+    .map((id) => findInstanceView(view, id))
     .find(
       (each) =>
         each &&
         each.id !== view.endpoint.writer &&
         each.az !== lostZone &&
-        !isOff(each) &&
+        !isDownOrDestroyed(each) &&
         !each.isolated,
     );
 }
@@ -25,6 +30,6 @@ export const FAILOVER_DELAY_TEXT =
 
 /** Somebody will take over from a writer that nobody hears, once that has lasted. */
 export function isFailoverPending(view: ClusterView): boolean {
-  const writer = writerOf(view);
+  const writer = currentWriter(view);
   return writer !== undefined && !isNodeReachable(writer) && findFailoverTarget(view) !== undefined;
 }

@@ -1,44 +1,51 @@
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
-import { isStarting, isWriting, writerOf } from '../components/machines.ts';
-import { isControlUp } from '../components/services.ts';
+import { currentWriter, isActiveWriter, isNodeRestarting } from '../components/machines.ts';
+import { isControlPlaneUp } from '../components/services.ts';
 import type { ClusterStatus, StatusContext } from './contract.ts';
-import { CONTROL_BACK, suggestSegmentRestore } from './help.ts';
-import { filledPercent, replace, replaceable, restoreBackup } from './repair.ts';
+import { RESTART_CONTROL_PLANE_ACTION, suggestSegmentRestore } from './help.ts';
+import {
+  repairProgressPercent,
+  replaceableSegments,
+  suggestBackupRestore,
+  suggestSegmentReplacement,
+} from './repair.ts';
 
 /** Something comes by itself: machines start, readers find the writer, copies are filled. */
-function isChanging(view: ClusterView): boolean {
+function isSelfHealing(view: ClusterView): boolean {
   const { hosts, instances, groups } = view;
-  if (hosts.some(isStarting)) return true;
-  if (!isControlUp(view)) return false;
-  const writer = writerOf(view);
-  const leads = ({ id, cutFrom }: InstanceView): boolean =>
+  if (hosts.some(isNodeRestarting)) return true;
+  if (!isControlPlaneUp(view)) return false;
+  const writer = currentWriter(view);
+  const reachesWriter = ({ id, cutFrom }: InstanceView): boolean =>
     writer !== undefined &&
-    isWriting(writer) &&
+    isActiveWriter(writer) &&
     !cutFrom.includes(writer.id) &&
     !writer.cutFrom.includes(id);
-  const comes = (each: InstanceView): boolean =>
-    !each.isolated && (isStarting(each) || (each.state === 'attaching' && leads(each)));
+  const isComingUp = (each: InstanceView): boolean =>
+    !each.isolated &&
+    (isNodeRestarting(each) || (each.state === 'attaching' && reachesWriter(each)));
   return (
-    instances.some(comes) ||
-    groups.some((group) => group.readsOk && filledPercent(view, group) !== null)
+    instances.some(isComingUp) ||
+    groups.some((group) => group.readsOk && repairProgressPercent(view, group) !== null)
   );
 }
 
-type Remedy = Pick<ClusterStatus, 'action' | 'awaits'>;
+type Remedy = Pick<ClusterStatus, 'action' | 'isWaiting'>;
 
 /** What brings a group the copies that are away, and whether they come by themselves. */
-export function findRemedy({ view, group, asker, detection }: StatusContext): Remedy {
-  const [action, awaits] = [suggestSegmentRestore(view, asker), isChanging(view)];
+export function findRemedy({ view, group, writer, detection }: StatusContext): Remedy {
+  const [action, isWaiting] = [suggestSegmentRestore(view, writer), isSelfHealing(view)];
   // Too few know what was promised: nobody else can be told.
-  if (action || awaits || !group.readsOk) return { action, awaits };
-  const [lost] = replaceable(view, group);
-  if (!lost && filledPercent(view, group) === null) return { action: null, awaits: false };
-  if (!isControlUp(view)) return { action: CONTROL_BACK, awaits: false };
-  return { action: lost ? replace(lost) : null, awaits: detection.on };
+  if (action || isWaiting || !group.readsOk) return { action, isWaiting };
+  const [lost] = replaceableSegments(view, group);
+  if (!lost && repairProgressPercent(view, group) === null)
+    return { action: null, isWaiting: false };
+  if (!isControlPlaneUp(view)) return { action: RESTART_CONTROL_PLANE_ACTION, isWaiting: false };
+  return { action: lost ? suggestSegmentReplacement(lost) : null, isWaiting: detection.on };
 }
 
 /** The same where nobody is answered before that: what is lost for good is left in the backup. */
-export function rescue(context: StatusContext): Remedy {
-  const { action, awaits } = findRemedy(context);
-  return { action: action ?? (awaits ? null : restoreBackup(context.view)), awaits };
+export function findRemedyOrBackup(context: StatusContext): Remedy {
+  const { action, isWaiting } = findRemedy(context);
+  return { action: action ?? (isWaiting ? null : suggestBackupRestore(context.view)), isWaiting };
 }

@@ -3,16 +3,19 @@ import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { describeLatestWrite } from './newest-write.ts';
-import { Walk } from './walk.testkit.ts';
+import { StatusTestCluster } from './walk.testkit.ts';
 
 it('tells a write from nothing to all six copies, each time what is so', () => {
   const { config } = SIX_COPIES_PRESET;
-  const walk = new Walk({ ...config, workload: { ...config.workload, on: false } }, 114);
+  const walk = new StatusTestCluster(
+    { ...config, workload: { ...config.workload, on: false } },
+    114,
+  );
   expect(describeLatestWrite(buildClusterView(walk.world))).toBe('Nothing has been written yet.');
   walk.act([{ op: 'write', count: 1 }]);
   const told: string[] = [];
   while (walk.world.position.timeUs < millis(5)) {
-    walk.pass(1);
+    walk.advance(1);
     const says = describeLatestWrite(buildClusterView(walk.world));
     if (says !== told.at(-1)) told.push(says);
   }

@@ -1,6 +1,6 @@
 import type { ClusterView, GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
-import { hostIn, isNodeReachable, isUp } from '../components/machines.ts';
-import type { Help } from './help.ts';
+import { findHostView, isNodeReachable, isUp } from '../components/machines.ts';
+import type { SuggestedAction } from './help.ts';
 import { isSegmentDataIntact } from './reach.ts';
 
 /** Machines of its zone that could carry a new copy in the place of one. */
@@ -14,7 +14,7 @@ const hasSpareHost = (
   );
 
 /** Copies that nobody has any more, and that another machine could have anew. */
-export const replaceable = (view: ClusterView, group: GroupView): readonly SegmentView[] =>
+export const replaceableSegments = (view: ClusterView, group: GroupView): readonly SegmentView[] =>
   group.segments.filter(
     (segment) =>
       !isSegmentDataIntact(view, segment) &&
@@ -24,30 +24,30 @@ export const replaceable = (view: ClusterView, group: GroupView): readonly Segme
       hasSpareHost(view, group, segment),
   );
 
-export const replace = ({ id, host }: SegmentView): Help => ({
+export const suggestSegmentReplacement = ({ id, host }: SegmentView): SuggestedAction => ({
   label: `Replace the segment on ${host}`,
   act: { op: 'replace', target: id, reason: 'suspected' },
   target: host,
 });
 
 /** How full the fullest new copy of a group is whose machine hears those that have it; null without one. */
-export function filledPercent(view: ClusterView, { places }: GroupView): number | null {
-  const deaf = [...view.hosts, ...view.instances].flatMap(({ cutFrom }) => cutFrom);
+export function repairProgressPercent(view: ClusterView, { places }: GroupView): number | null {
+  const partitionedIds = [...view.hosts, ...view.instances].flatMap(({ cutFrom }) => cutFrom);
   const percents = places.flatMap(({ replacement }) => {
-    const node = hostIn(view, replacement?.host ?? null);
-    const isReachable = node && isNodeReachable(node) && !deaf.includes(node.id);
+    const node = findHostView(view, replacement?.host ?? null);
+    const isReachable = node && isNodeReachable(node) && !partitionedIds.includes(node.id);
     return replacement && isReachable ? [replacement.percent] : [];
   });
   return percents.length > 0 ? Math.max(...percents) : null;
 }
 
 /** Records that only copies have: a restored volume is without them. */
-export function notBackedUp({ segments, tail }: GroupView): number {
+export function countRecordsNotBackedUp({ segments, tail }: GroupView): number {
   return Math.max(0, tail - Math.max(...segments.map(({ backedUpTo }) => backedUpTo)));
 }
 
 /** A new volume of what the backup has; null where there is none, or one was made. */
-export const restoreBackup = ({ store, restored }: ClusterView): Help | null =>
+export const suggestBackupRestore = ({ store, restored }: ClusterView): SuggestedAction | null =>
   store && !restored
     ? {
         label: 'Restore from backup',

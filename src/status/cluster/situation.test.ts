@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
 import { millis } from '../../sim/engine/time.ts';
-import { misled, troubled, Walk } from './walk.testkit.ts';
+import {
+  createRandomlyFaultedCluster,
+  findMisleadingAdvice,
+  StatusTestCluster,
+} from './walk.testkit.ts';
 
 /** Seeds that each found a sentence that was wrong. */
 const ONCE_WRONG = [
@@ -10,66 +14,66 @@ const ONCE_WRONG = [
 ];
 
 function expectRight(seed: number): void {
-  const walk = troubled(seed);
-  expect(misled(walk), `${seed}\n${walk.transcript.join('\n')}`).toBeNull();
+  const walk = createRandomlyFaultedCluster(seed);
+  expect(findMisleadingAdvice(walk), `${seed}\n${walk.transcript.join('\n')}`).toBeNull();
 }
 
 describe('what a cluster waits for', () => {
   it('is the fourth copy when a zone, one more copy and the writer are gone', () => {
     const config = { ...SIX_COPIES_PRESET.config, replicas: 2 };
-    const six = new Walk(config, 114);
-    six.pass(millis(10));
+    const six = new StatusTestCluster(config, 114);
+    six.advance(millis(10));
     expect(six.status()).toBeNull();
     six.act([{ op: 'crash-zone', az: 'C' }]);
     expect(six.status()).toMatchObject({
       headline: 'Writes continue with four segments.',
-      isHalted: false,
+      blocksWrites: false,
       action: { label: 'Restart AZ C' },
     });
     six.act([{ op: 'crash', target: 'B1' }]);
     expect(six.status()).toMatchObject({
       headline: 'Writes are blocked: the write quorum needs one more segment.',
-      isHalted: true,
-      awaits: false,
+      blocksWrites: true,
+      isWaiting: false,
       action: { label: 'Restart B1', target: 'B1' },
     });
     six.act([{ op: 'crash', target: 'W' }]);
     expect(six.status()).toMatchObject({
       headline: 'No writer: R1 will be promoted.',
-      awaits: true,
+      isWaiting: true,
       action: { label: 'Restart B1' },
     });
-    six.pass(millis(9_000));
+    six.advance(millis(9_000));
     expect(six.status()).toMatchObject({
       headline: 'R1 cannot recover yet: it needs a fourth segment.',
-      isHalted: true,
-      awaits: false,
+      blocksWrites: true,
+      isWaiting: false,
       action: { label: 'Restart B1', target: 'B1' },
     });
     six.act([{ op: 'restore', target: 'B1' }]);
-    six.pass(millis(2_000));
+    six.advance(millis(2_000));
     expect(six.status()).toMatchObject({ headline: 'Writes continue with four segments.' });
     expect(six.commitsOrReportsBlock()).toBe(true);
   });
 
   it('is copies that catch up when writes need them, and nobody once they confirm', () => {
-    const six = new Walk(SIX_COPIES_PRESET.config, 114);
-    six.pass(millis(10));
+    const six = new StatusTestCluster(SIX_COPIES_PRESET.config, 114);
+    six.advance(millis(10));
     six.act([
       { op: 'crash', target: 'C1' },
       { op: 'crash', target: 'A2' },
       { op: 'crash-zone', az: 'B' },
     ]);
     six.act([{ op: 'write', count: 1 }]);
-    six.pass(millis(10));
+    six.advance(millis(10));
     six.act([{ op: 'restore-zone', az: 'B' }]);
-    six.pass(millis(60));
+    six.advance(millis(60));
     expect(six.status()).toMatchObject({
       headline: expect.stringMatching(/^Writes are blocked: .* catching up\.$/),
-      isHalted: true,
-      awaits: true,
+      blocksWrites: true,
+      isWaiting: true,
     });
-    six.pass(millis(600));
+    six.advance(millis(600));
     expect(six.status()).toMatchObject({ headline: 'Writes continue with four segments.' });
   });
 

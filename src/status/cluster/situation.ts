@@ -1,9 +1,9 @@
 import type { FailureDetectionConfig } from '../../sim/aurora/settings/config.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
-import { worstGroup } from '../components/groups.ts';
+import { leastHealthyGroup } from '../components/groups.ts';
 import { classifyWriter } from './classify.ts';
 import type { ClusterStatus } from './contract.ts';
-import { lackIn } from './reach.ts';
+import { groupQuorumShortfall } from './reach.ts';
 import { describeClientReconnect } from './tell-clients.ts';
 import { describeStorageStatus } from './tell-copies.ts';
 import { describePatchStatus } from './tell-patch.ts';
@@ -16,25 +16,27 @@ import { describeWriterStatus } from './tell-writer.ts';
 export function describeClusterStatus(
   view: ClusterView,
   detection: FailureDetectionConfig,
-  looked: GroupView | null = null,
+  selectedGroup: GroupView | null = null,
 ): ClusterStatus | null {
-  const asker = classifyWriter(view).instance;
-  const lacks = view.groups.map((each) => lackIn(view, each, asker));
-  const maxShortfall = Math.max(...lacks);
+  const writer = classifyWriter(view).instance;
+  const shortfalls = view.groups.map((each) => groupQuorumShortfall(view, each, writer));
+  const maxShortfall = Math.max(...shortfalls);
   const group =
-    maxShortfall > 0 ? view.groups[lacks.indexOf(maxShortfall)] : (looked ?? worstGroup(view));
+    maxShortfall > 0
+      ? view.groups[shortfalls.indexOf(maxShortfall)]
+      : (selectedGroup ?? leastHealthyGroup(view));
   if (!group) return null;
-  const context = { view, detection, asker, group, lack: maxShortfall };
+  const context = { view, detection, writer, group, quorumShortfall: maxShortfall };
   const simulated = describeInjectedFault(context);
-  if (simulated?.isHalted) return simulated;
+  if (simulated?.blocksWrites) return simulated;
   const status =
     describeWriterStatus(context) ??
     describeUndoStall(context) ??
     simulated ??
     describeStorageStatus(context) ??
     describeFailoverReadiness(view);
-  if (status?.isHalted) return status;
+  if (status?.blocksWrites) return status;
   // What is amiss goes before a patch that is over and done.
-  const patch = status && asker?.patch?.phase === 'done' ? null : describePatchStatus(asker);
+  const patch = status && writer?.patch?.phase === 'done' ? null : describePatchStatus(writer);
   return describeClientReconnect(view) ?? patch ?? status;
 }

@@ -1,104 +1,112 @@
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import { capitalize, formatCount, plural, spellCount } from '../../text/format.ts';
-import { nodesAre } from '../components/node-names.ts';
-import { classifyStorage, startingIn } from './classify.ts';
+import { formatNodesWithVerb } from '../components/node-names.ts';
+import { classifyStorage, restartingHostIds } from './classify.ts';
 import type { ClusterStatus, StatusContext } from './contract.ts';
-import { findRemedy, rescue } from './mending.ts';
-import { lateIn } from './reach.ts';
-import { filledPercent, notBackedUp } from './repair.ts';
+import { findRemedy, findRemedyOrBackup } from './mending.ts';
+import { laggingHostsBlockingWrites } from './reach.ts';
+import { countRecordsNotBackedUp, repairProgressPercent } from './repair.ts';
 
 /** Longer than a commit takes that waits for nothing but its answers. */
-const USUAL_US = 5_000;
+const SLOW_COMMIT_THRESHOLD_US = 5_000;
 
-export const more = (count: number): string => spellCount(count, 'more segment');
+export const formatMoreSegments = (count: number): string => spellCount(count, 'more segment');
 
-export const reachable = ({ healthy, copies }: GroupView): string =>
+export const describeAvailableSegments = ({ healthy, copies }: GroupView): string =>
   `${healthy} of ${copies} segments ${plural(healthy, 'is', 'are')} available.`;
 
 /** Which group, where others are better off. */
-export const inGroup = ({ groups }: ClusterView, { id, healthy }: GroupView): string =>
+export const formatGroupSuffix = ({ groups }: ClusterView, { id, healthy }: GroupView): string =>
   groups.every((each) => each.healthy === healthy) ? '' : ` in PG ${id}`;
 
 export const describeRestartingNodes = (names: readonly string[]): string =>
-  `${nodesAre(names)} restarting`;
+  `${formatNodesWithVerb(names)} restarting`;
 
-function describeStorageRestart(names: readonly string[], isHalted: boolean): ClusterStatus {
+function describeStorageRestart(names: readonly string[], blocksWrites: boolean): ClusterStatus {
   return {
     headline: `${capitalize(describeRestartingNodes(names))}.`,
-    why: 'Gossip will then fill in any missed redo records.',
+    detail: 'Gossip will then fill in any missed redo records.',
     action: null,
-    isHalted,
-    awaits: true,
+    blocksWrites,
+    isWaiting: true,
   };
 }
 
-export const repairProgress = (percent: number): string =>
+export const describeRepairProgress = (percent: number): string =>
   `Repair is rebuilding a segment: ${percent}% copied.`;
 
 /** Too few copies answer for a write. */
 function describeLostWriteQuorum(context: StatusContext): ClusterStatus {
-  const { view, group, lack } = context;
+  const { view, group, quorumShortfall } = context;
   const { healthy } = group;
-  const remedy = rescue(context);
-  const which = inGroup(view, group);
-  const so = { isHalted: true, ...remedy };
-  const only = notBackedUp(group);
-  const isAtRisk = healthy > 0 && !group.readsOk && only > 0;
+  const remedy = findRemedyOrBackup(context);
+  const groupSuffix = formatGroupSuffix(view, group);
+  const base = { blocksWrites: true, ...remedy };
+  const notBackedUpCount = countRecordsNotBackedUp(group);
+  const isAtRisk = healthy > 0 && !group.readsOk && notBackedUpCount > 0;
   const reads = healthy > 0 ? 'Reads continue.' : 'A node that is down keeps its data.';
-  const risk = `${formatCount(only, 'redo record is', 'redo records are')} not backed up yet.`;
-  const why = `${reachable(group)} ${isAtRisk ? risk : reads}`;
-  if (remedy.action === null && !remedy.awaits)
-    return { ...so, headline: `Too many segments are destroyed${which}.`, why };
+  const risk = `${formatCount(notBackedUpCount, 'redo record is', 'redo records are')} not backed up yet.`;
+  const detail = `${describeAvailableSegments(group)} ${isAtRisk ? risk : reads}`;
+  if (remedy.action === null && !remedy.isWaiting)
+    return { ...base, headline: `Too many segments are destroyed${groupSuffix}.`, detail };
   if (remedy.action?.target === 'S3') {
-    const left =
-      only > 0
-        ? `The backup is missing up to ${formatCount(only, 'redo record')}.`
+    const backupText =
+      notBackedUpCount > 0
+        ? `The backup is missing up to ${formatCount(notBackedUpCount, 'redo record')}.`
         : 'The backup has every redo record.';
     return {
-      ...so,
-      headline: `Too many segments are destroyed${which}.`,
-      why: left,
+      ...base,
+      headline: `Too many segments are destroyed${groupSuffix}.`,
+      detail: backupText,
     };
   }
-  const percent = filledPercent(view, group);
-  const comes = percent === null ? why : repairProgress(percent);
+  const percent = repairProgressPercent(view, group);
+  const progressText = percent === null ? detail : describeRepairProgress(percent);
   const headline =
     percent === null || remedy.action
-      ? `Writes are blocked: the write quorum needs ${more(lack)}${which}.`
+      ? `Writes are blocked: the write quorum needs ${formatMoreSegments(quorumShortfall)}${groupSuffix}.`
       : 'Writes are blocked until a segment is repaired.';
-  return { ...so, headline, why: comes };
+  return { ...base, headline, detail: progressText };
 }
 
 /** Enough copies answer, but some of them lack what others have, and confirm no write before. */
 function describeLaggingSegments(context: StatusContext): ClusterStatus | null {
-  const { view, asker } = context;
-  const waits = asker?.waitingCommits.some(({ sinceUs }) => view.timeUs - sinceUs > USUAL_US);
-  if (!waits) return null;
-  const late = [...new Set(view.groups.flatMap((group) => lateIn(view, group, asker)))];
-  if (late.length === 0) return null;
+  const { view, writer } = context;
+  const hasSlowCommit = writer?.waitingCommits.some(
+    ({ sinceUs }) => view.timeUs - sinceUs > SLOW_COMMIT_THRESHOLD_US,
+  );
+  if (!hasSlowCommit) return null;
+  const lagging = [
+    ...new Set(view.groups.flatMap((group) => laggingHostsBlockingWrites(view, group, writer))),
+  ];
+  if (lagging.length === 0) return null;
   return {
-    headline: `Writes are blocked: ${nodesAre(late)} catching up.`,
-    why: 'A segment counts toward the write quorum only after it has filled its gaps.',
+    headline: `Writes are blocked: ${formatNodesWithVerb(lagging)} catching up.`,
+    detail: 'A segment counts toward the write quorum only after it has filled its gaps.',
     action: findRemedy(context).action,
-    isHalted: true,
-    awaits: true,
+    blocksWrites: true,
+    isWaiting: true,
   };
 }
 
 /** Copies are away or on their way back; null while all of them answer. */
 export function describeStorageStatus(context: StatusContext): ClusterStatus | null {
-  const { view, group, lack, asker } = context;
-  const state = classifyStorage(view, group, lack === 0);
-  if (state === 'restarting') return describeStorageRestart(startingIn(view), lack > 0);
+  const { view, group, quorumShortfall, writer } = context;
+  const state = classifyStorage(view, group, quorumShortfall === 0);
+  if (state === 'restarting')
+    return describeStorageRestart(restartingHostIds(view), quorumShortfall > 0);
   if (state === 'no-quorum') return describeLostWriteQuorum(context);
-  const late = describeLaggingSegments(context);
-  if (late) return late;
+  const lagging = describeLaggingSegments(context);
+  if (lagging) return lagging;
   if (state === 'healthy') return null;
-  const rest = 'needs only a write quorum, not every segment.';
+  const predicate = 'needs only a write quorum, not every segment.';
   return {
-    headline: `Writes continue with ${spellCount(group.healthy, 'segment')}${inGroup(view, group)}.`,
-    why: asker?.id === 'W' ? `The writer ${rest}` : `${asker?.id}, the new writer, ${rest}`,
-    isHalted: false,
+    headline: `Writes continue with ${spellCount(group.healthy, 'segment')}${formatGroupSuffix(view, group)}.`,
+    detail:
+      writer?.id === 'W'
+        ? `The writer ${predicate}`
+        : `${writer?.id}, the new writer, ${predicate}`,
+    blocksWrites: false,
     ...findRemedy(context),
   };
 }

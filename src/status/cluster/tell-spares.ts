@@ -1,37 +1,42 @@
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { isOff, isStarting, nodeStatus, openReplicas } from '../components/machines.ts';
-import { isControlUp } from '../components/services.ts';
+import {
+  isDownOrDestroyed,
+  isNodeRestarting,
+  nodeStatus,
+  runningReplicas,
+} from '../components/machines.ts';
+import { isControlPlaneUp } from '../components/services.ts';
 import type { ClusterStatus } from './contract.ts';
-import { bringBack, CONTROL_BACK } from './help.ts';
+import { RESTART_CONTROL_PLANE_ACTION, suggestRestart } from './help.ts';
 
 /** Writer and copies are well, but whoever would step in for them is not; null while all are. */
 export function describeFailoverReadiness(view: ClusterView): ClusterStatus | null {
   const { instances } = view;
-  const flows = { isHalted: false, awaits: false } as const;
-  if (!isControlUp(view)) {
-    const why = 'Failover and repair need the control plane, which is down.';
+  const base = { blocksWrites: false, isWaiting: false } as const;
+  if (!isControlPlaneUp(view)) {
+    const detail = 'Failover and repair need the control plane, which is down.';
     return {
-      ...flows,
+      ...base,
       headline: 'Writes continue, but failover is unavailable.',
-      why,
-      action: CONTROL_BACK,
+      detail,
+      action: RESTART_CONTROL_PLANE_ACTION,
     };
   }
-  const starts = instances.find(isStarting);
-  if (starts) {
-    const why = 'Next it asks the control plane for its role: writer or replica.';
+  const restarting = instances.find(isNodeRestarting);
+  if (restarting) {
+    const detail = 'Next it asks the control plane for its role: writer or replica.';
     return {
-      ...flows,
-      headline: `Writes continue. ${starts.id} is ${nodeStatus(starts).label}.`,
-      why,
+      ...base,
+      headline: `Writes continue. ${restarting.id} is ${nodeStatus(restarting).label}.`,
+      detail,
       action: null,
-      awaits: true,
+      isWaiting: true,
     };
   }
-  const dead = instances.find(isOff);
-  if (!dead || openReplicas(view).length > 0) return null;
-  const why = 'A failover would have to create a new instance, which takes longer.';
+  const downInstance = instances.find(isDownOrDestroyed);
+  if (!downInstance || runningReplicas(view).length > 0) return null;
+  const detail = 'A failover would have to create a new instance, which takes longer.';
   // Whoever wrote once is one among others.
-  const action = { ...bringBack(dead.id), label: `Restart ${dead.id}` };
-  return { ...flows, headline: 'Writes continue. No read replica is left.', why, action };
+  const action = { ...suggestRestart(downInstance.id), label: `Restart ${downInstance.id}` };
+  return { ...base, headline: 'Writes continue. No read replica is left.', detail, action };
 }

@@ -17,6 +17,6 @@ it('reports undo that has grown only once it is at its limit', () => {
   expect(situationWith(500, false)).toBeNull();
   expect(situationWith(992, true)).toMatchObject({
     headline: 'Writes fail: undo has reached its size limit.',
-    isHalted: true,
+    blocksWrites: true,
   });
 });

@@ -14,7 +14,7 @@ import { describeClusterStatus } from './situation.ts';
 
 const driver = createCompiledDriver();
 
-const TROUBLE: readonly f.FaultGenerator[] = [
+const FAULT_GENERATORS: readonly f.FaultGenerator[] = [
   ...[f.crashHost, f.crashHost, f.crashHost, f.restoreHost, f.destroyHost, f.destroyRestartingHost],
   ...[f.crashWriter, f.crashWriter, f.crashInstance, f.restoreInstance, f.crashReplica],
   ...[
@@ -58,11 +58,11 @@ const runTo = (world: World, untilUs: Micros): void => {
   world.advanceClock(untilUs);
 };
 
-const commitsIn = (world: World): number => buildClusterView(world).counters.commits;
+const countCommits = (world: World): number => buildClusterView(world).counters.commits;
 
-const spoken = (status: ClusterStatus | null): string =>
+const formatStatus = (status: ClusterStatus | null): string =>
   status
-    ? `${status.headline} [${status.action?.label ?? '-'}]${status.awaits ? ' …' : ''}${status.isHalted ? ' !' : ''}`
+    ? `${status.headline} [${status.action?.label ?? '-'}]${status.isWaiting ? ' …' : ''}${status.blocksWrites ? ' !' : ''}`
     : 'all is well';
 
 /** How a cluster stands, as far as somebody sees it who waits. */
@@ -80,7 +80,7 @@ const clusterFingerprint = ({ hosts, instances, groups, clients }: ClusterView):
   ]);
 
 /** A cluster, and what was done and said in it. */
-export class Walk {
+export class StatusTestCluster {
   readonly transcript: string[] = [];
   readonly config: ClusterConfig;
   #world: World;
@@ -98,35 +98,35 @@ export class Walk {
     return describeClusterStatus(buildClusterView(world), this.config.detection);
   }
 
-  pass(us: Micros): void {
+  advance(us: Micros): void {
     runTo(this.#world, this.#world.position.timeUs + us);
   }
 
   act(acts: readonly Act[]): void {
     const at = this.#world.position;
     this.#world = this.#world.fork(acts.map((act) => ({ at, act }))) as World;
-    this.pass(0);
+    this.advance(0);
     this.log(acts.map((act) => JSON.stringify(act)).join(' '));
   }
 
-  log(what: string): void {
-    this.transcript.push(`${this.#world.position.timeUs} ${what}`);
+  log(message: string): void {
+    this.transcript.push(`${this.#world.position.timeUs} ${message}`);
   }
 
   /** Whether a write that is asked for now is answered, or it is said later why not. */
   commitsOrReportsBlock(): boolean {
     const at = this.#world.position;
     const fork = this.#world.fork([{ at, act: { op: 'write', count: 1 } }]) as World;
-    const before = commitsIn(fork);
+    const before = countCommits(fork);
     while (fork.position.timeUs < at.timeUs + PROGRESS_TIMEOUT_US) {
       runTo(fork, fork.position.timeUs + POLL_INTERVAL_US);
-      if (commitsIn(fork) > before || this.status(fork)?.isHalted) return true;
+      if (countCommits(fork) > before || this.status(fork)?.blocksWrites) return true;
     }
     return false;
   }
 
   /** Whether time alone changes how the cluster stands. */
-  changes(): boolean {
+  changesOverTime(): boolean {
     const before = clusterFingerprint(buildClusterView(this.#world));
     const fork = this.#world.fork([]) as World;
     const untilUs = fork.position.timeUs + PROGRESS_TIMEOUT_US;
@@ -139,42 +139,42 @@ export class Walk {
 }
 
 /** A small cluster that got into trouble by chance. */
-export function troubled(seed: number): Walk {
+export function createRandomlyFaultedCluster(seed: number): StatusTestCluster {
   const rng = new SeededRng(seed);
   const quorumModel = rng.pick(['4/6', '4/6', '4/6', '3/4', '2/3', 'full-tail', '6/6'] as const);
-  const drawn = randomSmallCluster(rng, {
+  const baseConfig = randomSmallCluster(rng, {
     detectsFailures: rng.chancePermille(850),
     steadyLoad: true,
     perSecond: 40,
   });
-  const config: ClusterConfig = { ...drawn, quorumModel, tailPpm: 0 };
-  const walk = new Walk(config, seed);
-  walk.pass(millis(10));
+  const config: ClusterConfig = { ...baseConfig, quorumModel, tailPpm: 0 };
+  const cluster = new StatusTestCluster(config, seed);
+  cluster.advance(millis(10));
   for (let i = rng.between(1, 6); i > 0; i--) {
-    walk.act(rng.pick(TROUBLE)?.(rng, config) ?? []);
-    walk.pass(millis(rng.pick([0, 1, 20, 200])));
+    cluster.act(rng.pick(FAULT_GENERATORS)?.(rng, config) ?? []);
+    cluster.advance(millis(rng.pick([0, 1, 20, 200])));
   }
-  return walk;
+  return cluster;
 }
 
 /** What is wrong with what is said now; null when it is right. */
-function wrongNow(walk: Walk, status: ClusterStatus | null): string | null {
-  if (status?.awaits && !walk.changes()) return 'time does not help';
-  if (!status?.isHalted) return walk.commitsOrReportsBlock() ? null : 'writes do not go on';
-  const isRescued = buildClusterView(walk.world).restored?.state === 'open';
-  return status.awaits || status.action || isRescued ? null : 'nothing is proposed';
+function findStatusError(cluster: StatusTestCluster, status: ClusterStatus | null): string | null {
+  if (status?.isWaiting && !cluster.changesOverTime()) return 'time does not help';
+  if (!status?.blocksWrites) return cluster.commitsOrReportsBlock() ? null : 'writes do not go on';
+  const isRestored = buildClusterView(cluster.world).restored?.state === 'open';
+  return status.isWaiting || status.action || isRestored ? null : 'nothing is proposed';
 }
 
 /** Does what the sentence says until writes go on again; what was wrong with it, or null. */
-export function misled(walk: Walk): string | null {
-  for (let turns = 0; turns <= MAX_ROUNDS; turns++) {
-    const status = walk.status();
-    walk.log(spoken(status));
-    const why = wrongNow(walk, status);
-    if (why !== null) return why;
-    if (!status?.isHalted || (!status.action && !status.awaits)) return null;
-    if (status.action) walk.act([status.action.act]);
-    walk.pass(status.action ? POLL_INTERVAL_US : 4 * POLL_INTERVAL_US);
+export function findMisleadingAdvice(cluster: StatusTestCluster): string | null {
+  for (let round = 0; round <= MAX_ROUNDS; round++) {
+    const status = cluster.status();
+    cluster.log(formatStatus(status));
+    const error = findStatusError(cluster, status);
+    if (error !== null) return error;
+    if (!status?.blocksWrites || (!status.action && !status.isWaiting)) return null;
+    if (status.action) cluster.act([status.action.act]);
+    cluster.advance(status.action ? POLL_INTERVAL_US : 4 * POLL_INTERVAL_US);
   }
   return 'it never ends';
 }

@@ -1,16 +1,17 @@
 import type { ClusterView, GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
-import { hostIn, isNodeReachable } from './machines.ts';
+import { findHostView, isNodeReachable } from './machines.ts';
 
 /** Whether a copy lacks records that others will bring. */
-export const isBehind = ({ state }: Pick<SegmentView, 'state'>): boolean => state === 'catching up';
+export const isSegmentBehind = ({ state }: Pick<SegmentView, 'state'>): boolean =>
+  state === 'catching up';
 
 /** Copies of a group that lack records. */
-export const behindIn = ({ segments }: GroupView): readonly SegmentView[] =>
-  segments.filter(isBehind);
+export const laggingSegments = ({ segments }: GroupView): readonly SegmentView[] =>
+  segments.filter(isSegmentBehind);
 
 /** Whether any copy answers that has all that is safe: it makes every page of the group. */
-export const servesReads = (view: ClusterView, { pgcl, segments }: GroupView): boolean =>
+export const canGroupServeReads = (view: ClusterView, { pgcl, segments }: GroupView): boolean =>
   segments.some(({ scl, host }) => {
-    const node = hostIn(view, host);
+    const node = findHostView(view, host);
     return scl >= pgcl && node !== undefined && isNodeReachable(node);
   });

@@ -1,5 +1,5 @@
 /** A sign beside the words: each is drawn by its name. */
-type Sign =
+type StatusIcon =
   | 'cross'
   | 'ban'
   | 'wrench'
@@ -15,20 +15,24 @@ type Sign =
 export interface ComponentStatus<Name extends string = string> {
   readonly name: Name;
   /** null for what is as it should be. */
-  readonly sign: Sign | null;
+  readonly icon: StatusIcon | null;
   readonly tone: 'well' | 'warn' | 'fail';
   /** The status label, which is the same on every screen. */
   readonly label: string;
 }
 
-type StatusDefinition = readonly [sign: Sign | null, tone: ComponentStatus['tone'], expert: string];
+type StatusDefinition = readonly [
+  sign: StatusIcon | null,
+  tone: ComponentStatus['tone'],
+  expert: string,
+];
 
 /** Builds a table of conditions, keyed by name. */
 export function defineStatusTable<Name extends string>(
   definitions: Readonly<Record<Name, StatusDefinition>>,
 ): { readonly [N in Name]: ComponentStatus<N> } {
   const entries = Object.entries<StatusDefinition>(definitions).map(
-    ([name, [sign, tone, label]]) => [name, { name, sign, tone, label }],
+    ([name, [icon, tone, label]]) => [name, { name, icon, tone, label }],
   );
   return Object.fromEntries(entries);
 }

@@ -1,7 +1,7 @@
 import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
-import { behindIn } from './behind.ts';
+import { laggingSegments } from './behind.ts';
 import { type ComponentStatus, defineStatusTable } from './condition.ts';
-import { hostIn, type NodeOrInstanceView, type NodeStatus, nodeStatus } from './machines.ts';
+import { findHostView, type NodeOrInstanceView, type NodeStatus, nodeStatus } from './machines.ts';
 
 /** The first that is true of a copy is how it stands. */
 export const SEGMENT_STATUSES = defineStatusTable({
@@ -24,7 +24,7 @@ export function segmentStatus(
 ): SegmentStatus {
   if (state === 'retired') return SEGMENT_STATUSES.replaced;
   if (state === 'down') return SEGMENT_STATUSES.down;
-  if (hostIn(view, host)?.isolated || simulated === 'disk-failure')
+  if (findHostView(view, host)?.isolated || simulated === 'disk-failure')
     return SEGMENT_STATUSES.isolated;
   if (state === 'absent') return SEGMENT_STATUSES['to come'];
   if (state === 'hydrating') return SEGMENT_STATUSES.filling;
@@ -34,12 +34,12 @@ export function segmentStatus(
 }
 
 /** Whether a copy is out of reach because its machine is. */
-export const isAway = ({ name }: ComponentStatus): boolean =>
+export const isDownOrPartitioned = ({ name }: ComponentStatus): boolean =>
   name === 'down' || name === 'isolated';
 
 /** How a machine stands, with the copies on it. */
 export const nodeStatusWithSegments = (view: ClusterView, node: NodeOrInstanceView): NodeStatus =>
   nodeStatus(
     node,
-    view.groups.some((group) => behindIn(group).some(({ host }) => host === node.id)),
+    view.groups.some((group) => laggingSegments(group).some(({ host }) => host === node.id)),
   );

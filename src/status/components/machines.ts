@@ -31,16 +31,16 @@ const NODE_STATUSES = defineStatusTable({
 
 export type NodeStatus = (typeof NODE_STATUSES)[keyof typeof NODE_STATUSES];
 
-export const hostIn = ({ hosts }: ClusterView, id: string | null): HostView | undefined =>
+export const findHostView = ({ hosts }: ClusterView, id: string | null): HostView | undefined =>
   hosts.find((host) => host.id === id);
-export const instanceIn = (
+export const findInstanceView = (
   { instances }: ClusterView,
   id: string | null,
 ): InstanceView | undefined => instances.find((instance) => instance.id === id);
 export const findNodeOrInstance = (
   view: ClusterView,
   id: string | null,
-): NodeOrInstanceView | undefined => hostIn(view, id) ?? instanceIn(view, id);
+): NodeOrInstanceView | undefined => findHostView(view, id) ?? findInstanceView(view, id);
 
 /** What is known of any machine, and what only of a storage node or an instance. */
 type NodeStatusFields = Pick<NodeOrInstanceView, 'state' | 'isolated' | 'cutFrom' | 'simulated'> &
@@ -48,9 +48,9 @@ type NodeStatusFields = Pick<NodeOrInstanceView, 'state' | 'isolated' | 'cutFrom
   Partial<Pick<InstanceView, 'role' | 'isNew'>>;
 
 /** The first that is true of a machine is how it stands. */
-const INSTEAD_OF_WELL: readonly (readonly [
+const STATUS_RULES: readonly (readonly [
   condition: NodeStatus,
-  isTrue: (node: NodeStatusFields, isBehind: boolean) => boolean,
+  matches: (node: NodeStatusFields, isBehind: boolean) => boolean,
 ])[] = [
   [NODE_STATUSES.lost, ({ state }) => state === 'lost'],
   [NODE_STATUSES.patching, ({ patching }) => patching === true],
@@ -73,7 +73,7 @@ const INSTEAD_OF_WELL: readonly (readonly [
 
 /** How a machine stands; `isBehind`: a copy on it lacks records. */
 export const nodeStatus = (node: NodeOrInstanceView, isBehind = false): NodeStatus =>
-  INSTEAD_OF_WELL.find(([, isTrue]) => isTrue(node, isBehind))?.[0] ?? NODE_STATUSES.well;
+  STATUS_RULES.find(([, matches]) => matches(node, isBehind))?.[0] ?? NODE_STATUSES.well;
 
 /** What is seen of a machine or of a copy on it, or noted of a machine or a zone. */
 export type WithNodeState = Pick<
@@ -82,14 +82,15 @@ export type WithNodeState = Pick<
 >;
 
 /** Without power: nothing runs on it, and nothing will by itself. */
-export const isOff = ({ state }: WithNodeState): boolean => state === 'down' || state === 'lost';
+export const isDownOrDestroyed = ({ state }: WithNodeState): boolean =>
+  state === 'down' || state === 'lost';
 
 /** On its way back after it had no power. */
-export const isStarting = ({ state }: Pick<NodeOrInstanceView, 'state'>): boolean =>
+export const isNodeRestarting = ({ state }: Pick<NodeOrInstanceView, 'state'>): boolean =>
   state === 'restarting';
 
 /** On its way to serve, by itself: it starts, or opens the volume, or learns where that stands. */
-export const isComing = ({ state }: Pick<NodeOrInstanceView, 'state'>): boolean =>
+export const isComingOnline = ({ state }: Pick<NodeOrInstanceView, 'state'>): boolean =>
   state === 'restarting' || state === 'recovering' || state === 'attaching';
 
 /** It runs, as far as it knows itself. */
@@ -100,20 +101,20 @@ export const isNodeReachable = (node: Pick<NodeOrInstanceView, 'state' | 'isolat
   isUp(node) && !node.isolated;
 
 /** Who writes now; clients hear of a new one a little later. */
-export const writerOf = (view: ClusterView): InstanceView | undefined =>
+export const currentWriter = (view: ClusterView): InstanceView | undefined =>
   view.instances.find((each) => each.role === 'writer' && isUp(each)) ??
-  instanceIn(view, view.endpoint.writer);
+  findInstanceView(view, view.endpoint.writer);
 
 /** Whether an instance serves those who write, as far as it is up to that. */
-export const isWriting = (instance: InstanceView): boolean =>
+export const isActiveWriter = (instance: InstanceView): boolean =>
   isNodeReachable(instance) && instance.role === 'writer';
 
 /** Replicas that serve reads. */
-export const openReplicas = ({ instances }: ClusterView): readonly InstanceView[] =>
+export const runningReplicas = ({ instances }: ClusterView): readonly InstanceView[] =>
   instances.filter((each) => each.role === 'replica' && isUp(each));
 
 /** Who opens the volume just now: of several, the one that was asked last. */
-export const recoveringIn = ({ instances }: ClusterView): InstanceView | undefined =>
+export const findRecoveringInstance = ({ instances }: ClusterView): InstanceView | undefined =>
   instances
     .filter(({ state }) => state === 'recovering')
     .reduce<InstanceView | undefined>(

@@ -1,19 +1,21 @@
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { defineStatusTable } from './condition.ts';
 
-const SERVICE = defineStatusTable({
+const SERVICE_STATUSES = defineStatusTable({
   down: ['cross', 'fail', 'down'],
   'being made': ['copy', 'warn', 'restoring'],
   well: [null, 'well', 'available'],
 });
 
-export type ServiceStatus = (typeof SERVICE)[keyof typeof SERVICE];
+export type ServiceStatus = (typeof SERVICE_STATUSES)[keyof typeof SERVICE_STATUSES];
 
-export const isControlUp = ({ control }: ClusterView): boolean => control.state === 'available';
+export const isControlPlaneUp = ({ control }: ClusterView): boolean =>
+  control.state === 'available';
 
 /** How control plane, object store or restored volume stand; null for one that is not there. */
 export function serviceStatus(view: ClusterView, id: string): ServiceStatus | null {
-  if (id === 'control') return isControlUp(view) ? SERVICE.well : SERVICE.down;
-  if (id === 'S3') return view.store && SERVICE.well;
-  return view.restored && SERVICE[view.restored.state === 'open' ? 'well' : 'being made'];
+  if (id === 'control')
+    return isControlPlaneUp(view) ? SERVICE_STATUSES.well : SERVICE_STATUSES.down;
+  if (id === 'S3') return view.store && SERVICE_STATUSES.well;
+  return view.restored && SERVICE_STATUSES[view.restored.state === 'open' ? 'well' : 'being made'];
 }

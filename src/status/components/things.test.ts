@@ -4,8 +4,8 @@ import { actAt, idleConfig, TestCluster } from '../../sim/aurora/integration/tri
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { HostView, InstanceView } from '../../sim/aurora/view/view.ts';
-import { groupStatus } from './groups.ts';
-import { isNodeReachable, isOff, nodeStatus } from './machines.ts';
+import { groupStatusText } from './groups.ts';
+import { isDownOrDestroyed, isNodeReachable, nodeStatus } from './machines.ts';
 
 const HOST = { id: 'A1', az: 'A', state: 'up', isolated: false, cutFrom: [], segments: [] };
 const host = (more: object) => ({ ...HOST, ...more }) as unknown as HostView;
@@ -69,7 +69,7 @@ it('a new instance is starting, and one that was killed is restarting', () => {
 it('a protection group does not say that writes continue while there is no writer', () => {
   const statusAfter = (...acts: readonly Intervention[]) => {
     const view = buildClusterView(new TestCluster(idleConfig(), acts).runTo(2).kernel);
-    return groupStatus(view, view.groups[0]!);
+    return groupStatusText(view, view.groups[0]!);
   };
   expect(statusAfter()).toBe('writes continue');
   expect(statusAfter(actAt(1, { op: 'crash', target: 'W' }))).toBe(
@@ -87,7 +87,7 @@ it('a blocked failover is not labeled as choosing a writer', () => {
 
 it('what is cut off runs and answers nobody', () => {
   const cut = host({ isolated: true });
-  expect([isOff(cut), isNodeReachable(cut), isNodeReachable(host({}))]).toEqual([
+  expect([isDownOrDestroyed(cut), isNodeReachable(cut), isNodeReachable(host({}))]).toEqual([
     false,
     false,
     true,

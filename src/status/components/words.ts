@@ -1,4 +1,4 @@
-const NTH = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth'] as const;
+const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth'] as const;
 
 /** The place of a small number in a row, as a word. */
-export const nth = (place: number): string => NTH[place - 1] ?? `${place}th`;
+export const spellOrdinal = (rank: number): string => ORDINALS[rank - 1] ?? `${rank}th`;

@@ -3,10 +3,10 @@ import { clickActionFor } from '../../scenario/acts/press.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { ComponentStatus } from '../../status/components/condition.ts';
 import { nodeStatusWithSegments, segmentStatus } from '../../status/components/copies.ts';
-import { groupStatus } from '../../status/components/groups.ts';
+import { groupStatusText } from '../../status/components/groups.ts';
 import { findNodeOrInstance, isNodeReachable } from '../../status/components/machines.ts';
 import { serviceStatus } from '../../status/components/services.ts';
-import { zoneIn, zoneStatus } from '../../status/components/zones.ts';
+import { findZoneView, zoneStatus } from '../../status/components/zones.ts';
 import { FACES, type Face, type Subject } from './faces.testkit.ts';
 import { meantBy } from './meaning.testkit.ts';
 import { CASES } from './moments.testkit.ts';
@@ -22,13 +22,13 @@ function truthOf({
 }: Subject): Pick<ComponentStatus, 'name'> & Partial<ComponentStatus> {
   const machine = findNodeOrInstance(view, id);
   if (machine) return nodeStatusWithSegments(view, machine);
-  const zone = zoneIn(view, id);
+  const zone = findZoneView(view, id);
   if (zone) return zoneStatus(view, zone);
   const copy = copiesIn(view).find((each) => each.id === id);
   if (copy) return segmentStatus(view, copy);
   const group = kind === 'group' ? view.groups[Number(id)] : undefined;
   const truth = group
-    ? { name: group.health, label: groupStatus(view, group) }
+    ? { name: group.health, label: groupStatusText(view, group) }
     : serviceStatus(view, id);
   if (truth) return truth;
   throw new Error(`Nobody knows how ${id} stands.`);
@@ -44,13 +44,13 @@ function works({ id, view }: Subject, name: string): boolean {
 }
 
 function isTrue(says: string, { omits, usesLabel }: Face, subject: Subject): boolean {
-  const { name, sign, label } = truthOf(subject);
+  const { name, icon, label } = truthOf(subject);
   const meant = meantBy(says);
   if (omits === 'the living') return meant.length > 0 === ['down', 'lost'].includes(name);
   if (meant.length === 0) return omits !== 'trifles' || works(subject, name);
   const isInVoice = !usesLabel || name === 'well' || says.includes(label ?? name);
   // A narrow badge shows only the sign, or only the phase of a recovery.
-  const isAbridged = says === `(${sign})` || says === 'raising the epoch';
+  const isAbridged = says === `(${icon})` || says === 'raising the epoch';
   return meant.includes(name) && (isInVoice || isAbridged);
 }
 

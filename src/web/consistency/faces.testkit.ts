@@ -1,4 +1,4 @@
-import { liveFleet } from '../../analysis/history/fleet/fleet.ts';
+import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
 import { statusNow } from '../../app/feeds/announcer.ts';
 import { whatIsDown } from '../../app/reading/cluster-words.ts';
 import type { EntityKind, EntityRef } from '../../app/store/app-store.ts';
@@ -179,7 +179,7 @@ export const FACES: readonly Face[] = [
     omits: 'trifles',
     usesLabel: true,
     textFor: ({ kind, id, view }) => {
-      const fleet = liveFleet(view);
+      const fleet = fleetFromView(view);
       return describeLossTarget(
         fleet,
         kind === 'zone' ? zoneTarget(fleet, id as 'A') : hostTarget({ id }),
@@ -192,7 +192,7 @@ export const FACES: readonly Face[] = [
     omits: 'trifles',
     usesLabel: true,
     textFor: ({ view }) => {
-      const fleet = liveFleet(view);
+      const fleet = fleetFromView(view);
       return describeSegmentState(fleet, 0, fleet.segmentAt(0, 0)!);
     },
   },
@@ -200,7 +200,7 @@ export const FACES: readonly Face[] = [
     name: 'Fleet: group',
     of: ['group'],
     omits: 'trifles',
-    textFor: ({ id, view }) => describeGroup(liveFleet(view), Number(id)),
+    textFor: ({ id, view }) => describeGroup(fleetFromView(view), Number(id)),
   },
   {
     name: 'status that is read out: group',

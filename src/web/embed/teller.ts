@@ -64,8 +64,8 @@ export class EmbedNotifier {
     const { write, page } = this.#lifecycles.now();
     this.#emitIfChanged('step', {
       says: this.caption(),
-      write: WRITE_STAGES[(write?.passed.length ?? 0) - 1] ?? null,
-      page: PAGE_READ_STAGES[(page?.passed.length ?? 0) - 1] ?? null,
+      write: WRITE_STAGES[(write?.stages.length ?? 0) - 1] ?? null,
+      page: PAGE_READ_STAGES[(page?.stages.length ?? 0) - 1] ?? null,
     });
   }
 

@@ -7,7 +7,7 @@ import type { RunPlayer } from '../../app/run/run-player.ts';
 import { createLandingRun } from '../../scenario/first-run.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { millis, seconds } from '../../sim/engine/time.ts';
-import { instanceIn } from '../../status/components/machines.ts';
+import { findInstanceView } from '../../status/components/machines.ts';
 import { readMoment } from './read-moment.ts';
 import { sentenceOf } from './sentence.ts';
 
@@ -68,7 +68,7 @@ describe.each([2, 3, 4, 5])('with %d dead', (count) => {
     expect(/below the read quorum of three/.test(told(player))).toBe(count > 3);
     player.intervene({ op: 'crash', target: 'W' });
     player.seek({ timeUs: seconds(9), n: 0 });
-    const failoverTarget = instanceIn(player.view(), 'R1');
+    const failoverTarget = findInstanceView(player.view(), 'R1');
     expect(failoverTarget?.state).toBe(count > 2 ? 'recovering' : 'open');
     if (count > 2) {
       expect(failoverTarget?.recovery?.vdl === null).toBe(count > 3);

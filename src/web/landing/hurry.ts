@@ -1,14 +1,14 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { LANDING_SIM_US_PER_SECOND } from '../../scenario/first-run.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { behindIn } from '../../status/components/behind.ts';
-import { isStarting } from '../../status/components/machines.ts';
+import { laggingSegments } from '../../status/components/behind.ts';
+import { isNodeRestarting } from '../../status/components/machines.ts';
 
 /** A machine takes 50 ms to start: two seconds of the screen. */
 const FAST_FORWARD_RATE_US = 25_000;
 
 const isStorageRecovering = ({ hosts, groups }: ClusterView): boolean =>
-  hosts.some(isStarting) || groups.some((group) => behindIn(group).length > 0);
+  hosts.some(isNodeRestarting) || groups.some((group) => laggingSegments(group).length > 0);
 
 /** Lets time run faster while a machine is on its way back, and as before afterwards. */
 export class AutoFastForward {

@@ -6,7 +6,7 @@ import type { LatestLifecycles } from '../../app/reading/tales.ts';
 import type { LandingMoment } from '../../graphics/scene/landing/simple-moment.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
-import { newestGroup } from '../../status/components/groups.ts';
+import { lastWrittenGroupId } from '../../status/components/groups.ts';
 
 /** Everything that is read of one moment. */
 export interface Read {
@@ -24,11 +24,11 @@ export function readMoment(
   requestedGroup: GroupId | null,
   details: Pick<LandingMoment, 'page' | 'selectedLsn' | 'stepping'>,
 ): Read {
-  const group = view.groups[requestedGroup ?? newestGroup(view) ?? 0] ?? view.groups[0];
+  const group = view.groups[requestedGroup ?? lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
   if (!group) throw new Error('every volume has a group');
   const { write } = lifecycles;
   const quorumStatus = groupQuorumStatus(view, group, write);
-  const { needed, waits } = quorumStatus;
-  const moment = { view, group, write, needed, waits, ...details };
+  const { writeQuorum, isWriteStalled } = quorumStatus;
+  const moment = { view, group, write, needed: writeQuorum, waits: isWriteStalled, ...details };
   return { view, group, lifecycles, quorumStatus, moment };
 }

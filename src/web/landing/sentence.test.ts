@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { lostCommit } from '../../analysis/history/commits/lost-commit.ts';
+import { findLostCommitLsn } from '../../analysis/history/commits/lost-commit.ts';
 import { groupQuorumStatus } from '../../analysis/history/group-standing.ts';
-import { afterEvent, type WriteLifecycle } from '../../analysis/history/write-tale.ts';
+import { advanceWriteLifecycle, type WriteLifecycle } from '../../analysis/history/write-tale.ts';
 import { createLandingRun } from '../../scenario/first-run.ts';
 import { createWorld } from '../../scenario/open.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
@@ -50,7 +50,7 @@ function opened(acts: readonly Done[], rule: Rule = {}) {
         const event = world.step();
         if (event === null) break;
         events.push(event);
-        write = afterEvent(write, event);
+        write = advanceWriteLifecycle(write, event);
         answered += event.notes.filter(({ type }) => type === 'commit-returned').length;
       }
       return answered;
@@ -61,7 +61,7 @@ function opened(acts: readonly Done[], rule: Rule = {}) {
       if (!group) throw new Error('there is no group');
       const quorumStatus = groupQuorumStatus(view, group, write);
       const done = interventions.filter(({ at }) => at.timeUs <= world.position.timeUs);
-      const lost = lostCommit(events.toReversed());
+      const lost = findLostCommitLsn(events.toReversed());
       return sentenceOf({ view, group, quorumStatus, done, lost }).headline;
     },
   };

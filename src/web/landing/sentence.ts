@@ -2,18 +2,22 @@ import type { GroupQuorumStatus } from '../../analysis/history/group-standing.ts
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
-import { classifyStorage, classifyWriter, startingIn } from '../../status/cluster/classify.ts';
-import { findFailoverTarget } from '../../status/cluster/heir.ts';
-import { behindIn } from '../../status/components/behind.ts';
 import {
+  classifyStorage,
+  classifyWriter,
+  restartingHostIds,
+} from '../../status/cluster/classify.ts';
+import { findFailoverTarget } from '../../status/cluster/heir.ts';
+import { laggingSegments } from '../../status/components/behind.ts';
+import {
+  currentWriter,
   isNodeReachable,
-  isStarting,
+  isNodeRestarting,
   isUp,
   nodeStatus,
-  writerOf,
 } from '../../status/components/machines.ts';
-import { nodesAre } from '../../status/components/node-names.ts';
-import { outageOf, zoneStatus, zonesDown } from '../../status/components/zones.ts';
+import { formatNodesWithVerb } from '../../status/components/node-names.ts';
+import { downZoneIds, findOutageZone, zoneStatus } from '../../status/components/zones.ts';
 import { capitalize, plural, spellCount, spellNumber } from '../../text/format.ts';
 import { silences } from './marks.ts';
 
@@ -84,25 +88,25 @@ const restartPrompt = (facts: SentenceFacts): string =>
 const nodesLeft = (count: number): string => `${spellCount(count, 'node')} left`;
 const writes = ({ writesOk }: GroupQuorumStatus): string =>
   `writes ${writesOk ? 'continue' : 'stop'}`;
-const quorumRule = ({ needed, copies }: GroupQuorumStatus): string =>
-  `The write quorum is ${needed} of ${copies}.`;
+const quorumRule = ({ writeQuorum, copies }: GroupQuorumStatus): string =>
+  `The write quorum is ${writeQuorum} of ${copies}.`;
 
 /** Two sets of so few may have no machine in common: what one has, the other never hears of. */
-const isRisky = ({ copies, needed }: GroupQuorumStatus): boolean => 2 * needed <= copies;
+const isRisky = ({ copies, writeQuorum }: GroupQuorumStatus): boolean => 2 * writeQuorum <= copies;
 
 /** Nothing has been broken yet: the rule, and what to try it with. */
 function aboutRule(facts: SentenceFacts): StageSentence {
-  const { copies, needed } = facts.quorumStatus;
+  const { copies, writeQuorum } = facts.quorumStatus;
   const sends = `sends each redo record to ${spellCount(copies, 'storage node')}`;
-  const acks = spellCount(needed, 'ack');
+  const acks = spellCount(writeQuorum, 'ack');
   const kill = `${click(facts)} a node to kill it.`;
-  if (needed === 4 && copies === 6)
+  if (writeQuorum === 4 && copies === 6)
     return sentence('healthy', `Aurora ${sends}.`, `${acks} make a write quorum.`, kill);
   return sentence(
     'other-quorum',
-    `What if the write quorum were ${needed} of ${copies}?`,
+    `What if the write quorum were ${writeQuorum} of ${copies}?`,
     `The writer ${sends} and waits for ${acks}.`,
-    isRisky(facts.quorumStatus) ? `Kill any ${spellCount(needed, 'node')}.` : kill,
+    isRisky(facts.quorumStatus) ? `Kill any ${spellCount(writeQuorum, 'node')}.` : kill,
   );
 }
 
@@ -116,12 +120,12 @@ function aboutSilence(
     ? 'The writer is running, but partitioned.'
     : 'The writer is down. Storage still has the data.';
   if (failoverTarget) {
-    const detail = isStarting(failoverTarget)
+    const detail = isNodeRestarting(failoverTarget)
       ? `${failoverTarget.id} is starting and will become the writer.`
       : 'Failover to a read replica begins once the writer has missed enough heartbeats.';
     return sentence('writer-away', says, detail);
   }
-  const outage = outageOf(facts.view, writer.id);
+  const outage = findOutageZone(facts.view, writer.id);
   const target = outage ? `AZ ${outage}` : 'the writer';
   const prompt = `${click(facts)} ${target} to ${isUp(writer) ? 'reconnect' : 'restart'} it.`;
   return sentence('writer-away', says, 'No read replica is available for failover.', prompt);
@@ -130,17 +134,17 @@ function aboutSilence(
 /** The database itself is gone, or on its way back; null while somebody writes. */
 function aboutWriter(facts: SentenceFacts): StageSentence | null {
   const { view, quorumStatus } = facts;
-  const writer = writerOf(view);
+  const writer = currentWriter(view);
   // While the old writer still answers, the caption describes storage, even if another instance is recovering.
   if (!writer || isNodeReachable(writer)) return null;
   const { state, instance } = classifyWriter(view);
   const failoverTarget = findFailoverTarget(view);
   if ((state === 'recovering' || failoverTarget) && !quorumStatus.writesOk) {
-    const { left, toOpen, needed, copies } = quorumStatus;
+    const { reachable, readQuorum, writeQuorum, copies } = quorumStatus;
     return sentence(
       'recovery-blocked',
-      `${nodesLeft(left)}: a new writer cannot start.`,
-      `It needs a read quorum (${toOpen} of ${copies}) to recover, and a write quorum (${needed} of ${copies}) to resume.`,
+      `${nodesLeft(reachable)}: a new writer cannot start.`,
+      `It needs a read quorum (${readQuorum} of ${copies}) to recover, and a write quorum (${writeQuorum} of ${copies}) to resume.`,
       restartPrompt(facts),
     );
   }
@@ -155,13 +159,13 @@ function aboutWriter(facts: SentenceFacts): StageSentence | null {
 const aboutLoss = ({ view }: SentenceFacts): StageSentence =>
   sentence(
     'commit-lost',
-    `${writerOf(view)?.id} recovered, but a committed write is lost.`,
+    `${currentWriter(view)?.id} recovered, but a committed write is lost.`,
     'None of the storage nodes in its read quorum had that write.',
   );
 
 /** Another writes now. */
 function failoverCaption({ view }: SentenceFacts): StageSentence | null {
-  const writer = writerOf(view)?.id;
+  const writer = currentWriter(view)?.id;
   if (writer === 'W') return null;
   return sentence(
     'promoted',
@@ -175,14 +179,18 @@ function aboutReturn(
   { view, group, quorumStatus }: SentenceFacts,
   isRestarting: boolean,
 ): StageSentence | null {
-  const behind = behindIn(group).map(({ host }) => host);
+  const behind = laggingSegments(group).map(({ host }) => host);
   const meanwhile =
-    quorumStatus.writesOk && !quorumStatus.waits ? 'continue' : 'wait for a write quorum';
+    quorumStatus.writesOk && !quorumStatus.isWriteStalled ? 'continue' : 'wait for a write quorum';
   const detail = `Writes ${meanwhile}. Playback speeds up in the meantime.`;
   if (isRestarting)
-    return sentence('restarting', `${nodesAre(startingIn(view))} restarting.`, detail);
+    return sentence(
+      'restarting',
+      `${formatNodesWithVerb(restartingHostIds(view))} restarting.`,
+      detail,
+    );
   if (behind.length === 0) return null;
-  return sentence('catching-up', `${nodesAre(behind)} catching up by gossip.`, detail);
+  return sentence('catching-up', `${formatNodesWithVerb(behind)} catching up by gossip.`, detail);
 }
 
 /** Copies that live and cannot be reached. */
@@ -195,11 +203,13 @@ function aboutCut(facts: SentenceFacts): StageSentence | null {
   const [first] = cut;
   if (!first) return null;
   const isZone = cut.length === 2 && cut.every(({ az }) => az === first.az);
-  const subject = isZone ? `Availability Zone ${first.az} is` : nodesAre(cut.map(({ id }) => id));
+  const subject = isZone
+    ? `Availability Zone ${first.az} is`
+    : formatNodesWithVerb(cut.map(({ id }) => id));
   return sentence(
     'partitioned',
     `${subject} partitioned: ${writes(quorumStatus)}.`,
-    `The writer can reach ${spellCount(quorumStatus.left, 'node')}. ${quorumRule(quorumStatus)}`,
+    `The writer can reach ${spellCount(quorumStatus.reachable, 'node')}. ${quorumRule(quorumStatus)}`,
     `${click(facts)} ${cut.length > 1 ? 'a partitioned node' : first.id} to reconnect it.`,
   );
 }
@@ -207,7 +217,7 @@ function aboutCut(facts: SentenceFacts): StageSentence | null {
 /** A whole zone and nothing else is gone: the case that six copies were made for. */
 function findOnlyDownZone(view: ClusterView): string | null {
   const hurt = view.zones.filter((zone) => zoneStatus(view, zone).name !== 'well');
-  const [only] = zonesDown(view);
+  const [only] = downZoneIds(view);
   return hurt.length === 1 && only ? only : null;
 }
 
@@ -222,28 +232,28 @@ function lastBack({ done, group }: SentenceFacts): string | null {
 /** Copies are dead, and enough are left. */
 function aboutSurvival(facts: SentenceFacts): StageSentence {
   const { view, quorumStatus } = facts;
-  const { left, needed } = quorumStatus;
+  const { reachable, writeQuorum } = quorumStatus;
   const rule = quorumRule(quorumStatus);
   const back = lastBack(facts);
   if (back !== null) {
     const says = `${back} is back: writes continue.`;
-    return sentence('node-back', says, `${nodesAreUp(left)} ${rule}`, restartPrompt(facts));
+    return sentence('node-back', says, `${nodesAreUp(reachable)} ${rule}`, restartPrompt(facts));
   }
-  const continues = `${nodesLeft(left)}: writes continue.`;
-  if (left === needed && isRisky(quorumStatus)) {
+  const continues = `${nodesLeft(reachable)}: writes continue.`;
+  if (reachable === writeQuorum && isRisky(quorumStatus)) {
     const prompt = 'Kill these, restart the others, then kill the writer.';
     return sentence('unsafe-quorum', continues, 'The other nodes miss these writes.', prompt);
   }
   const zone = findOnlyDownZone(view);
   if (zone !== null) {
     const says = `Availability Zone ${zone} is down: writes continue.`;
-    return sentence('zone-down', says, `${nodesAreUp(left)} ${rule}`, 'Kill one more.');
+    return sentence('zone-down', says, `${nodesAreUp(reachable)} ${rule}`, 'Kill one more.');
   }
-  if (left > needed) return sentence('nodes-down', continues, rule, 'Kill another.');
+  if (reachable > writeQuorum) return sentence('nodes-down', continues, rule, 'Kill another.');
   return sentence(
     'bare-quorum',
-    `${nodesLeft(left)}: just enough for a write quorum.`,
-    `Every write now waits for the slowest of the ${spellNumber(left)}.`,
+    `${nodesLeft(reachable)}: just enough for a write quorum.`,
+    `Every write now waits for the slowest of the ${spellNumber(reachable)}.`,
     'Kill one more.',
   );
 }
@@ -253,24 +263,24 @@ const nodesAreUp = (count: number): string =>
 
 /** Too few copies are left for a write. */
 function aboutStandstill(facts: SentenceFacts): StageSentence {
-  const { left, copies, toOpen, readsOk } = facts.quorumStatus;
+  const { reachable, copies, readQuorum, readsOk } = facts.quorumStatus;
   const prompt = restartPrompt(facts);
   const cachedOnly = 'Only pages already in a buffer cache can be read.';
-  if (left === 0)
+  if (reachable === 0)
     return sentence('all-down', `All ${spellNumber(copies)} nodes are down.`, cachedOnly, prompt);
   if (!readsOk) {
     const detail = `No running node has the latest writes. ${cachedOnly}`;
-    return sentence('no-current-node', `${nodesLeft(left)}: writes stop.`, detail, prompt);
+    return sentence('no-current-node', `${nodesLeft(reachable)}: writes stop.`, detail, prompt);
   }
-  if (left < toOpen)
+  if (reachable < readQuorum)
     return sentence(
       'below-read-quorum',
-      `${nodesLeft(left)}: below the read quorum of ${spellNumber(toOpen)}.`,
+      `${nodesLeft(reachable)}: below the read quorum of ${spellNumber(readQuorum)}.`,
       'A running instance can still read from an up-to-date node, but a new writer could not recover.',
       prompt,
     );
-  const detail = `Nothing is lost. A read quorum (${toOpen} of ${copies}) still has every committed write.`;
-  return sentence('writes-stop', `${nodesLeft(left)}: writes stop.`, detail, prompt);
+  const detail = `Nothing is lost. A read quorum (${readQuorum} of ${copies}) still has every committed write.`;
+  return sentence('writes-stop', `${nodesLeft(reachable)}: writes stop.`, detail, prompt);
 }
 
 /** What is true of a moment, in words for somebody who sees it for the first time. */

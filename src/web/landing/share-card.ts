@@ -2,7 +2,7 @@ import type { ShareTab } from '../../app/store/look.ts';
 import type { CopiedLink } from '../../app/url/link.ts';
 import { button, element, iconSvg } from '../../graphics/host/dom.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { isOff, writerOf } from '../../status/components/machines.ts';
+import { currentWriter, isDownOrDestroyed } from '../../status/components/machines.ts';
 import { formatList } from '../../text/format.ts';
 import styles from './simple.module.css';
 
@@ -17,9 +17,9 @@ export interface Sharing {
 /** What is dead in a moment, in words; '' when nothing is. */
 export const deadOf = (view: ClusterView): string =>
   formatList(
-    [...view.hosts, ...view.instances].filter(isOff).map(({ id }) => {
+    [...view.hosts, ...view.instances].filter(isDownOrDestroyed).map(({ id }) => {
       if (id !== 'W') return id;
-      return writerOf(view)?.id === id ? 'the writer' : 'the old writer';
+      return currentWriter(view)?.id === id ? 'the writer' : 'the old writer';
     }),
   );
 

@@ -219,7 +219,7 @@ export class LandingPage {
     } else {
       const now = player.position();
       const done = interventionsUpTo(player.run(), now);
-      const canUndo = quorumStatus.left < quorumStatus.copies && player.canUndo();
+      const canUndo = quorumStatus.reachable < quorumStatus.copies && player.canUndo();
       const undo: CaptionLink | null = canUndo ? ['Undo', () => this.#undo()] : null;
       const lost = this.#reader.lost();
       this.#captionBox.show(sentenceOf({ ...read, done, lost, touch: TOUCH.matches }), undo);

@@ -6,9 +6,9 @@ import { comparePositions, type Position } from '../../sim/engine/time.ts';
 export const previousStagePosition = (
   lifecycle: WriteLifecycle | PageReadLifecycle | null,
   now: Position,
-): Position | null => lifecycle?.passed.findLast((at) => comparePositions(at, now) < 0) ?? null;
+): Position | null => lifecycle?.stages.findLast((at) => comparePositions(at, now) < 0) ?? null;
 
 /** A write or a page that has passed all its stations. */
 export const isOver = (lifecycle: WriteLifecycle | PageReadLifecycle | null): boolean =>
   lifecycle !== null &&
-  lifecycle.passed.length === ('wroteBy' in lifecycle ? PAGE_READ_STAGES : WRITE_STAGES).length;
+  lifecycle.stages.length === ('lsnByKey' in lifecycle ? PAGE_READ_STAGES : WRITE_STAGES).length;

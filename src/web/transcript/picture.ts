@@ -1,4 +1,4 @@
-import { liveFleet } from '../../analysis/history/fleet/fleet.ts';
+import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
 import { presentOf } from '../../app/reading/metrics-present.ts';
 import type { ViewTab } from '../../app/store/views.ts';
 import { paintSvg, type Shared } from '../../graphics/render/svg-painter.ts';
@@ -64,7 +64,7 @@ function sceneOf(one: RecordedStep, theme: Brightness): Scene {
     case 'fleet': {
       const camera = { k: 1, x: 0, y: 0 };
       const options = { ...unmoved, form: 'comb', camera, hosts: new Set<string>() } as const;
-      return fleetSketch(liveFleet(view), { ...options, theme }, viewport, letterWidths).scene;
+      return fleetSketch(fleetFromView(view), { ...options, theme }, viewport, letterWidths).scene;
     }
     case 'metrics':
       return chartsOf(one, viewport);
@@ -83,7 +83,7 @@ function clusterOf(view: ClusterView, group: number, theme: Brightness, viewport
 function chartsOf({ step, view, end, recorder }: RecordedStep, viewport: Viewport): Scene {
   const { metrics } = recorder;
   const nowUs = view.timeUs;
-  metrics.agree(view, end.at);
+  metrics.syncWithView(view, end.at);
   const range = timeRange(metrics, { nowUs, edgeUs: nowUs }, 'auto');
   const plots = plotsOf(metrics, range, presentOf(view, nowUs));
   const charts = chartsFor(step);

@@ -7,21 +7,21 @@ import type { FuzzFailure } from '../../../verify/fuzz/shrink.ts';
 const MAX_DESCRIPTION_LENGTH = 160;
 const MAX_TITLE_LENGTH = 60;
 
-const titleOf = ({ violation: { invariant, title } }: FuzzFailure): string =>
+const failureTitle = ({ violation: { invariant, title } }: FuzzFailure): string =>
   `${invariant}: ${title}`;
 
 /** The run that a failure is, as something that can be opened. */
-export function runOf(failure: FuzzFailure): Run {
+export function failureToRun(failure: FuzzFailure): Run {
   const { config, seed, interventions, endUs } = failure.schedule;
   const { id } = DEFAULT_RUN.scenario;
-  const title = titleOf(failure);
+  const title = failureTitle(failure);
   const says = failure.violation.says.slice(0, MAX_DESCRIPTION_LENGTH);
   return { scenario: { id, title, says, config, lengthUs: endUs }, seed, interventions };
 }
 
 /** The link of a failure, at the moment that shows it. */
-export function linkOf(failure: FuzzFailure): string {
-  const title = titleOf(failure).slice(0, MAX_TITLE_LENGTH);
+export function encodeFailureLink(failure: FuzzFailure): string {
+  const title = failureTitle(failure).slice(0, MAX_TITLE_LENGTH);
   const { at } = failure.violation;
-  return encodeLink({ run: runOf(failure), at, play: false, title, ui: {} });
+  return encodeLink({ run: failureToRun(failure), at, play: false, title, ui: {} });
 }

@@ -5,15 +5,20 @@ import { capitalize, spellCount } from '../../../text/format.ts';
 import { runSchedule, type ScheduleOutcome } from '../../../verify/fuzz/carry-out.ts';
 import type { FuzzFailure } from '../../../verify/fuzz/shrink.ts';
 import type { Evidence, Violation } from '../../../verify/invariants/invariant.ts';
-import { linkOf, runOf } from './broken-run.ts';
-import { type Beat, type NarratedRun, narrateRun, partedUs } from './telling.ts';
+import { encodeFailureLink, failureToRun } from './broken-run.ts';
+import {
+  findDivergenceUs,
+  type NarratedKeyEvent,
+  type NarratedRun,
+  narrateRun,
+} from './telling.ts';
 
 /** In which run it happened: with the rule broken, with it in place, or in both alike. */
-type Side = 'broken' | 'whole' | 'both';
+type RunVariant = 'broken' | 'whole' | 'both';
 
 /** One sentence of the story, and where it can be seen. */
-export interface StoryLine {
-  readonly side: Side;
+export interface CounterexampleStep {
+  readonly side: RunVariant;
   readonly kind: 'act' | 'event' | 'loss' | 'kept';
   readonly at: Position;
   readonly says: string;
@@ -23,12 +28,12 @@ export interface StoryLine {
 }
 
 /** The same acts with a rule broken and with it in place. */
-export interface BrokenStory {
+export interface Counterexample {
   readonly broken: Run;
   readonly whole: Run;
   readonly violation: Violation;
   /** In order of time. */
-  readonly lines: readonly StoryLine[];
+  readonly lines: readonly CounterexampleStep[];
   /** When the two first differ. */
   readonly partedUs: Micros;
   /** The link to the moment at which it shows, without the page's address. */
@@ -38,31 +43,34 @@ export interface BrokenStory {
 /** Events that are told of each run beside its acts. */
 const MAX_KEY_EVENTS = 3;
 
-export function storyOf(failure: FuzzFailure): BrokenStory {
+export function buildCounterexample(failure: FuzzFailure): Counterexample {
   const { schedule, violation } = failure;
   const { config } = schedule;
   const endUs = violation.at.timeUs;
-  const sound = { ...schedule, config: { ...config, mutations: [] } };
-  const broken = runOf(failure);
-  const control = runOf({ schedule: sound, violation });
+  const controlSchedule = { ...schedule, config: { ...config, mutations: [] } };
+  const broken = failureToRun(failure);
+  const control = failureToRun({ schedule: controlSchedule, violation });
   const [a, b] = [narrateRun(broken, endUs), narrateRun(control, endUs)];
   const lines = [
-    ...actsOf(broken, a),
-    ...eventsOf(a, b, violation.evidence),
-    endOf('broken', violation, violation.says),
-    endOf('whole', violation, describeControlOutcome(runSchedule(sound))),
+    ...interventionSteps(broken, a),
+    ...keyEventSteps(a, b, violation.evidence),
+    outcomeStep('broken', violation, violation.says),
+    outcomeStep('whole', violation, describeControlOutcome(runSchedule(controlSchedule))),
   ];
   return {
     broken,
     whole: control,
     violation,
     lines: lines.toSorted((x, y) => x.at.timeUs - y.at.timeUs || x.at.n - y.at.n),
-    partedUs: partedUs(a, b) ?? endUs,
-    link: linkOf(failure),
+    partedUs: findDivergenceUs(a, b) ?? endUs,
+    link: encodeFailureLink(failure),
   };
 }
 
-const actsOf = ({ interventions }: Run, { writers }: NarratedRun): readonly StoryLine[] =>
+const interventionSteps = (
+  { interventions }: Run,
+  { writers }: NarratedRun,
+): readonly CounterexampleStep[] =>
   interventions.map(({ at, act }) => {
     const writer = writers.findLast(({ fromUs }) => fromUs <= at.timeUs)?.id ?? '';
     return {
@@ -75,7 +83,11 @@ const actsOf = ({ interventions }: Run, { writers }: NarratedRun): readonly Stor
     };
   });
 
-const endOf = (side: 'broken' | 'whole', { at }: Violation, says: string): StoryLine => ({
+const outcomeStep = (
+  side: 'broken' | 'whole',
+  { at }: Violation,
+  says: string,
+): CounterexampleStep => ({
   side,
   kind: side === 'broken' ? 'loss' : 'kept',
   at,
@@ -91,7 +103,7 @@ function describeControlOutcome({ commits, violations: [violation] }: ScheduleOu
 }
 
 /** What a story turns on, whatever was lost. */
-const TURNS: readonly Beat['beat'][] = [
+const DECISIVE_EVENT_KINDS: readonly NarratedKeyEvent['beat'][] = [
   'commit-returned',
   'recovery',
   'failover',
@@ -104,15 +116,18 @@ const TURNS: readonly Beat['beat'][] = [
 ];
 
 /** The beats that have most to do with what was lost, in either run or in both. */
-function eventsOf(
+function keyEventSteps(
   broken: NarratedRun,
   control: NarratedRun,
   evidence: Evidence,
-): readonly StoryLine[] {
-  const inBroken = new Set(broken.beats.map(({ sentence }) => sentence));
-  const inControl = new Set(control.beats.map(({ sentence }) => sentence));
-  const pick = (beats: readonly Beat[], side: Side): readonly StoryLine[] =>
-    foremost(beats, evidence).map(({ at, sentence: says }) => ({
+): readonly CounterexampleStep[] {
+  const inBroken = new Set(broken.keyEvents.map(({ sentence }) => sentence));
+  const inControl = new Set(control.keyEvents.map(({ sentence }) => sentence));
+  const pick = (
+    beats: readonly NarratedKeyEvent[],
+    side: RunVariant,
+  ): readonly CounterexampleStep[] =>
+    selectMostRelevant(beats, evidence).map(({ at, sentence: says }) => ({
       side,
       kind: 'event',
       at,
@@ -122,38 +137,47 @@ function eventsOf(
     }));
   return [
     ...pick(
-      broken.beats.filter(({ sentence }) => inControl.has(sentence)),
+      broken.keyEvents.filter(({ sentence }) => inControl.has(sentence)),
       'both',
     ),
     ...pick(
-      broken.beats.filter(({ sentence }) => !inControl.has(sentence)),
+      broken.keyEvents.filter(({ sentence }) => !inControl.has(sentence)),
       'broken',
     ),
     ...pick(
-      control.beats.filter(({ sentence }) => !inBroken.has(sentence)),
+      control.keyEvents.filter(({ sentence }) => !inBroken.has(sentence)),
       'whole',
     ),
   ];
 }
 
 /** One of each kind, the last; those about the same records, pages or machines first. */
-function foremost(beats: readonly Beat[], evidence: Evidence): readonly Beat[] {
-  const weighed = beats.map((beat) => ({ beat, weight: weightOf(beat, evidence) }));
-  const last = weighed.filter(
-    ({ beat, weight }, i) =>
-      weight > 1 &&
-      !weighed.some((o, j) => j > i && o.beat.beat === beat.beat && o.weight >= weight),
+function selectMostRelevant(
+  beats: readonly NarratedKeyEvent[],
+  evidence: Evidence,
+): readonly NarratedKeyEvent[] {
+  const scored = beats.map((beat) => ({ beat, score: relevanceScore(beat, evidence) }));
+  const last = scored.filter(
+    ({ beat, score }, i) =>
+      score > 1 && !scored.some((o, j) => j > i && o.beat.beat === beat.beat && o.score >= score),
   );
   return last
-    .toSorted((a, b) => b.weight - a.weight)
+    .toSorted((a, b) => b.score - a.score)
     .slice(0, MAX_KEY_EVENTS)
     .map(({ beat }) => beat);
 }
 
-function weightOf({ beat, refs }: Beat, { lsns = [], pages = [] }: Evidence): number {
-  const isOfRecords = refs.lsns.some(({ first, last }) =>
+function relevanceScore(
+  { beat, refs }: NarratedKeyEvent,
+  { lsns = [], pages = [] }: Evidence,
+): number {
+  const involvesRecords = refs.lsns.some(({ first, last }) =>
     lsns.some((lsn) => first <= lsn && lsn <= last),
   );
-  const isOfPages = refs.pages.some((page) => pages.includes(page));
-  return (TURNS.includes(beat) ? 2 : 0) + (isOfRecords ? 1 : 0) + (isOfPages ? 1 : 0);
+  const involvesPages = refs.pages.some((page) => pages.includes(page));
+  return (
+    (DECISIVE_EVENT_KINDS.includes(beat) ? 2 : 0) +
+    (involvesRecords ? 1 : 0) +
+    (involvesPages ? 1 : 0)
+  );
 }

@@ -6,15 +6,22 @@ import {
   PROTOCOL_MUTATIONS,
 } from '../../../sim/aurora/settings/mutation-list.ts';
 import { runSchedule } from '../../../verify/fuzz/carry-out.ts';
-import { brokenSchedule, FIND_BROKEN, type Search } from './find-broken.ts';
-import { RULES_BY_HARM } from './harm.ts';
-import { SHORTEN_BROKEN } from './shorten-broken.ts';
+import {
+  FIND_VIOLATIONS_EXPERIMENT,
+  scheduleWithBrokenRule,
+  type ViolationSearchResult,
+} from './find-broken.ts';
+import { MUTATIONS_BY_IMPACT } from './harm.ts';
+import { SHRINK_FAILURES_EXPERIMENT } from './shorten-broken.ts';
 
 /** Searches in batches of some parts, as threads do. */
-function searched(rule: MutationName, parts: number): Search {
-  let search = FIND_BROKEN.begin({ rule });
-  for (let from = 1; !FIND_BROKEN.isEnough?.(search); from += parts)
-    search = FIND_BROKEN.add(search, FIND_BROKEN.carryOut({ rule }, from, from + parts - 1));
+function searched(rule: MutationName, parts: number): ViolationSearchResult {
+  let search = FIND_VIOLATIONS_EXPERIMENT.initialResult({ rule });
+  for (let from = 1; !FIND_VIOLATIONS_EXPERIMENT.canStopEarly?.(search); from += parts)
+    search = FIND_VIOLATIONS_EXPERIMENT.merge(
+      search,
+      FIND_VIOLATIONS_EXPERIMENT.runBatch({ rule }, from, from + parts - 1),
+    );
   return search;
 }
 
@@ -29,7 +36,10 @@ describe('a broken rule', () => {
   it('is told as the acts that lead to a loss, beside the same acts with the rule in place', () => {
     const rule = 'three-writes';
     const setup = { rule, seeds: searched(rule, 8).failed } as const;
-    const story = SHORTEN_BROKEN.add(null, SHORTEN_BROKEN.carryOut(setup, 1, setup.seeds.length));
+    const story = SHRINK_FAILURES_EXPERIMENT.merge(
+      null,
+      SHRINK_FAILURES_EXPERIMENT.runBatch(setup, 1, setup.seeds.length),
+    );
     if (story === null) throw new Error('nothing was found');
     expect(story.violation.invariant).toBe('I13');
     expect(story.whole).toEqual({
@@ -55,7 +65,7 @@ describe('a broken rule', () => {
 
   it.each(PROTOCOL_MUTATIONS)('is to blame alone for what goes wrong: $id', ({ id }) => {
     for (let seed = 1; seed <= 5; seed++) {
-      const schedule = brokenSchedule(id, seed);
+      const schedule = scheduleWithBrokenRule(id, seed);
       const whole = {
         ...schedule,
         config: { ...schedule.config, mutations: [] },
@@ -66,12 +76,14 @@ describe('a broken rule', () => {
   });
 
   it('stands once in the list', () => {
-    const listed = RULES_BY_HARM.flatMap(({ rules }) => rules.map(({ id }) => id));
+    const listed = MUTATIONS_BY_IMPACT.flatMap(({ rules }) => rules.map(({ id }) => id));
     expect(listed.toSorted()).toEqual(PROTOCOL_MUTATIONS.map(({ id }) => id).toSorted());
   });
 });
 
 it('looks by the rules of the engine that a link was made with, back to the fourth', () => {
-  const played = ([2, 4, 5] as const).map((engine) => brokenSchedule('three-writes', 1, engine));
+  const played = ([2, 4, 5] as const).map((engine) =>
+    scheduleWithBrokenRule('three-writes', 1, engine),
+  );
   expect(played.map(({ config }) => config.engine)).toEqual([4, 4, 5]);
 });

@@ -5,14 +5,14 @@ import {
 import { fuzzTargetForMutation } from '../../../verify/fuzz/aims.ts';
 
 /** What comes of a broken invariant, by what a client has of it. */
-interface Harm {
+interface ImpactCategory {
   /** What broken rules do that lead to it, as a heading. */
   readonly title: string;
   /** What happened, by invariant. */
   readonly descriptions: Readonly<Record<string, string>>;
 }
 
-const HARMS: readonly Harm[] = [
+const IMPACT_CATEGORIES: readonly ImpactCategory[] = [
   {
     title: 'Lost commits',
     descriptions: {
@@ -52,16 +52,16 @@ const HARMS: readonly Harm[] = [
 ];
 
 /** What it means that an invariant does not hold; as it is called where nobody has put it otherwise. */
-export const harmOf = (invariant: string, title: string): string =>
-  HARMS.map(({ descriptions }) => descriptions[invariant]).find(
+export const describeViolationImpact = (invariant: string, title: string): string =>
+  IMPACT_CATEGORIES.map(({ descriptions }) => descriptions[invariant]).find(
     (description) => description !== undefined,
   ) ?? `Invariant violated: ${title}.`;
 
 /** Every rule that can be broken, by what comes of that. */
-export const RULES_BY_HARM: readonly {
+export const MUTATIONS_BY_IMPACT: readonly {
   readonly title: string;
   readonly rules: readonly ProtocolMutation[];
-}[] = HARMS.map(({ title, descriptions }) => ({
+}[] = IMPACT_CATEGORIES.map(({ title, descriptions }) => ({
   title,
   rules: PROTOCOL_MUTATIONS.filter(({ id }) =>
     fuzzTargetForMutation(id).shows.some((invariant) => invariant in descriptions),

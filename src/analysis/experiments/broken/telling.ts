@@ -15,20 +15,20 @@ import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 
 /** Something worth stopping at, in the product's own words. */
-export interface Beat extends NarrationLine {
+export interface NarratedKeyEvent extends NarrationLine {
   readonly at: Position;
 }
 
 /** What an event was, to be compared with that of another run. */
-interface Print {
+interface EventFingerprint {
   readonly atUs: Micros;
-  readonly print: string;
+  readonly fingerprint: string;
 }
 
 /** A run as it is told. */
 export interface NarratedRun {
-  readonly beats: readonly Beat[];
-  readonly events: readonly Print[];
+  readonly keyEvents: readonly NarratedKeyEvent[];
+  readonly events: readonly EventFingerprint[];
   /** Who was the writer from when on. */
   readonly writers: readonly { readonly fromUs: Micros; readonly id: ActorId }[];
 }
@@ -37,42 +37,42 @@ export interface NarratedRun {
 export function narrateRun(run: Run, untilUs: Micros): NarratedRun {
   const { config } = run.scenario;
   const hostOf = (segment: SegmentId): HostId => hostOfSegment(config.hostsPerZone, segment);
-  const places = { hostOf, groupOf: (page: PageNo) => groupOf(config, page) };
+  const lookups = { hostOf, groupOf: (page: PageNo) => groupOf(config, page) };
   const world = createWorld(run);
-  const beats: Beat[] = [];
-  const events: Print[] = [];
+  const keyEvents: NarratedKeyEvent[] = [];
+  const events: EventFingerprint[] = [];
   const writers = [{ fromUs: 0, id: INITIAL_WRITER_ID as ActorId }];
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) {
     const event = world.step();
     if (event === null) break;
     const { timeUs, n } = event;
-    events.push({ atUs: timeUs, print: printOf(event) });
+    events.push({ atUs: timeUs, fingerprint: fingerprintOf(event) });
     const sentences = narrateEvent(event, {
-      ...places,
+      ...lookups,
       writer: writers.at(-1)?.id ?? INITIAL_WRITER_ID,
     });
-    const worthy = sentences.filter(({ beat, minor }) => beat !== null && !minor);
-    beats.push(...worthy.map((each) => ({ ...each, at: { timeUs, n } })));
-    const opened = openedBy(event);
-    if (opened !== null) writers.push({ fromUs: timeUs, id: opened });
+    const major = sentences.filter(({ beat, minor }) => beat !== null && !minor);
+    keyEvents.push(...major.map((each) => ({ ...each, at: { timeUs, n } })));
+    const newWriter = newWriterIn(event);
+    if (newWriter !== null) writers.push({ fromUs: timeUs, id: newWriter });
   }
-  return { beats, events, writers };
+  return { keyEvents, events, writers };
 }
 
 /** Whoever has the volume open for writing from this event on. */
-function openedBy({ notes }: AuroraEvent): ActorId | null {
+function newWriterIn({ notes }: AuroraEvent): ActorId | null {
   const all = notes;
   return all.find((note) => note.type === 'volume-opened')?.instance ?? null;
 }
 
-const printOf = ({ envelope, notes, sent }: AuroraEvent): string =>
+const fingerprintOf = ({ envelope, notes, sent }: AuroraEvent): string =>
   JSON.stringify([envelope.to, envelope.type, notes, sent.map(({ to, type }) => [to, type])]);
 
 /** When two runs first differ; null when they do not, as far as they were played. */
-export function partedUs(a: NarratedRun, b: NarratedRun): Micros | null {
-  const at = a.events.findIndex(({ atUs, print }, i) => {
+export function findDivergenceUs(a: NarratedRun, b: NarratedRun): Micros | null {
+  const index = a.events.findIndex(({ atUs, fingerprint }, i) => {
     const other = b.events[i];
-    return other === undefined || other.atUs !== atUs || other.print !== print;
+    return other === undefined || other.atUs !== atUs || other.fingerprint !== fingerprint;
   });
-  return a.events[at]?.atUs ?? null;
+  return a.events[index]?.atUs ?? null;
 }

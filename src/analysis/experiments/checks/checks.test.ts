@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { countWritable } from './counted-copies.ts';
-import { overBy, slowestUs, TAKES } from './delays.ts';
+import { estimateWriteAvailability } from './counted-copies.ts';
+import { delayCdf, expectedMaxDelayUs, HOP_DELAYS } from './delays.ts';
 
 it('calculations import nothing but each other', () => {
   const sources = import.meta.glob<string>(['./*.ts', '!./*.test.ts'], {
@@ -13,21 +13,21 @@ it('calculations import nothing but each other', () => {
 });
 
 it('a hop has its median, its 99th percentile and its mean', () => {
-  const over = overBy(TAKES.blockVolume);
+  const over = delayCdf(HOP_DELAYS.blockVolume);
   expect(over(600)).toBeCloseTo(0.5, 3);
   expect(over(2_500)).toBeCloseTo(0.99, 3);
-  expect(slowestUs(1, over) / TAKES.blockVolume.meanUs).toBeCloseTo(1, 2);
+  expect(expectedMaxDelayUs(1, over) / HOP_DELAYS.blockVolume.meanUs).toBeCloseTo(1, 2);
 });
 
 it('four volumes that are each up nine tenths of the time are all up as often as the product says', () => {
-  const fails = { nodeMs: 4_500, zoneMs: 0, losesDisk: false };
+  const fails = { nodeMtbfMs: 4_500, zoneMtbfMs: 0, losesDisk: false };
   const fleet = {
     rule: 'mysql',
     groups: 1,
     hostsPerZone: 2,
-    ms: 1e6,
+    durationMs: 1e6,
     writesPerSecond: 1,
     ...fails,
   } as const;
-  expect(countWritable(fleet, 20).mean).toBeCloseTo(0.9 ** 4, 2);
+  expect(estimateWriteAvailability(fleet, 20).mean).toBeCloseTo(0.9 ** 4, 2);
 });

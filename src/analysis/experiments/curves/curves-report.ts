@@ -2,7 +2,7 @@ import { formatNumber } from '../../../text/format.ts';
 import type { CrossCheck } from '../checks/cross-check.ts';
 
 /** A figure of SIGMOD'17. */
-export interface PublishedFigure {
+export interface PublishedValue {
   readonly value: number;
   /** The paper has no number for it: it follows from what its text says. */
   readonly isDerived: boolean;
@@ -15,7 +15,7 @@ export interface CurvePoint {
   readonly min: number;
   readonly max: number;
   readonly calculated: number;
-  readonly published: PublishedFigure | null;
+  readonly published: PublishedValue | null;
   /** What makes it so much. */
   readonly why: string;
 }
@@ -46,36 +46,36 @@ export interface CurvesReport {
 }
 
 /** Rounds to three significant digits: `7.42`, `121,000`. */
-export const threeDigits = (value: number): string =>
+export const formatThreeSignificantDigits = (value: number): string =>
   formatNumber(value, { maximumSignificantDigits: 3 });
 
-export const averageOf = (values: readonly number[]): number =>
+export const mean = (values: readonly number[]): number =>
   values.reduce((sum, value) => sum + value, 0) / values.length;
 
-export const overSeeds = (values: readonly number[]) => ({
-  simulated: averageOf(values),
+export const summarizeSeeds = (values: readonly number[]) => ({
+  simulated: mean(values),
   min: Math.min(...values),
   max: Math.max(...values),
 });
 
-export function endsOf({ name, points }: Curve): readonly [CurvePoint, CurvePoint] {
+export function curveEndpoints({ name, points }: Curve): readonly [CurvePoint, CurvePoint] {
   const [first, last] = [points[0], points.at(-1)];
   if (!first || !last) throw new Error(`the curve "${name}" has no points`);
   return [first, last];
 }
 
 /** Judges by the point that is furthest from its calculation. */
-export function checkOfCurves(
+export function crossCheckCurves(
   curves: readonly Curve[],
-  how: string,
-  allowedPercent: number,
+  methodText: string,
+  tolerancePercent: number,
 ): CrossCheck {
-  const apart = curves.flatMap(({ points }) =>
+  const relativeErrors = curves.flatMap(({ points }) =>
     points.map(({ simulated, calculated }) => Math.abs(simulated / calculated - 1)),
   );
-  const percent = Math.ceil(100 * Math.max(...apart));
+  const percent = Math.ceil(100 * Math.max(...relativeErrors));
   return {
-    verdict: percent <= allowedPercent ? 'agrees' : 'differs',
-    says: `${how} The simulated points differ from it by up to ${percent}% (the tolerance is ${allowedPercent}%).`,
+    verdict: percent <= tolerancePercent ? 'agrees' : 'differs',
+    says: `${methodText} The simulated points differ from it by up to ${percent}% (the tolerance is ${tolerancePercent}%).`,
   };
 }

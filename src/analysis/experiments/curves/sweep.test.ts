@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { parseExperimentQuery } from '../asked.ts';
-import { checkOfCurves, overSeeds } from './curves-report.ts';
-import { swept } from './sweep.testkit.ts';
-import { sweepOf } from './sweep.ts';
+import { crossCheckCurves, summarizeSeeds } from './curves-report.ts';
+import { runSweep } from './sweep.testkit.ts';
+import { defineSweep } from './sweep.ts';
 
-const sweep = sweepOf({
+const sweep = defineSweep({
   id: 'sums',
   choices: { seeds: ['3', '1'] },
   points: () => [8, 80],
@@ -12,13 +12,13 @@ const sweep = sweepOf({
   report: (_, measured) => {
     const points = measured.map(({ x, runs }) => ({
       x,
-      ...overSeeds(runs),
+      ...summarizeSeeds(runs),
       calculated: x,
       published: null,
       why: '',
     }));
     const curves = [{ name: 'sum', points }];
-    const check = checkOfCurves(curves, 'Without seeds.', 20);
+    const check = crossCheckCurves(curves, 'Without seeds.', 20);
     return {
       answer: '',
       kind: 'simulated',
@@ -33,12 +33,12 @@ const sweep = sweepOf({
     };
   },
 });
-const usual = sweep.read(new Map());
+const usual = sweep.parseSettings(new Map());
 
 it('has an answer once every point has a seed, and the same in any pieces', () => {
-  expect(sweep.report(usual, sweep.carryOut(usual, 1, 1))).toBeNull();
-  expect(sweep.report(usual, sweep.carryOut(usual, 1, 2))).toEqual(swept(sweep, 'seeds=1'));
-  const runs = sweep.add(sweep.carryOut(usual, 1, 3), sweep.carryOut(usual, 4, 6));
+  expect(sweep.report(usual, sweep.runBatch(usual, 1, 1))).toBeNull();
+  expect(sweep.report(usual, sweep.runBatch(usual, 1, 2))).toEqual(runSweep(sweep, 'seeds=1'));
+  const runs = sweep.merge(sweep.runBatch(usual, 1, 3), sweep.runBatch(usual, 4, 6));
   expect(sweep.report(usual, runs)?.curves[0]?.points).toMatchObject([
     { simulated: 10, min: 9, max: 11 },
     { simulated: 82, min: 81, max: 83 },
@@ -46,8 +46,8 @@ it('has an answer once every point has a seed, and the same in any pieces', () =
 });
 
 it('is judged by its worst point', () => {
-  expect(swept(sweep, 'seeds=1').check.verdict).toBe('agrees');
-  expect(swept(sweep, '').check).toEqual({
+  expect(runSweep(sweep, 'seeds=1').check.verdict).toBe('agrees');
+  expect(runSweep(sweep, '').check).toEqual({
     verdict: 'differs',
     says: expect.stringContaining('up to 25%'),
   });
@@ -55,5 +55,5 @@ it('is judged by its worst point', () => {
 
 it('passes over settings that it does not have', () => {
   const { settings } = parseExperimentQuery('sums?seeds=7&constructor=1');
-  expect(sweep.read(settings)).toEqual(usual);
+  expect(sweep.parseSettings(settings)).toEqual(usual);
 });

@@ -1,30 +1,37 @@
-import type { RuleId } from '../rules/rule.ts';
-import type { Rates } from './failures.ts';
-import { byLoss, type Group, groupUnder, has, type Loss, sizeOfSet } from './group.ts';
+import type { QuorumRuleId } from '../rules/rule.ts';
+import type { AnnualFailureRates } from './failures.ts';
+import {
+  countBits,
+  groupModelForRule,
+  hasBit,
+  type LossKind,
+  mapLossKinds,
+  type ProtectionGroupModel,
+} from './group.ts';
 
 /** A state of one group and its zones, for all those that differ only in which zone is which. */
-interface State {
+interface ChainState {
   readonly zonesDown: number;
-  readonly lost: Readonly<Record<Loss, boolean>>;
+  readonly lost: Readonly<Record<LossKind, boolean>>;
 }
 
-interface Step {
+interface Transition {
   readonly from: number;
   readonly to: number;
-  readonly rate: keyof Rates;
+  readonly rate: keyof AnnualFailureRates;
   /** How many nodes, zones or copies would take it there. */
-  readonly times: number;
+  readonly multiplicity: number;
 }
 
 /** The first state is the one where everything is well. */
-export interface FailureChain {
+export interface FailureMarkovChain {
   readonly zones: number;
-  readonly states: readonly State[];
-  readonly steps: readonly Step[];
+  readonly states: readonly ChainState[];
+  readonly transitions: readonly Transition[];
 }
 
 /** Zones that are down, and copies that are destroyed. */
-interface Damage {
+interface FailureState {
   readonly down: number;
   readonly destroyed: number;
 }
@@ -33,74 +40,79 @@ interface Damage {
  * A copy is rebuilt from a read quorum, in a zone that is up. Where data is lost the backup takes the quorum's place,
  * so that there is a next time.
  */
-const canRebuild = (group: Group, { down, destroyed }: Damage): boolean =>
+const canRebuild = (group: ProtectionGroupModel, { down, destroyed }: FailureState): boolean =>
   !group.isLost('reads', down, destroyed) || group.isLost('data', down, destroyed);
 
-type Next = readonly [keyof Rates, Damage];
+type Successor = readonly [keyof AnnualFailureRates, FailureState];
 
 /** Everything that can happen next, one node, zone or copy at a time. */
-function nextOf(group: Group, damage: Damage): readonly Next[] {
-  const { down, destroyed } = damage;
-  const rebuilds = canRebuild(group, damage);
-  const zones = Array.from({ length: group.zones }, (_, zone): Next => {
-    const rate = has(down, zone) ? 'zoneBackPerYear' : 'zonePerYear';
+function successorsOf(group: ProtectionGroupModel, state: FailureState): readonly Successor[] {
+  const { down, destroyed } = state;
+  const isRebuildable = canRebuild(group, state);
+  const zones = Array.from({ length: group.zones }, (_, zone): Successor => {
+    const rate = hasBit(down, zone) ? 'zoneBackPerYear' : 'zonePerYear';
     return [rate, { down: down ^ (1 << zone), destroyed }];
   });
-  const segments = group.segments.flatMap(({ zone }, segment): readonly Next[] => {
+  const segments = group.segments.flatMap(({ zone }, segment): readonly Successor[] => {
     const after = { down, destroyed: destroyed ^ (1 << segment) };
-    if (!has(destroyed, segment)) return [['nodePerYear', after]];
-    return rebuilds && !has(down, zone) ? [['repairPerYear', after]] : [];
+    if (!hasBit(destroyed, segment)) return [['nodePerYear', after]];
+    return isRebuildable && !hasBit(down, zone) ? [['repairPerYear', after]] : [];
   });
   return [...zones, ...segments];
 }
 
 /** The same for states that are alike: what each zone has, whichever zone it is. */
-function nameOf(group: Group, { down, destroyed }: Damage): string {
+function canonicalKey(group: ProtectionGroupModel, { down, destroyed }: FailureState): string {
   const zones = Array.from({ length: group.zones }, (_, zone) => {
     const destroyedKinds = group.segments.flatMap((segment, i) =>
-      segment.zone === zone && has(destroyed, i) ? [segment.kind] : [],
+      segment.zone === zone && hasBit(destroyed, i) ? [segment.kind] : [],
     );
-    return `${has(down, zone) ? 'down' : 'up'} ${destroyedKinds.toSorted().join(' ')}`;
+    return `${hasBit(down, zone) ? 'down' : 'up'} ${destroyedKinds.toSorted().join(' ')}`;
   });
   return zones.toSorted().join(', ');
 }
 
-function build(group: Group): FailureChain {
-  const found = new Map<string, number>();
-  const damages: Damage[] = [];
-  const indexOf = (damage: Damage): number => {
-    const name = nameOf(group, damage);
-    const index = found.get(name) ?? damages.length;
-    if (index === damages.length) {
-      found.set(name, index);
-      damages.push(damage);
+function buildChain(group: ProtectionGroupModel): FailureMarkovChain {
+  const indexByKey = new Map<string, number>();
+  const failureStates: FailureState[] = [];
+  const indexOf = (state: FailureState): number => {
+    const key = canonicalKey(group, state);
+    const index = indexByKey.get(key) ?? failureStates.length;
+    if (index === failureStates.length) {
+      indexByKey.set(key, index);
+      failureStates.push(state);
     }
     return index;
   };
   indexOf({ down: 0, destroyed: 0 });
-  const steps: Step[] = [];
+  const transitions: Transition[] = [];
   // It grows while it is gone through.
-  for (const [from, reached] of damages.entries()) {
-    const alike = new Map<string, Step>();
-    for (const [rate, damage] of nextOf(group, reached)) {
-      const to = indexOf(damage);
-      const step = alike.get(`${rate} ${to}`);
-      alike.set(`${rate} ${to}`, { from, to, rate, times: (step?.times ?? 0) + 1 });
+  for (const [from, reached] of failureStates.entries()) {
+    const merged = new Map<string, Transition>();
+    for (const [rate, state] of successorsOf(group, reached)) {
+      const to = indexOf(state);
+      const transition = merged.get(`${rate} ${to}`);
+      merged.set(`${rate} ${to}`, {
+        from,
+        to,
+        rate,
+        multiplicity: (transition?.multiplicity ?? 0) + 1,
+      });
     }
-    steps.push(...alike.values());
+    transitions.push(...merged.values());
   }
-  const states = damages.map(({ down, destroyed }) => ({
-    zonesDown: sizeOfSet(down),
-    lost: byLoss((loss) => group.isLost(loss, down, destroyed)),
+  const states = failureStates.map(({ down, destroyed }) => ({
+    zonesDown: countBits(down),
+    lost: mapLossKinds((loss) => group.isLost(loss, down, destroyed)),
   }));
-  return { zones: group.zones, states, steps };
+  return { zones: group.zones, states, transitions };
 }
 
-const chainCache = new Map<RuleId, FailureChain>();
+const chainCache = new Map<QuorumRuleId, FailureMarkovChain>();
 
 /** The Markov chain of one group under a rule. Rates are given to it later: it is the same for all. */
-export function chainUnder(rule: RuleId): FailureChain {
-  const chain = chainCache.get(rule) ?? build(groupUnder(rule));
+export function markovChainForRule(rule: QuorumRuleId): FailureMarkovChain {
+  const chain = chainCache.get(rule) ?? buildChain(groupModelForRule(rule));
   chainCache.set(rule, chain);
   return chain;
 }

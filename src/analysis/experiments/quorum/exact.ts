@@ -1,19 +1,19 @@
-import type { RuleId } from '../rules/rule.ts';
-import { chainUnder, type FailureChain } from './chain.ts';
-import { type Failures, type Rates, ratesOf } from './failures.ts';
+import type { QuorumRuleId } from '../rules/rule.ts';
+import { type FailureMarkovChain, markovChainForRule } from './chain.ts';
+import { type AnnualFailureRates, type MeanFailureTimes, toAnnualRates } from './failures.ts';
 import {
-  courseOf,
-  type Exposure,
-  firstPerYear,
+  buildFleetRateMatrix,
+  firstLossRatePerYear,
+  fleetLossFrequency,
+  type GroupLossExposure,
+  type LossFrequency,
   lossProbabilityWithinYear,
-  type Toll,
-  tollOf,
 } from './fleet.ts';
-import { byLoss, type Loss } from './group.ts';
-import { type Flows, sharesOf } from './stationary.ts';
+import { type LossKind, mapLossKinds } from './group.ts';
+import { stationaryDistribution, type TransitionRateMatrix } from './stationary.ts';
 
 /** What a fleet has to expect of one loss. */
-export interface Outlook extends Toll {
+export interface LossRisk extends LossFrequency {
   /** How often a year it comes to it. What follows before all is well again counts with it. */
   readonly perYear: number;
   /** That it happens within a year at all. */
@@ -21,59 +21,63 @@ export interface Outlook extends Toll {
 }
 
 /** What a fleet has to expect under a rule, from the Markov chain of its groups. */
-export function outlookUnder(
-  rule: RuleId,
-  failures: Failures,
+export function calculateLossRisks(
+  rule: QuorumRuleId,
+  failures: MeanFailureTimes,
   groups: number,
-): Readonly<Record<Loss, Outlook>> {
-  const rates = ratesOf(failures);
-  const chain = chainUnder(rule);
-  const shares = sharesOf(flowsOf(chain, rates));
-  return byLoss((loss) => {
-    const exposures = exposuresOf(chain, shares, rates, loss);
-    const course = courseOf(exposures, rates, groups);
+): Readonly<Record<LossKind, LossRisk>> {
+  const rates = toAnnualRates(failures);
+  const chain = markovChainForRule(rule);
+  const stationary = stationaryDistribution(buildRateMatrix(chain, rates));
+  return mapLossKinds((loss) => {
+    const exposures = exposuresFromChain(chain, stationary, rates, loss);
+    const fleetChain = buildFleetRateMatrix(exposures, rates, groups);
     return {
-      perYear: firstPerYear(course),
-      chance: lossProbabilityWithinYear(course),
-      ...tollOf(exposures, rates, groups),
+      perYear: firstLossRatePerYear(fleetChain),
+      chance: lossProbabilityWithinYear(fleetChain),
+      ...fleetLossFrequency(exposures, rates, groups),
     };
   });
 }
 
-function flowsOf({ states, steps }: FailureChain, rates: Rates): Flows {
-  const flows = states.map(() => new Float64Array(states.length));
-  for (const { from, to, rate, times } of steps) flows[from]?.set([times * rates[rate]], to);
-  return flows;
+function buildRateMatrix(
+  { states, transitions }: FailureMarkovChain,
+  rates: AnnualFailureRates,
+): TransitionRateMatrix {
+  const matrix = states.map(() => new Float64Array(states.length));
+  for (const { from, to, rate, multiplicity } of transitions)
+    matrix[from]?.set([multiplicity * rates[rate]], to);
+  return matrix;
 }
 
-function exposuresOf(
-  { zones, states, steps }: FailureChain,
-  shares: readonly number[],
-  rates: Rates,
-  loss: Loss,
-): readonly Exposure[] {
+function exposuresFromChain(
+  { zones, states, transitions }: FailureMarkovChain,
+  stationary: readonly number[],
+  rates: AnnualFailureRates,
+  loss: LossKind,
+): readonly GroupLossExposure[] {
   const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
-  const losing = steps.filter(
+  const lossTransitions = transitions.filter(
     ({ from, to }) => !states[from]?.lost[loss] && states[to]?.lost[loss],
   );
   return Array.from({ length: zones + 1 }, (_, down) => {
-    const time = (isLost: boolean): number =>
+    const timeFraction = (isLost: boolean): number =>
       sum(
-        shares.filter(
+        stationary.filter(
           (_share, i) => states[i]?.zonesDown === down && states[i]?.lost[loss] === isLost,
         ),
       );
-    const times = (by: keyof Rates): number =>
+    const lossesPerYear = (cause: keyof AnnualFailureRates): number =>
       sum(
-        losing
-          .filter(({ from, rate }) => rate === by && states[from]?.zonesDown === down)
-          .map(({ from, times: count }) => (shares[from] ?? 0) * count * rates[by]),
+        lossTransitions
+          .filter(({ from, rate }) => rate === cause && states[from]?.zonesDown === down)
+          .map(({ from, multiplicity: count }) => (stationary[from] ?? 0) * count * rates[cause]),
       );
     return {
-      well: time(false),
-      lost: time(true),
-      byNodePerYear: times('nodePerYear'),
-      byZonePerYear: times('zonePerYear'),
+      well: timeFraction(false),
+      lost: timeFraction(true),
+      byNodePerYear: lossesPerYear('nodePerYear'),
+      byZonePerYear: lossesPerYear('zonePerYear'),
     };
   });
 }

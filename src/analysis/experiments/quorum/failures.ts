@@ -1,7 +1,7 @@
 import { type Micros, seconds } from '../../../sim/engine/time.ts';
 
 /** What fails, and how long it takes to come back. Each length of time is a mean of exponential ones. */
-export interface Failures {
+export interface MeanFailureTimes {
   /** Between two failures of one node that destroy the copy of a group on it. */
   readonly nodeEveryUs: Micros;
   /** Between two failures of one zone. Its copies are out of reach, and keep what they have. */
@@ -14,14 +14,14 @@ export interface Failures {
 export const YEAR_US = seconds(365.25 * 24 * 3600);
 
 /** The same as rates, each for one node, zone or copy. */
-export interface Rates {
+export interface AnnualFailureRates {
   readonly nodePerYear: number;
   readonly zonePerYear: number;
   readonly zoneBackPerYear: number;
   readonly repairPerYear: number;
 }
 
-export const ratesOf = (failures: Failures): Rates => ({
+export const toAnnualRates = (failures: MeanFailureTimes): AnnualFailureRates => ({
   nodePerYear: YEAR_US / failures.nodeEveryUs,
   zonePerYear: YEAR_US / failures.zoneEveryUs,
   zoneBackPerYear: YEAR_US / failures.zoneDownUs,

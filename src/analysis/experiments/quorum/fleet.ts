@@ -1,8 +1,8 @@
-import type { Rates } from './failures.ts';
-import { type Flows, sharesOf } from './stationary.ts';
+import type { AnnualFailureRates } from './failures.ts';
+import { stationaryDistribution, type TransitionRateMatrix } from './stationary.ts';
 
 /** What is known of one group while so many of its zones are down, from none on. */
-export interface Exposure {
+export interface GroupLossExposure {
   /** Share of all time that it is so, with nothing lost. */
   readonly well: number;
   /** How often a year a node then fails, and something is lost by it. */
@@ -14,7 +14,7 @@ export interface Exposure {
 }
 
 /** Every single loss. */
-export interface Toll {
+export interface LossFrequency {
   /** How many times a year something more is lost. Groups that one zone takes at once count once. */
   readonly timesPerYear: number;
   /** For how long a group that is struck has lost it, about. */
@@ -22,24 +22,28 @@ export interface Toll {
 }
 
 /** Counts every loss of a fleet whose groups are like this one. */
-export function tollOf(exposures: readonly Exposure[], rates: Rates, groups: number): Toll {
+export function fleetLossFrequency(
+  exposures: readonly GroupLossExposure[],
+  rates: AnnualFailureRates,
+  groups: number,
+): LossFrequency {
   const zones = exposures.length - 1;
-  const shares = sharesDown(zones, rates);
+  const distribution = zonesDownDistribution(zones, rates);
   let timesPerYear = 0;
   let lostYears = 0;
   // Those that the last zone took, and those that a node takes now, are lost with so many zones down.
-  let taken = 0;
-  let takenOfOne = 0;
+  let fleetLossRate = 0;
+  let groupLossRate = 0;
   for (const [down, { lost, byNodePerYear, byZonePerYear }] of exposures.entries()) {
-    taken += groups * byNodePerYear;
-    takenOfOne += byNodePerYear;
-    timesPerYear += taken;
-    if (takenOfOne > 0) lostYears += (taken * lost) / takenOfOne;
-    const failures = (shares[down] ?? 0) * (zones - down) * rates.zonePerYear;
-    taken = failures * anyOf(groups, over(byZonePerYear, failures));
-    takenOfOne = byZonePerYear;
+    fleetLossRate += groups * byNodePerYear;
+    groupLossRate += byNodePerYear;
+    timesPerYear += fleetLossRate;
+    if (groupLossRate > 0) lostYears += (fleetLossRate * lost) / groupLossRate;
+    const failures = (distribution[down] ?? 0) * (zones - down) * rates.zonePerYear;
+    fleetLossRate = failures * probabilityOfAny(groups, safeDivide(byZonePerYear, failures));
+    groupLossRate = byZonePerYear;
   }
-  return { timesPerYear, lastsYears: over(lostYears, timesPerYear) };
+  return { timesPerYear, lastsYears: safeDivide(lostYears, timesPerYear) };
 }
 
 /**
@@ -49,91 +53,99 @@ export function tollOf(exposures: readonly Exposure[], rates: Rates, groups: num
  * Groups share their zones; while the same number of zones is down, each goes its own way. That they also share for how
  * long it has been so is neglected. Losses that long outages bring in numbers are spread out by it, so it errs towards too often.
  */
-export function courseOf(exposures: readonly Exposure[], rates: Rates, groups: number): Flows {
+export function buildFleetRateMatrix(
+  exposures: readonly GroupLossExposure[],
+  rates: AnnualFailureRates,
+  groups: number,
+): TransitionRateMatrix {
   const zones = exposures.length - 1;
-  const lost = zones + 1;
-  const course = exposures.map(({ well, byNodePerYear, byZonePerYear }, down) => {
+  const lossState = zones + 1;
+  const matrix = exposures.map(({ well, byNodePerYear, byZonePerYear }, down) => {
     const failPerYear = (zones - down) * rates.zonePerYear;
-    const atOnce = anyOf(groups, over(byZonePerYear, well * failPerYear));
-    const flows = new Float64Array(lost + 1);
-    if (down < zones) flows[down + 1] = failPerYear * (1 - atOnce);
-    if (down > 0) flows[down - 1] = down * rates.zoneBackPerYear;
-    flows[lost] = failPerYear * atOnce + groups * over(byNodePerYear, well);
-    return flows;
+    const immediateLoss = probabilityOfAny(groups, safeDivide(byZonePerYear, well * failPerYear));
+    const row = new Float64Array(lossState + 1);
+    if (down < zones) row[down + 1] = failPerYear * (1 - immediateLoss);
+    if (down > 0) row[down - 1] = down * rates.zoneBackPerYear;
+    row[lossState] = failPerYear * immediateLoss + groups * safeDivide(byNodePerYear, well);
+    return row;
   });
-  return [...course, new Float64Array(lost + 1)];
+  return [...matrix, new Float64Array(lossState + 1)];
 }
 
 /** How often a year it would come to a loss if all were well again at once. */
-export function firstPerYear(course: Flows): number {
-  const losses = course.slice(0, -1).map((flows) => flows.at(-1) ?? 0);
-  const shares = sharesOf(
+export function firstLossRatePerYear(matrix: TransitionRateMatrix): number {
+  const losses = matrix.slice(0, -1).map((row) => row.at(-1) ?? 0);
+  const distribution = stationaryDistribution(
     losses.map((loss, down) => {
-      const flows = course[down]?.slice(0, -1) ?? new Float64Array();
-      if (down > 0) flows[0] = (flows[0] ?? 0) + loss;
-      return flows;
+      const row = matrix[down]?.slice(0, -1) ?? new Float64Array();
+      if (down > 0) row[0] = (row[0] ?? 0) + loss;
+      return row;
     }),
   );
-  return losses.reduce((sum, loss, down) => sum + loss * (shares[down] ?? 0), 0);
+  return losses.reduce((sum, loss, down) => sum + loss * (distribution[down] ?? 0), 0);
 }
 
 /** A part of a whole that may be nothing, and is not to exceed it by rounding or by chance. */
-const over = (part: number, denominator: number): number => (part === 0 ? 0 : part / denominator);
+const safeDivide = (numerator: number, denominator: number): number =>
+  numerator === 0 ? 0 : numerator / denominator;
 
 /** How much of the time so many zones are down. */
-function sharesDown(zones: number, { zonePerYear, zoneBackPerYear }: Rates): readonly number[] {
+function zonesDownDistribution(
+  zones: number,
+  { zonePerYear, zoneBackPerYear }: AnnualFailureRates,
+): readonly number[] {
   let weight = 1;
   const weights = Array.from({ length: zones + 1 }, (_, down) => {
     if (down > 0) weight *= ((zones - down + 1) * zonePerYear) / (down * zoneBackPerYear);
     return weight;
   });
-  const all = sum(weights);
-  return weights.map((each) => each / all);
+  const total = sum(weights);
+  return weights.map((each) => each / total);
 }
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
-const either = (a: number, b: number): number => a + b * (1 - a);
+const probabilityOfEither = (a: number, b: number): number => a + b * (1 - a);
 
 /** The chance that something of this chance happens to one of so many. Small ones keep their digits. */
-function anyOf(count: number, probability: number): number {
-  let found = 0;
-  let ofPower = Math.min(1, probability);
+function probabilityOfAny(count: number, probability: number): number {
+  let result = 0;
+  let power = Math.min(1, probability);
   for (let left = count; left > 0; left = Math.floor(left / 2)) {
-    if (left % 2 === 1) found = either(found, ofPower);
-    ofPower = either(ofPower, ofPower);
+    if (left % 2 === 1) result = probabilityOfEither(result, power);
+    power = probabilityOfEither(power, power);
   }
-  return found;
+  return result;
 }
 
 /** Steps in which nothing happens but for one time in a thousand million. */
-const STILL = 1e-9;
+const MAX_STEP_PROBABILITY = 1e-9;
 
 /**
  * The chance to have come from all being well to a loss within a year: the step of a moment, doubled until it is
  * a year. What stays is what does not go, so that nothing small is ever a difference.
  */
-export function lossProbabilityWithinYear(course: Flows): number {
-  const flows = course.map((row) => [...row]);
-  const fastest = Math.max(...flows.map(sum));
+export function lossProbabilityWithinYear(matrix: TransitionRateMatrix): number {
+  const rows = matrix.map((row) => [...row]);
+  const maxRate = Math.max(...rows.map(sum));
   let years = 1;
   let doublings = 0;
-  for (; fastest * years > STILL; years /= 2) doublings++;
-  let step = flows.map((row) => row.map((flow) => flow * years));
-  for (; doublings > 0; doublings--) step = doubled(step);
+  for (; maxRate * years > MAX_STEP_PROBABILITY; years /= 2) doublings++;
+  let step = rows.map((row) => row.map((rate) => rate * years));
+  for (; doublings > 0; doublings--) step = squareTransitionMatrix(step);
   // Rounding may lead a little above.
   return Math.min(1, step[0]?.at(-1) ?? 0);
 }
 
-function doubled(step: readonly (readonly number[])[]): number[][] {
+function squareTransitionMatrix(step: readonly (readonly number[])[]): number[][] {
   const stays = step.map((row) => Math.max(0, 1 - sum(row)));
   return step.map((row, from) =>
     row.map((direct, to) => {
       if (from === to) return 0;
-      const atOnce = direct * ((stays[from] ?? 0) + (stays[to] ?? 0));
+      const directPaths = direct * ((stays[from] ?? 0) + (stays[to] ?? 0));
       return row.reduce(
-        (probability, first, by) => probability + first * (step[by]?.[to] ?? 0),
-        atOnce,
+        (probability, first, via) => probability + first * (step[via]?.[to] ?? 0),
+        directPaths,
       );
     }),
   );

@@ -1,62 +1,73 @@
-import type { RuleId } from '../rules/rule.ts';
-import { SAMPLES, STUDENT_T } from '../samples.ts';
-import { type Failures, ratesOf } from './failures.ts';
-import { courseOf, type Exposure, firstPerYear } from './fleet.ts';
-import { byLoss, type Loss } from './group.ts';
-import type { Samples } from './quorum-experiment.ts';
-import { nothingSeen, type SimulatedYears, sumOfYears } from './simulation.ts';
+import type { QuorumRuleId } from '../rules/rule.ts';
+import { SAMPLE_COUNT, STUDENT_T_95 } from '../samples.ts';
+import { type MeanFailureTimes, toAnnualRates } from './failures.ts';
+import { buildFleetRateMatrix, firstLossRatePerYear, type GroupLossExposure } from './fleet.ts';
+import { type LossKind, mapLossKinds } from './group.ts';
+import type { QuorumSamples } from './quorum-experiment.ts';
+import { emptyObservations, type GroupObservations, mergeObservations } from './simulation.ts';
 
 /** How often a year it comes to a loss, by simulation: the true number lies between these 95 times in 100. */
-export interface Interval {
+export interface ConfidenceInterval {
   readonly value: number;
   readonly low: number;
   readonly high: number;
 }
 
 /** Samples that differ by more have seen too little to be trusted even with that. */
-const LOOSEST = 0.5;
+const MAX_RELATIVE_ERROR = 0.5;
 
 /** How often a fleet loses what, as simulated; null for what was not seen often enough. */
-export function intervalsUnder(
-  rule: RuleId,
-  samples: Samples,
-  failures: Failures,
+export function lossRateConfidenceIntervals(
+  rule: QuorumRuleId,
+  samples: QuorumSamples,
+  failures: MeanFailureTimes,
   groups: number,
-): Readonly<Record<Loss, Interval | null>> {
-  const seen = samples.map((sample) => sample[rule]);
-  const rates = ratesOf(failures);
-  const [all, without] = leftOut(rule, seen);
-  return byLoss((loss) => {
-    const perYear = (each: SimulatedYears): number =>
-      firstPerYear(courseOf(exposuresOf(each, loss), rates, groups));
-    if (seen.length < SAMPLES || seen.some(({ years }) => years === 0)) return null;
+): Readonly<Record<LossKind, ConfidenceInterval | null>> {
+  const observations = samples.map((sample) => sample[rule]);
+  const rates = toAnnualRates(failures);
+  const [all, leaveOneOut] = jackknifeSums(rule, observations);
+  return mapLossKinds((loss) => {
+    const perYear = (each: GroupObservations): number =>
+      firstLossRatePerYear(buildFleetRateMatrix(exposuresPerYear(each, loss), rates, groups));
+    if (observations.length < SAMPLE_COUNT || observations.some(({ years }) => years === 0))
+      return null;
     const value = perYear(all);
     // How much it would change without one of the samples (jackknife).
-    const others = without.map(perYear);
-    const mean = others.reduce((sum, other) => sum + other, 0) / SAMPLES;
-    const squares = others.reduce((sum, other) => sum + (other - mean) * (other - mean), 0);
-    const off = STUDENT_T * Math.sqrt((squares * (SAMPLES - 1)) / SAMPLES);
-    return off > value * LOOSEST ? null : { value, low: value - off, high: value + off };
+    const estimates = leaveOneOut.map(perYear);
+    const mean = estimates.reduce((sum, estimate) => sum + estimate, 0) / SAMPLE_COUNT;
+    const squares = estimates.reduce(
+      (sum, estimate) => sum + (estimate - mean) * (estimate - mean),
+      0,
+    );
+    const margin = STUDENT_T_95 * Math.sqrt((squares * (SAMPLE_COUNT - 1)) / SAMPLE_COUNT);
+    return margin > value * MAX_RELATIVE_ERROR
+      ? null
+      : { value, low: value - margin, high: value + margin };
   });
 }
 
 /** All samples together, and all but each. */
-function leftOut(
-  rule: RuleId,
-  seen: readonly SimulatedYears[],
-): readonly [SimulatedYears, readonly SimulatedYears[]] {
-  const sums = (samples: readonly SimulatedYears[]): readonly SimulatedYears[] => {
-    let sum = nothingSeen(rule);
-    return [sum, ...samples.map((sample) => (sum = sumOfYears(sum, sample)))];
+function jackknifeSums(
+  rule: QuorumRuleId,
+  observations: readonly GroupObservations[],
+): readonly [GroupObservations, readonly GroupObservations[]] {
+  const prefixSums = (samples: readonly GroupObservations[]): readonly GroupObservations[] => {
+    let sum = emptyObservations(rule);
+    return [sum, ...samples.map((sample) => (sum = mergeObservations(sum, sample)))];
   };
-  const before = sums(seen);
-  const after = sums(seen.toReversed()).toReversed();
-  const nothing = nothingSeen(rule);
-  const without = seen.map((_, i) => sumOfYears(before[i] ?? nothing, after[i + 1] ?? nothing));
-  return [before.at(-1) ?? nothing, without];
+  const before = prefixSums(observations);
+  const after = prefixSums(observations.toReversed()).toReversed();
+  const empty = emptyObservations(rule);
+  const leaveOneOut = observations.map((_, i) =>
+    mergeObservations(before[i] ?? empty, after[i + 1] ?? empty),
+  );
+  return [before.at(-1) ?? empty, leaveOneOut];
 }
 
-const exposuresOf = ({ years, exposures }: SimulatedYears, loss: Loss): readonly Exposure[] =>
+const exposuresPerYear = (
+  { years, exposures }: GroupObservations,
+  loss: LossKind,
+): readonly GroupLossExposure[] =>
   exposures[loss].map((each) => ({
     well: each.well / years,
     lost: each.lost / years,

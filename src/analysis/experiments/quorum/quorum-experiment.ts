@@ -1,49 +1,57 @@
 import type { Experiment } from '../experiment.ts';
-import { COMPARED_RULES, type RuleId } from '../rules/rule.ts';
-import { SAMPLES } from '../samples.ts';
-import { type Failures, ratesOf } from './failures.ts';
-import { nothingSeen, type SimulatedYears, simulate, sumOfYears } from './simulation.ts';
+import { QUORUM_RULES, type QuorumRuleId } from '../rules/rule.ts';
+import { SAMPLE_COUNT } from '../samples.ts';
+import { type MeanFailureTimes, toAnnualRates } from './failures.ts';
+import {
+  emptyObservations,
+  type GroupObservations,
+  mergeObservations,
+  simulateGroupFailures,
+} from './simulation.ts';
 
 /** What was seen of one group under each rule. */
-type Sample = Readonly<Record<RuleId, SimulatedYears>>;
+type QuorumSample = Readonly<Record<QuorumRuleId, GroupObservations>>;
 
 /** Each is a small experiment of its own, so that it can be said how sure figures are. */
-export type Samples = readonly Sample[];
+export type QuorumSamples = readonly QuorumSample[];
 
-const PARTS = 200;
+const JOB_COUNT = 200;
 /** From all being well until all is well again, in each part and under each rule. */
-const CYCLES = 500;
+const CYCLES_PER_JOB = 500;
 
-const sampleOf = (seen: (rule: RuleId) => SimulatedYears): Sample =>
-  Object.fromEntries(COMPARED_RULES.map(({ id }) => [id, seen(id)])) as Record<
-    RuleId,
-    SimulatedYears
+const createSample = (observe: (rule: QuorumRuleId) => GroupObservations): QuorumSample =>
+  Object.fromEntries(QUORUM_RULES.map(({ id }) => [id, observe(id)])) as Record<
+    QuorumRuleId,
+    GroupObservations
   >;
 
 /** Groups whose nodes and zones fail, to see how often a quorum is lost. */
 export const QUORUM_EXPERIMENT: Experiment<
-  Failures,
-  readonly (readonly [part: number, Sample])[],
-  Samples
+  MeanFailureTimes,
+  readonly (readonly [job: number, QuorumSample])[],
+  QuorumSamples
 > = {
   id: 'quorum',
-  size: () => PARTS,
-  carryOut: (failures, from, to) => {
-    const rates = ratesOf(failures);
+  jobCount: () => JOB_COUNT,
+  runBatch: (failures, from, to) => {
+    const rates = toAnnualRates(failures);
     return Array.from({ length: to - from + 1 }, (_, i) => [
       from + i,
-      sampleOf((rule) => simulate(rule, rates, from + i, CYCLES)),
+      createSample((rule) => simulateGroupFailures(rule, rates, from + i, CYCLES_PER_JOB)),
     ]);
   },
-  begin: () => Array.from({ length: SAMPLES }, () => sampleOf(nothingSeen)),
+  initialResult: () => Array.from({ length: SAMPLE_COUNT }, () => createSample(emptyObservations)),
   // One part after the other: sums of fractions depend on their order.
-  add: (samples, batch) =>
+  merge: (samples, batch) =>
     batch.reduce(
-      (merged, [part, seen]) =>
+      (merged, [job, observed]) =>
         merged.with(
-          part % SAMPLES,
-          sampleOf((rule) =>
-            sumOfYears(merged[part % SAMPLES]?.[rule] ?? nothingSeen(rule), seen[rule]),
+          job % SAMPLE_COUNT,
+          createSample((rule) =>
+            mergeObservations(
+              merged[job % SAMPLE_COUNT]?.[rule] ?? emptyObservations(rule),
+              observed[rule],
+            ),
           ),
         ),
       samples,

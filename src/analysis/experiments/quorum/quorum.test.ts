@@ -1,18 +1,23 @@
 import { describe, expect, it } from 'vitest';
 import { seconds } from '../../../sim/engine/time.ts';
-import { COMPARED_RULES, type RuleId } from '../rules/rule.ts';
-import { enumerated } from './enumerated.testkit.ts';
-import { outlookUnder } from './exact.ts';
-import { type Failures, ratesOf, YEAR_US } from './failures.ts';
-import { enoughNodes, LOSSES } from './group.ts';
-import { intervalsUnder } from './interval.ts';
+import { QUORUM_RULES, type QuorumRuleId } from '../rules/rule.ts';
+import { solveByEnumeration } from './enumerated.testkit.ts';
+import { calculateLossRisks } from './exact.ts';
+import { type MeanFailureTimes, toAnnualRates, YEAR_US } from './failures.ts';
+import { LOSS_KINDS, minNodeFailuresForLoss } from './group.ts';
+import { lossRateConfidenceIntervals } from './interval.ts';
 import { QUORUM_EXPERIMENT } from './quorum-experiment.ts';
-import { playYears } from './whole-fleet.testkit.ts';
+import { simulateFleetYears } from './whole-fleet.testkit.ts';
 
 const HOUR_US = seconds(3_600);
 const DAY_US = 24 * HOUR_US;
 
-const failures = (node: number, zone: number, downUs: number, repairUs: number): Failures => ({
+const failures = (
+  node: number,
+  zone: number,
+  downUs: number,
+  repairUs: number,
+): MeanFailureTimes => ({
   nodeEveryUs: node * YEAR_US,
   zoneEveryUs: zone * YEAR_US,
   zoneDownUs: downUs,
@@ -33,14 +38,14 @@ describe('a quorum', () => {
   ] as const)(
     'of %s is lost with a zone and %i nodes for writes, %i for reads; data with %i copies',
     (rule, writes, reads, data) => {
-      expect(enoughNodes(rule, 'writes', 1)).toBe(writes);
-      expect(enoughNodes(rule, 'reads', 1)).toBe(reads);
-      expect(enoughNodes(rule, 'data', 0)).toBe(data);
+      expect(minNodeFailuresForLoss(rule, 'writes', 1)).toBe(writes);
+      expect(minNodeFailuresForLoss(rule, 'reads', 1)).toBe(reads);
+      expect(minNodeFailuresForLoss(rule, 'data', 0)).toBe(data);
     },
   );
 
   it('of 2 of 3 is gone after a zone and a node, where 4 of 6 goes on (SIGMOD’17 §2.1)', () => {
-    const reads = (rule: RuleId) => outlookUnder(rule, USUAL, 6_400).reads.perYear;
+    const reads = (rule: QuorumRuleId) => calculateLossRisks(rule, USUAL, 6_400).reads.perYear;
     // A zone is down for an hour three times in ten years, and each of 12,800 nodes is enough then.
     const nodes = (12_800 * HOUR_US) / YEAR_US;
     expect(reads('2/3')).toBeCloseTo((0.3 * nodes) / (1 + nodes), 1);
@@ -50,8 +55,8 @@ describe('a quorum', () => {
 
 it('gives nothing a chance above 1', () => {
   const worst = failures(30 / 365.25, 30 / 365.25, DAY_US, HOUR_US);
-  for (const { id } of COMPARED_RULES)
-    for (const { chance } of Object.values(outlookUnder(id, worst, 6_400)))
+  for (const { id } of QUORUM_RULES)
+    for (const { chance } of Object.values(calculateLossRisks(id, worst, 6_400)))
       expect(chance).toBeLessThanOrEqual(1);
 });
 
@@ -66,9 +71,9 @@ const SMALL = [
 describe('the Markov chain', () => {
   it.each(SMALL)('of %s agrees with every state of its fleet', (rule, zoneOf, write, groups) => {
     const slow = failures(0.5, 0.5, 5 * DAY_US, 3 * DAY_US);
-    const outlook = outlookUnder(rule, slow, groups);
-    for (const loss of LOSSES) {
-      const truth = enumerated({ zoneOf, write, groups }, loss, ratesOf(slow));
+    const outlook = calculateLossRisks(rule, slow, groups);
+    for (const loss of LOSS_KINDS) {
+      const truth = solveByEnumeration({ zoneOf, write, groups }, loss, toAnnualRates(slow));
       const off = outlook[loss].timesPerYear / truth.timesPerYear - 1;
       expect(Math.abs(off)).toBeLessThan(groups === 1 ? 1e-9 : 0.001);
       // These forget how long a zone has been down: that only matters where days are long.
@@ -85,8 +90,8 @@ describe('the Markov chain', () => {
     ['2/3', 'reads', failures(1, 1, HOUR_US, seconds(600)), 500, 200],
     ['2/3', 'data', failures(1 / 12, 1 / 12, DAY_US, HOUR_US), 3, 1_000],
   ] as const)('of %s agrees on %s with fleets played out', (rule, loss, each, groups, years) => {
-    const { timesPerYear, chance } = outlookUnder(rule, each, groups)[loss];
-    const times = playYears(rule, loss, ratesOf(each), { groups, years });
+    const { timesPerYear, chance } = calculateLossRisks(rule, each, groups)[loss];
+    const times = simulateFleetYears(rule, loss, toAnnualRates(each), { groups, years });
     const mean = times.reduce((a, b) => a + b, 0) / years;
     const variance = times.reduce((a, b) => a + (b - mean) ** 2, 0) / (years - 1);
     expect(Math.abs(mean - timesPerYear)).toBeLessThan(3 * Math.sqrt(variance / years));
@@ -95,9 +100,12 @@ describe('the Markov chain', () => {
   });
 });
 
-const simulated = (each: Failures, parts: readonly (readonly [number, number])[]) => {
-  const { begin, add, carryOut } = QUORUM_EXPERIMENT;
-  return parts.reduce((known, [from, to]) => add(known, carryOut(each, from, to)), begin(each));
+const simulated = (each: MeanFailureTimes, parts: readonly (readonly [number, number])[]) => {
+  const { initialResult, merge, runBatch } = QUORUM_EXPERIMENT;
+  return parts.reduce(
+    (known, [from, to]) => merge(known, runBatch(each, from, to)),
+    initialResult(each),
+  );
 };
 
 describe('the simulation', () => {
@@ -108,10 +116,10 @@ describe('the simulation', () => {
     ['where hardly anything fails', failures(30, 1_000, seconds(60), seconds(1))],
   ])('agrees with the chain, %s', (_, each) => {
     const samples = simulated(each, [[1, 60]]);
-    const found = COMPARED_RULES.flatMap(({ id }) => {
-      const truth = outlookUnder(id, each, 6_400);
-      const intervals = intervalsUnder(id, samples, each, 6_400);
-      return LOSSES.flatMap((loss) => {
+    const found = QUORUM_RULES.flatMap(({ id }) => {
+      const truth = calculateLossRisks(id, each, 6_400);
+      const intervals = lossRateConfidenceIntervals(id, samples, each, 6_400);
+      return LOSS_KINDS.flatMap((loss) => {
         const interval = intervals[loss];
         return interval ? [{ ...interval, truth: truth[loss].perYear }] : [];
       });

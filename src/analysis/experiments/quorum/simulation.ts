@@ -1,32 +1,42 @@
 import { hashText, randomAt } from '../../../sim/engine/random/chance.ts';
-import type { RuleId } from '../rules/rule.ts';
-import type { Rates } from './failures.ts';
-import type { Exposure } from './fleet.ts';
-import { byLoss, type Group, groupUnder, LOSSES, type Loss, sizeOfSet } from './group.ts';
+import type { QuorumRuleId } from '../rules/rule.ts';
+import type { AnnualFailureRates } from './failures.ts';
+import type { GroupLossExposure } from './fleet.ts';
+import {
+  countBits,
+  groupModelForRule,
+  LOSS_KINDS,
+  type LossKind,
+  mapLossKinds,
+  type ProtectionGroupModel,
+} from './group.ts';
 
 /** What was seen of one group: weighted sums, so that many can be added. */
-export interface SimulatedYears {
+export interface GroupObservations {
   /** How many years were simulated. */
   readonly years: number;
   /** By loss, and by how many zones were down: how many years, and how many times. */
-  readonly exposures: Readonly<Record<Loss, readonly Exposure[]>>;
+  readonly exposures: Readonly<Record<LossKind, readonly GroupLossExposure[]>>;
 }
 
-export const nothingSeen = (rule: RuleId): SimulatedYears => {
-  const { zones } = groupUnder(rule);
+export const emptyObservations = (rule: QuorumRuleId): GroupObservations => {
+  const { zones } = groupModelForRule(rule);
   const none = { well: 0, lost: 0, byNodePerYear: 0, byZonePerYear: 0 };
-  const exposures = byLoss(() => Array.from({ length: zones + 1 }, () => ({ ...none })));
+  const exposures = mapLossKinds(() => Array.from({ length: zones + 1 }, () => ({ ...none })));
   return { years: 0, exposures };
 };
 
-export const sumOfYears = (a: SimulatedYears, b: SimulatedYears): SimulatedYears => ({
+export const mergeObservations = (
+  a: GroupObservations,
+  b: GroupObservations,
+): GroupObservations => ({
   years: a.years + b.years,
-  exposures: byLoss((loss) =>
-    a.exposures[loss].map((each, i) => plus(each, b.exposures[loss][i] ?? each)),
+  exposures: mapLossKinds((loss) =>
+    a.exposures[loss].map((each, i) => addExposures(each, b.exposures[loss][i] ?? each)),
   ),
 });
 
-const plus = (a: Exposure, b: Exposure): Exposure => ({
+const addExposures = (a: GroupLossExposure, b: GroupLossExposure): GroupLossExposure => ({
   well: a.well + b.well,
   lost: a.lost + b.lost,
   byNodePerYear: a.byNodePerYear + b.byNodePerYear,
@@ -38,41 +48,51 @@ const plus = (a: Exposure, b: Exposure): Exposure => ({
  * chain. Failures are forced, and what is seen then counts for as much less as it was made likelier (balanced failure
  * biasing). Between two events passes the mean time: no logarithm is needed, and every machine finds the same bits.
  */
-export function simulate(rule: RuleId, rates: Rates, part: number, cycles: number): SimulatedYears {
-  const play = new Play(groupUnder(rule), rates, hashText(`${rule} ${part}`), nothingSeen(rule));
-  for (let cycle = 0; cycle < cycles; cycle++) play.cycle();
-  return play.seen;
+export function simulateGroupFailures(
+  rule: QuorumRuleId,
+  rates: AnnualFailureRates,
+  job: number,
+  cycles: number,
+): GroupObservations {
+  const simulation = new GroupSimulation(
+    groupModelForRule(rule),
+    rates,
+    hashText(`${rule} ${job}`),
+    emptyObservations(rule),
+  );
+  for (let cycle = 0; cycle < cycles; cycle++) simulation.runCycle();
+  return simulation.observations;
 }
 
 /** Where fewer of the next events than this would be failures, so many are made to be. */
-const RARE = 0.25;
-const FORCED = 0.5;
+const BIAS_THRESHOLD = 0.25;
+const BIASED_FAILURE_PROBABILITY = 0.5;
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /** What can happen next to zones and copies, in one direction. */
-interface Possible {
+interface EnabledTransitions {
   readonly zones: number;
   readonly segments: number;
   readonly perYear: number;
-  readonly zoneShare: number;
+  readonly zoneProbability: number;
 }
 
-function possible(
+function enabledTransitions(
   zones: number,
   zonePerYear: number,
   segments: number,
   segmentPerYear: number,
-): Possible {
-  const zonesPerYear = sizeOfSet(zones) * zonePerYear;
-  const perYear = zonesPerYear + sizeOfSet(segments) * segmentPerYear;
-  return { zones, segments, perYear, zoneShare: zonesPerYear / perYear };
+): EnabledTransitions {
+  const zonesPerYear = countBits(zones) * zonePerYear;
+  const perYear = zonesPerYear + countBits(segments) * segmentPerYear;
+  return { zones, segments, perYear, zoneProbability: zonesPerYear / perYear };
 }
 
-class Play {
-  readonly seen: Mutable<SimulatedYears>;
-  readonly #group: Group;
-  readonly #rates: Rates;
+class GroupSimulation {
+  readonly observations: Mutable<GroupObservations>;
+  readonly #group: ProtectionGroupModel;
+  readonly #rates: AnnualFailureRates;
   readonly #key: number;
   readonly #allZones: number;
   readonly #allSegments: number;
@@ -82,16 +102,21 @@ class Play {
   #down = 0;
   #destroyed = 0;
 
-  constructor(group: Group, rates: Rates, key: number, seen: SimulatedYears) {
+  constructor(
+    group: ProtectionGroupModel,
+    rates: AnnualFailureRates,
+    key: number,
+    observations: GroupObservations,
+  ) {
     this.#group = group;
     this.#rates = rates;
     this.#key = key;
-    this.seen = seen;
+    this.observations = observations;
     this.#allZones = 2 ** group.zones - 1;
     this.#allSegments = 2 ** group.segments.length - 1;
   }
 
-  cycle(): void {
+  runCycle(): void {
     this.#weight = 1;
     do this.#step();
     while (this.#down !== 0 || this.#destroyed !== 0);
@@ -102,52 +127,59 @@ class Play {
     const { nodePerYear, zonePerYear, zoneBackPerYear, repairPerYear } = this.#rates;
     const isDataLost = this.#group.isLost('data', down, destroyed);
     const canRepair = isDataLost || !this.#group.isLost('reads', down, destroyed);
-    const repairable = canRepair ? destroyed & ~this.#group.within(down) : 0;
-    const coming = possible(down, zoneBackPerYear, repairable, repairPerYear);
+    const repairable = canRepair ? destroyed & ~this.#group.segmentsInZones(down) : 0;
+    const recovering = enabledTransitions(down, zoneBackPerYear, repairable, repairPerYear);
     const [zonesUp, segmentsLeft] = [this.#allZones & ~down, this.#allSegments & ~destroyed];
-    const failing = possible(zonesUp, zonePerYear, segmentsLeft, nodePerYear);
-    const perYear = failing.perYear + coming.perYear;
-    this.#pass(1 / perYear);
+    const failing = enabledTransitions(zonesUp, zonePerYear, segmentsLeft, nodePerYear);
+    const perYear = failing.perYear + recovering.perYear;
+    this.#advanceTime(1 / perYear);
 
     const probability = failing.perYear / perYear;
     // Once the worst has happened there is nothing more to be forced.
-    const isForced = !isDataLost && probability < RARE;
-    if (this.#comes(probability, isForced ? FORCED : probability)) {
-      this.#toggle(failing, !isDataLost && (isForced || probability === 1));
-      this.#count(down, destroyed);
-    } else this.#toggle(coming, false);
+    const isBiased = !isDataLost && probability < BIAS_THRESHOLD;
+    if (this.#sampleBiased(probability, isBiased ? BIASED_FAILURE_PROBABILITY : probability)) {
+      this.#toggle(failing, !isDataLost && (isBiased || probability === 1));
+      this.#recordLosses(down, destroyed);
+    } else this.#toggle(recovering, false);
   }
 
   /** One of them fails, or comes back; when forced, zones as often as nodes. */
-  #toggle({ zones, segments, zoneShare }: Possible, isForced: boolean): void {
-    const alike = sizeOfSet(zones) / (sizeOfSet(zones) + sizeOfSet(segments));
-    if (this.#comes(zoneShare, isForced ? alike : zoneShare)) this.#down ^= this.#oneOf(zones);
-    else this.#destroyed ^= this.#oneOf(segments);
+  #toggle({ zones, segments, zoneProbability }: EnabledTransitions, isBiased: boolean): void {
+    const uniformProbability = countBits(zones) / (countBits(zones) + countBits(segments));
+    if (this.#sampleBiased(zoneProbability, isBiased ? uniformProbability : zoneProbability))
+      this.#down ^= this.#pickRandomBit(zones);
+    else this.#destroyed ^= this.#pickRandomBit(segments);
   }
 
-  #pass(years: number): void {
+  #advanceTime(years: number): void {
     const weighted = years * this.#weight;
-    this.seen.years += weighted;
-    for (const loss of LOSSES) {
+    this.observations.years += weighted;
+    for (const loss of LOSS_KINDS) {
       const isLost = this.#group.isLost(loss, this.#down, this.#destroyed);
-      this.#add(loss, this.#down, isLost ? 'lost' : 'well', weighted);
+      this.#addExposure(loss, this.#down, isLost ? 'lost' : 'well', weighted);
     }
   }
 
   /** Counts what has been lost since a moment ago. */
-  #count(down: number, destroyed: number): void {
-    const by = this.#down === down ? 'byNodePerYear' : 'byZonePerYear';
-    for (const loss of LOSSES)
+  #recordLosses(down: number, destroyed: number): void {
+    const cause = this.#down === down ? 'byNodePerYear' : 'byZonePerYear';
+    for (const loss of LOSS_KINDS)
       if (
         this.#group.isLost(loss, this.#down, this.#destroyed) &&
         !this.#group.isLost(loss, down, destroyed)
       )
-        this.#add(loss, down, by, this.#weight);
+        this.#addExposure(loss, down, cause, this.#weight);
   }
 
-  #add(loss: Loss, down: number, what: keyof Exposure, weighted: number): void {
-    const exposure: Mutable<Exposure> | undefined = this.seen.exposures[loss][sizeOfSet(down)];
-    if (exposure) exposure[what] += weighted;
+  #addExposure(
+    loss: LossKind,
+    down: number,
+    field: keyof GroupLossExposure,
+    weighted: number,
+  ): void {
+    const exposure: Mutable<GroupLossExposure> | undefined =
+      this.observations.exposures[loss][countBits(down)];
+    if (exposure) exposure[field] += weighted;
   }
 
   #random(): number {
@@ -155,15 +187,18 @@ class Play {
   }
 
   /** Whether something of this chance happens, played as if it had another. */
-  #comes(probability: number, played: number): boolean {
-    const comes = this.#random() < played;
-    this.#weight *= comes ? probability / played : (1 - probability) / (1 - played);
-    return comes;
+  #sampleBiased(probability: number, biasedProbability: number): boolean {
+    const occurs = this.#random() < biasedProbability;
+    this.#weight *= occurs
+      ? probability / biasedProbability
+      : (1 - probability) / (1 - biasedProbability);
+    return occurs;
   }
 
-  #oneOf(set: number): number {
-    let left = set;
-    for (let skip = Math.floor(this.#random() * sizeOfSet(set)); skip > 0; skip--) left &= left - 1;
+  #pickRandomBit(mask: number): number {
+    let left = mask;
+    for (let skip = Math.floor(this.#random() * countBits(mask)); skip > 0; skip--)
+      left &= left - 1;
     return left & -left;
   }
 }

@@ -1,30 +1,30 @@
 /** From each state to each, so many times a year. */
-export type Flows = readonly Float64Array[];
+export type TransitionRateMatrix = readonly Float64Array[];
 
 /**
  * The share of time that is spent in each state, by the elimination of Grassmann, Taksar and Heyman. It never
  * subtracts, so a share of 1e-30 has as many true digits as one of a half. The flows are used up.
  */
-export function sharesOf(flows: Flows): readonly number[] {
-  for (let last = flows.length - 1; last > 0; last--) eliminate(flows, last);
+export function stationaryDistribution(matrix: TransitionRateMatrix): readonly number[] {
+  for (let last = matrix.length - 1; last > 0; last--) eliminateState(matrix, last);
   const weights = [1];
-  for (let state = 1; state < flows.length; state++)
+  for (let state = 1; state < matrix.length; state++)
     weights.push(
-      weights.reduce((sum, weight, from) => sum + weight * (flows[from]?.[state] ?? 0), 0),
+      weights.reduce((sum, weight, from) => sum + weight * (matrix[from]?.[state] ?? 0), 0),
     );
-  const all = weights.reduce((sum, weight) => sum + weight, 0);
-  return weights.map((weight) => weight / all);
+  const total = weights.reduce((sum, weight) => sum + weight, 0);
+  return weights.map((weight) => weight / total);
 }
 
 /** Leads what flows into the last state on to where it flows from there. */
-function eliminate(flows: Flows, last: number): void {
-  const onward = flows[last]?.subarray(0, last) ?? new Float64Array();
-  const out = onward.reduce((sum, flow) => sum + flow, 0);
-  for (const flow of flows.slice(0, last)) {
-    const into = (flow[last] ?? 0) / out;
-    flow[last] = into;
+function eliminateState(matrix: TransitionRateMatrix, last: number): void {
+  const outRates = matrix[last]?.subarray(0, last) ?? new Float64Array();
+  const totalOutRate = outRates.reduce((sum, flow) => sum + flow, 0);
+  for (const flow of matrix.slice(0, last)) {
+    const inRate = (flow[last] ?? 0) / totalOutRate;
+    flow[last] = inRate;
     // The innermost of three loops: an iterator would take most of the time.
-    if (into > 0)
-      for (let to = 0; to < last; to++) flow[to] = (flow[to] ?? 0) + into * (onward[to] ?? 0);
+    if (inRate > 0)
+      for (let to = 0; to < last; to++) flow[to] = (flow[to] ?? 0) + inRate * (outRates[to] ?? 0);
   }
 }

@@ -1,68 +1,77 @@
 import { hashText, randomAt } from '../../../sim/engine/random/chance.ts';
-import type { RuleId } from '../rules/rule.ts';
-import type { Rates } from './failures.ts';
-import { type Group, groupUnder, has, type Loss, sizeOfSet } from './group.ts';
+import type { QuorumRuleId } from '../rules/rule.ts';
+import type { AnnualFailureRates } from './failures.ts';
+import {
+  countBits,
+  groupModelForRule,
+  hasBit,
+  type LossKind,
+  type ProtectionGroupModel,
+} from './group.ts';
 
 /**
  * A whole fleet, year by year and event by event, with nothing forced and nothing left out: slow, and sure where
  * something happens often enough. Returns how many times something was lost in each year.
  */
-export function playYears(
-  rule: RuleId,
-  loss: Loss,
-  rates: Rates,
+export function simulateFleetYears(
+  rule: QuorumRuleId,
+  loss: LossKind,
+  rates: AnnualFailureRates,
   { groups, years }: { readonly groups: number; readonly years: number },
 ): readonly number[] {
   const key = hashText(`${rule} ${loss} ${groups}`);
   let draws = 0;
   const rng = () => (randomAt(key, draws++) + 0.5) / 2 ** 32;
   return Array.from({ length: years }, () =>
-    new Fleet(groupUnder(rule), loss, groups).year(rates, rng),
+    new FleetSimulation(groupModelForRule(rule), loss, groups).simulateYear(rates, rng),
   );
 }
 
 type Rng = () => number;
-const membersOf = (set: number): readonly number[] =>
-  Array.from({ length: 6 }, (_, member) => member).filter((member) => has(set, member));
+const setBitIndexes = (set: number): readonly number[] =>
+  Array.from({ length: 6 }, (_, member) => member).filter((member) => hasBit(set, member));
 
-class Fleet {
-  readonly #group: Group;
-  readonly #loss: Loss;
+class FleetSimulation {
+  readonly #group: ProtectionGroupModel;
+  readonly #loss: LossKind;
   readonly #groups: number;
   #down = 0;
   /** Only groups that lack a copy. */
   readonly #damaged = new Map<number, number>();
-  #times = 0;
+  #lossCount = 0;
 
-  constructor(group: Group, loss: Loss, groups: number) {
+  constructor(group: ProtectionGroupModel, loss: LossKind, groups: number) {
     this.#group = group;
     this.#loss = loss;
     this.#groups = groups;
   }
 
-  year(rates: Rates, rng: Rng): number {
+  simulateYear(rates: AnnualFailureRates, rng: Rng): number {
     const { zones, segments } = this.#group;
     for (let at = 0; ; ) {
-      const repairable = [...this.#damaged].flatMap(([which, destroyed]) =>
-        membersOf(this.#repairableSegments(destroyed)).map((segment) => [which, segment] as const),
+      const repairable = [...this.#damaged].flatMap(([groupIndex, destroyed]) =>
+        setBitIndexes(this.#repairableSegments(destroyed)).map(
+          (segment) => [groupIndex, segment] as const,
+        ),
       );
-      const one = <T>(of: readonly T[]) => of[Math.floor(rng() * of.length)]!;
-      const paces = [
-        (zones - sizeOfSet(this.#down)) * rates.zonePerYear,
-        sizeOfSet(this.#down) * rates.zoneBackPerYear,
+      const pickRandom = <T>(items: readonly T[]) => items[Math.floor(rng() * items.length)]!;
+      const eventRates = [
+        (zones - countBits(this.#down)) * rates.zonePerYear,
+        countBits(this.#down) * rates.zoneBackPerYear,
         this.#groups * segments.length * rates.nodePerYear,
         repairable.length * rates.repairPerYear,
       ];
-      const sums = paces.map((_, i) => paces.slice(0, i + 1).reduce((a, b) => a + b, 0));
+      const sums = eventRates.map((_, i) => eventRates.slice(0, i + 1).reduce((a, b) => a + b, 0));
       at -= Math.log(rng()) / sums[3]!;
-      if (at > 1) return this.#times;
+      if (at > 1) return this.#lossCount;
       const chosen = rng() * sums[3]!;
-      const what = sums.findIndex((sum) => chosen < sum);
-      if (what === 0) this.#failZone(one(membersOf(~this.#down & (2 ** zones - 1))));
-      else if (what === 1) this.#down ^= 1 << one(membersOf(this.#down));
-      else if (what === 2)
+      const eventKind = sums.findIndex((sum) => chosen < sum);
+      if (eventKind === 0)
+        this.#failZone(pickRandom(setBitIndexes(~this.#down & (2 ** zones - 1))));
+      else if (eventKind === 1) this.#down ^= 1 << pickRandom(setBitIndexes(this.#down));
+      else if (eventKind === 2)
         this.#failSegment(Math.floor(rng() * this.#groups), Math.floor(rng() * segments.length));
-      else this.#rebuild(one(repairable));
+      else this.#rebuild(pickRandom(repairable));
     }
   }
 
@@ -70,7 +79,7 @@ class Fleet {
     const group = this.#group;
     const isDataLost = group.isLost('data', this.#down, destroyed);
     const canRepair = isDataLost || !group.isLost('reads', this.#down, destroyed);
-    return canRepair ? destroyed & ~group.within(this.#down) : 0;
+    return canRepair ? destroyed & ~group.segmentsInZones(this.#down) : 0;
   }
 
   #isLost(down: number, destroyed: number): boolean {
@@ -81,20 +90,20 @@ class Fleet {
     const next = this.#down | (1 << zone);
     const groups = [...this.#damaged.values(), ...(this.#damaged.size < this.#groups ? [0] : [])];
     if (groups.some((each) => !this.#isLost(this.#down, each) && this.#isLost(next, each)))
-      this.#times++;
+      this.#lossCount++;
     this.#down = next;
   }
 
-  #failSegment(which: number, segment: number): void {
-    const before = this.#damaged.get(which) ?? 0;
+  #failSegment(groupIndex: number, segment: number): void {
+    const before = this.#damaged.get(groupIndex) ?? 0;
     const after = before | (1 << segment);
-    this.#damaged.set(which, after);
-    if (!this.#isLost(this.#down, before) && this.#isLost(this.#down, after)) this.#times++;
+    this.#damaged.set(groupIndex, after);
+    if (!this.#isLost(this.#down, before) && this.#isLost(this.#down, after)) this.#lossCount++;
   }
 
-  #rebuild([which, segment]: readonly [number, number]): void {
-    const left = (this.#damaged.get(which) ?? 0) & ~(1 << segment);
-    if (left === 0) this.#damaged.delete(which);
-    else this.#damaged.set(which, left);
+  #rebuild([groupIndex, segment]: readonly [number, number]): void {
+    const left = (this.#damaged.get(groupIndex) ?? 0) & ~(1 << segment);
+    if (left === 0) this.#damaged.delete(groupIndex);
+    else this.#damaged.set(groupIndex, left);
   }
 }

@@ -1,20 +1,20 @@
 import { formatNumber } from '../../../text/format.ts';
-import { auroraRecoveryUs, mysqlRecoveryUs } from '../checks/recovery-time.ts';
+import { estimateAuroraRecoveryUs, estimateMysqlRecoveryUs } from '../checks/recovery-time.ts';
 import {
-  averageOf,
   type Curve,
   type CurvesReport,
-  checkOfCurves,
-  endsOf,
-  overSeeds,
-  threeDigits,
+  crossCheckCurves,
+  curveEndpoints,
+  formatThreeSignificantDigits,
+  mean,
+  summarizeSeeds,
 } from '../curves/curves-report.ts';
-import { type AtPoint, type SweepParams, sweepOf } from '../curves/sweep.ts';
+import { defineSweep, type PointMeasurements, type SweepParams } from '../curves/sweep.ts';
 import {
-  auroraRecovery,
-  type Crash,
-  mysqlRecovery,
-  type Recovered,
+  type CrashSetup,
+  measureAuroraRecovery,
+  measureMysqlRecovery,
+  type RecoveryMeasurement,
   WRITES_PER_SECOND,
 } from './recovery-run.ts';
 
@@ -26,63 +26,66 @@ const CHOICES = {
 type RecoveryParams = SweepParams<typeof CHOICES>;
 
 /** While one grows, the other stays at its first. */
-const TRANSACTIONS = [100, 1_000, 2_000, 4_000] as const;
-const GROUPS = [4, 100, 200, 400] as const;
+const TRANSACTION_COUNTS = [100, 1_000, 2_000, 4_000] as const;
+const GROUP_COUNTS = [4, 100, 200, 400] as const;
 
-const NAMES = { aurora: 'Aurora', mysql: 'Mirrored MySQL' } as const;
-type System = keyof typeof NAMES;
-type Points = readonly AtPoint<Readonly<Record<System, Recovered>>>[];
+const SYSTEM_LABELS = { aurora: 'Aurora', mysql: 'Mirrored MySQL' } as const;
+type System = keyof typeof SYSTEM_LABELS;
+type RecoveryPoints = readonly PointMeasurements<Readonly<Record<System, RecoveryMeasurement>>>[];
 
-const crashAt = ({ over, nodes }: RecoveryParams, x: number): Omit<Crash, 'seed'> => ({
-  groups: over === 'volume' ? x : GROUPS[0],
-  transactions: over === 'log' ? x : TRANSACTIONS[0],
+const crashSetupAt = ({ over, nodes }: RecoveryParams, x: number): Omit<CrashSetup, 'seed'> => ({
+  groups: over === 'volume' ? x : GROUP_COUNTS[0],
+  transactions: over === 'log' ? x : TRANSACTION_COUNTS[0],
   hostsPerZone: Number(nodes) / 3,
 });
 
-const curveOf = (system: System, params: RecoveryParams, points: Points): Curve => ({
-  name: NAMES[system],
+const buildCurve = (system: System, params: RecoveryParams, points: RecoveryPoints): Curve => ({
+  name: SYSTEM_LABELS[system],
   points: points.map(({ x, runs }) => {
-    const { groups, hostsPerZone, transactions } = crashAt(params, x);
-    const counted = (what: keyof Recovered): string =>
-      formatNumber(Math.round(averageOf(runs.map((run) => run[system][what]))));
+    const { groups, hostsPerZone, transactions } = crashSetupAt(params, x);
+    const formatMean = (field: keyof RecoveryMeasurement): string =>
+      formatNumber(Math.round(mean(runs.map((run) => run[system][field]))));
     const calculatedUs =
       system === 'aurora'
-        ? auroraRecoveryUs(groups, hostsPerZone)
-        : mysqlRecoveryUs(groups, transactions);
+        ? estimateAuroraRecoveryUs(groups, hostsPerZone)
+        : estimateMysqlRecoveryUs(groups, transactions);
     return {
       x,
-      ...overSeeds(runs.map((run) => run[system].tookUs / 1_000)),
+      ...summarizeSeeds(runs.map((run) => run[system].tookUs / 1_000)),
       calculated: Math.round(calculatedUs) / 1_000,
       published: null,
-      why: `${counted('records')} redo records replayed, ${counted('pages')} pages read`,
+      why: `${formatMean('records')} redo records replayed, ${formatMean('pages')} pages read`,
     };
   }),
 });
 
-function courseText(curve: Curve): string {
-  const [first, last] = endsOf(curve);
-  return `from ${threeDigits(first.simulated)} to ${threeDigits(last.simulated)} ms`;
+function describeRange(curve: Curve): string {
+  const [first, last] = curveEndpoints(curve);
+  return `from ${formatThreeSignificantDigits(first.simulated)} to ${formatThreeSignificantDigits(last.simulated)} ms`;
 }
 
-const BASIS = {
-  log: `The writer crashes at ${WRITES_PER_SECOND} writes per second, on a volume of ${GROUPS[0]} protection groups. MySQL’s checkpoints are disabled, so it replays the whole redo log.`,
-  volume: `The writer crashes after ${TRANSACTIONS[0]} writes. In this model, recovery reads undo pages from every protection group: Aurora from many storage nodes, MySQL from one volume.`,
+const BASIS_TEXT = {
+  log: `The writer crashes at ${WRITES_PER_SECOND} writes per second, on a volume of ${GROUP_COUNTS[0]} protection groups. MySQL’s checkpoints are disabled, so it replays the whole redo log.`,
+  volume: `The writer crashes after ${TRANSACTION_COUNTS[0]} writes. In this model, recovery reads undo pages from every protection group: Aurora from many storage nodes, MySQL from one volume.`,
 };
-const NOT_COUNTED =
+const CAVEATS_TEXT =
   'The time per hop and per replayed record is an estimate, so compare the shapes of the curves, not the milliseconds. Failure detection and restart time are not included. The published recovery time is generally under 10 s (SIGMOD’17 §4.3).';
-const CALCULATED =
+const CALCULATION_TEXT =
   'The calculation adds up single hops: for Aurora, six round trips that each wait for the slowest response; for MySQL, every redo record and page. It ignores that Aurora retries a slow read on a second segment, which helps when there are few storage nodes.';
 /** A few seeds may all be lucky. */
-const ALLOWED_PERCENT = 30;
+const TOLERANCE_PERCENT = 30;
 
-function report(params: RecoveryParams, points: Points): CurvesReport {
-  const [aurora, mysql] = [curveOf('aurora', params, points), curveOf('mysql', params, points)];
-  const [first, last] = endsOf(aurora);
+function buildReport(params: RecoveryParams, points: RecoveryPoints): CurvesReport {
+  const [aurora, mysql] = [
+    buildCurve('aurora', params, points),
+    buildCurve('mysql', params, points),
+  ];
+  const [first, last] = curveEndpoints(aurora);
   return {
-    answer: `With ${last.x / first.x} times the ${params.over}, Aurora’s recovery time goes ${courseText(aurora)}, and mirrored MySQL’s ${courseText(mysql)}.`,
+    answer: `With ${last.x / first.x} times the ${params.over}, Aurora’s recovery time goes ${describeRange(aurora)}, and mirrored MySQL’s ${describeRange(mysql)}.`,
     kind: 'simulated',
-    basis: `${BASIS[params.over]} ${NOT_COUNTED}`,
-    check: checkOfCurves([aurora, mysql], CALCULATED, ALLOWED_PERCENT),
+    basis: `${BASIS_TEXT[params.over]} ${CAVEATS_TEXT}`,
+    check: crossCheckCurves([aurora, mysql], CALCULATION_TEXT, TOLERANCE_PERCENT),
     xUnit: params.over === 'log' ? 'writes in the log' : 'groups of 10 GB',
     yUnit: 'ms until open',
     xLabel: params.over === 'log' ? 'writes in the redo log' : 'protection groups',
@@ -93,13 +96,13 @@ function report(params: RecoveryParams, points: Points): CurvesReport {
 }
 
 /** How long a writer takes to open again after a crash, as the log or the volume grows. */
-export const RECOVERY_EXPERIMENT = sweepOf({
+export const RECOVERY_EXPERIMENT = defineSweep({
   id: 'recovery',
   choices: CHOICES,
-  points: ({ over }) => (over === 'log' ? TRANSACTIONS : GROUPS),
+  points: ({ over }) => (over === 'log' ? TRANSACTION_COUNTS : GROUP_COUNTS),
   measure: (params, x, seed) => {
-    const crash = { ...crashAt(params, x), seed };
-    return { aurora: auroraRecovery(crash), mysql: mysqlRecovery(crash) };
+    const crash = { ...crashSetupAt(params, x), seed };
+    return { aurora: measureAuroraRecovery(crash), mysql: measureMysqlRecovery(crash) };
   },
-  report,
+  report: buildReport,
 });

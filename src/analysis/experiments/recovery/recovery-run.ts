@@ -18,12 +18,12 @@ import type { BaselineKernel } from '../../../sim/mysql/view.ts';
 
 /** Transactions a second until the crash, each changing one row: few enough for both systems to keep up. */
 export const WRITES_PER_SECOND = 400;
-const DOWN_US = millis(10);
+const DOWNTIME_US = millis(10);
 /** A recovery that takes longer is a fault. */
 const RECOVERY_TIMEOUT_US = seconds(10);
 
 /** A writer that dies under load, and starts again with an empty cache. */
-export interface Crash {
+export interface CrashSetup {
   readonly groups: number;
   readonly hostsPerZone: number;
   /** Asked for until then. */
@@ -32,7 +32,7 @@ export interface Crash {
 }
 
 /** From when the instance runs again until it is open. */
-export interface Recovered {
+export interface RecoveryMeasurement {
   readonly tookUs: Micros;
   /** Log records that it replayed. */
   readonly records: number;
@@ -40,14 +40,14 @@ export interface Recovered {
   readonly pages: number;
 }
 
-const crashUs = ({ transactions }: Crash): Micros =>
+const crashTimeUs = ({ transactions }: CrashSetup): Micros =>
   Math.round(seconds(transactions) / WRITES_PER_SECOND);
 
 /** As many as fill a leaf of a new volume, whose pages go to the groups in turn. */
 const ROWS_PER_GROUP = 6;
 
 /** The usual table, long enough to reach into every group: an empty group has no undo to read, and would flatter. */
-function volumeOver(groups: number): VolumeSpec {
+function volumeSpanningGroups(groups: number): VolumeSpec {
   const { first, step, count } = DEFAULT_KEYS;
   const length = Math.max(count, ROWS_PER_GROUP * groups);
   const rows = Array.from({ length }, (_, i) => [first + i * step, orderItemName(i)]);
@@ -59,7 +59,7 @@ function volumeOver(groups: number): VolumeSpec {
   };
 }
 
-function runOf(crash: Crash): Run {
+function createCrashRun(crash: CrashSetup): Run {
   const { scenario } = DEFAULT_RUN;
   const { groups, hostsPerZone, seed } = crash;
   const config: ClusterConfig = {
@@ -67,7 +67,7 @@ function runOf(crash: Crash): Run {
     groups,
     maxGroups: groups,
     hostsPerZone,
-    volume: volumeOver(groups),
+    volume: volumeSpanningGroups(groups),
     replicas: 0,
     connections: 16,
     // All that the load touches: a full cache would force a checkpoint upon MySQL.
@@ -80,46 +80,49 @@ function runOf(crash: Crash): Run {
       statementsPerTransaction: 1,
     },
   };
-  const timeUs = crashUs(crash);
+  const timeUs = crashTimeUs(crash);
   return {
     scenario: { ...scenario, config },
     seed,
     interventions: [
       { at: { timeUs, n: 0 }, act: { op: 'crash', target: INITIAL_WRITER_ID } },
-      { at: { timeUs: timeUs + DOWN_US, n: 0 }, act: { op: 'restore', target: INITIAL_WRITER_ID } },
+      {
+        at: { timeUs: timeUs + DOWNTIME_US, n: 0 },
+        act: { op: 'restore', target: INITIAL_WRITER_ID },
+      },
     ],
   };
 }
 
-export function auroraRecovery(crash: Crash): Recovered {
-  const world = createWorld(runOf(crash));
-  const fromUs = crashUs(crash);
+export function measureAuroraRecovery(crash: CrashSetup): RecoveryMeasurement {
+  const world = createWorld(createCrashRun(crash));
+  const fromUs = crashTimeUs(crash);
   const pages = new Set<number>();
   for (
-    let now = world.step();
-    now && now.timeUs < fromUs + RECOVERY_TIMEOUT_US;
-    now = world.step()
+    let event = world.step();
+    event && event.timeUs < fromUs + RECOVERY_TIMEOUT_US;
+    event = world.step()
   ) {
-    if (now.timeUs <= fromUs) continue;
-    for (const { message } of now.sent) if (message.type === 'READ_PAGE') pages.add(message.page);
-    const opened = now.notes.find((note) => note.type === 'volume-opened');
+    if (event.timeUs <= fromUs) continue;
+    for (const { message } of event.sent) if (message.type === 'READ_PAGE') pages.add(message.page);
+    const opened = event.notes.find((note) => note.type === 'volume-opened');
     if (opened) return { tookUs: opened.tookUs, records: 0, pages: pages.size };
   }
   throw new Error(`Aurora did not open again after ${JSON.stringify(crash)}`);
 }
 
 /** MySQL has room for all of the log, and its last checkpoint is where the run begins. */
-export function mysqlRecovery(crash: Crash): Recovered {
-  const run = runOf(crash);
-  const untilUs = crashUs(crash) + RECOVERY_TIMEOUT_US;
+export function measureMysqlRecovery(crash: CrashSetup): RecoveryMeasurement {
+  const run = createCrashRun(crash);
+  const untilUs = crashTimeUs(crash) + RECOVERY_TIMEOUT_US;
   const model = createBaselineModel({
     ...toMysqlConfig(run.scenario.config),
     logCapacity: 100 * crash.transactions,
     flushEveryUs: untilUs,
   });
   const world: BaselineKernel = new Kernel(model, run.seed, mysqlInterventions(run));
-  for (let now = world.step(); now && now.timeUs < untilUs; now = world.step()) {
-    const opened = now.notes.find((note) => note.type === 'recovered');
+  for (let event = world.step(); event && event.timeUs < untilUs; event = world.step()) {
+    const opened = event.notes.find((note) => note.type === 'recovered');
     if (opened) return { tookUs: opened.tookUs, records: opened.records, pages: opened.pages };
   }
   throw new Error(`MySQL did not open again after ${JSON.stringify(crash)}`);

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { endsOf } from '../curves/curves-report.ts';
-import { swept } from '../curves/sweep.testkit.ts';
+import { curveEndpoints } from '../curves/curves-report.ts';
+import { runSweep } from '../curves/sweep.testkit.ts';
 import { RECOVERY_EXPERIMENT } from './recovery-experiment.ts';
 
 function grown(over: string) {
-  const { curves, check } = swept(RECOVERY_EXPERIMENT, `over=${over}&seeds=1`);
+  const { curves, check } = runSweep(RECOVERY_EXPERIMENT, `over=${over}&seeds=1`);
   const [aurora, mysql] = curves
-    .map(endsOf)
+    .map(curveEndpoints)
     .map(([first, last]) => ({ times: last.simulated / first.simulated, why: last.why }));
   return { aurora: aurora!, mysql: mysql!, check };
 }

@@ -1,28 +1,38 @@
-import { bucketOf, countedValues } from '../../history/metrics/histogram.ts';
-import { type Example, type RuleResult, sumOfSamples, UNANSWERED } from './rules-experiment.ts';
+import { bucketIndex, histogramEntries } from '../../history/metrics/histogram.ts';
+import {
+  mergeSamples,
+  type QuorumRuleResult,
+  type SampledCommit,
+  UNACKED_COMMIT_BUCKET,
+} from './rules-experiment.ts';
 
 /** One commit that stands for as many as each of the others. */
-export interface Dot extends Example {
+export interface PercentileDot extends SampledCommit {
   /** So many of a hundred commits waited less. */
-  readonly part: number;
+  readonly percentile: number;
 }
 
-const DOTS = 100;
+const DOT_COUNT = 100;
 
 /** A hundred commits that wait as long as the parts of all do, the shortest first. */
-export function dotsOf({ samples, examples }: RuleResult): readonly Dot[] {
-  const { waits, unanswered } = samples.reduce(sumOfSamples);
-  const values = countedValues(waits);
-  const total = values.reduce((sum, [, times]) => sum + times, unanswered);
-  const dots: Dot[] = [];
+export function latencyPercentileDots({
+  samples,
+  examples,
+}: QuorumRuleResult): readonly PercentileDot[] {
+  const { waits, unanswered } = samples.reduce(mergeSamples);
+  const values = histogramEntries(waits);
+  const total = values.reduce((sum, [, count]) => sum + count, unanswered);
+  const dots: PercentileDot[] = [];
   let index = -1;
   let below = 0;
-  for (let part = 0; part < DOTS && total > 0; part++) {
-    const rank = ((part + 0.5) * total) / DOTS;
+  for (let percentile = 0; percentile < DOT_COUNT && total > 0; percentile++) {
+    const rank = ((percentile + 0.5) * total) / DOT_COUNT;
     while (below < rank && index < values.length) below += values[++index]?.[1] ?? unanswered;
     const value = values[index]?.[0];
-    const example = examples.get(value === undefined ? UNANSWERED : bucketOf(Math.round(value)));
-    if (example) dots.push({ ...example, part });
+    const example = examples.get(
+      value === undefined ? UNACKED_COMMIT_BUCKET : bucketIndex(Math.round(value)),
+    );
+    if (example) dots.push({ ...example, percentile });
   }
   return dots;
 }

@@ -1,10 +1,10 @@
 import type { Micros } from '../../../sim/engine/time.ts';
-import { countedValues, totalOf } from '../../history/metrics/histogram.ts';
-import { STUDENT_T } from '../samples.ts';
-import { type RuleResult, type Sample, sumOfSamples } from './rules-experiment.ts';
+import { histogramEntries, totalCount } from '../../history/metrics/histogram.ts';
+import { STUDENT_T_95 } from '../samples.ts';
+import { mergeSamples, type QuorumRuleResult, type RuleSample } from './rules-experiment.ts';
 
 /** A figure, and what it lies between 95 times in 100. */
-export interface Estimate {
+export interface IntervalEstimate {
   /** Null for longer than anybody waited, and where nobody asked. */
   readonly value: number | null;
   readonly low: number | null;
@@ -12,17 +12,17 @@ export interface Estimate {
 }
 
 /** What clients had under one rule. */
-export interface Figures {
+export interface RuleStatistics {
   readonly runs: number;
   readonly commits: number;
-  readonly p50Us: Estimate;
-  readonly p99Us: Estimate;
-  readonly p999Us: Estimate;
+  readonly p50Us: IntervalEstimate;
+  readonly p99Us: IntervalEstimate;
+  readonly p999Us: IntervalEstimate;
   /** Parts of the time. */
-  readonly writable: Estimate;
+  readonly writable: IntervalEstimate;
   /** The same in each sample: rules are compared on the same seeds. */
   readonly writableIn: readonly number[];
-  readonly readable: Estimate;
+  readonly readable: IntervalEstimate;
   readonly lost: number;
   readonly lossyRuns: number;
 }
@@ -30,20 +30,20 @@ export interface Figures {
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
 /** Of a sum whose parts differ from what was expected by so much each. */
-const deviation = (differences: readonly number[]): number => {
+const standardErrorOfSum = (differences: readonly number[]): number => {
   const squares = sum(differences.map((difference) => difference * difference));
   return Math.sqrt((squares * differences.length) / (differences.length - 1));
 };
 
-const commitsIn = ({ waits, unanswered }: Sample): number => totalOf(waits) + unanswered;
+const countCommits = ({ waits, unanswered }: RuleSample): number => totalCount(waits) + unanswered;
 
-type Values = ReturnType<typeof countedValues>;
+type HistogramEntries = ReturnType<typeof histogramEntries>;
 
 /** The value below which so much of all lies; null where that was never answered. */
-function quantile(values: Values, rank: number): number | null {
+function quantile(values: HistogramEntries, rank: number): number | null {
   let below = 0;
-  const found = values.find(([, times]) => {
-    below += times;
+  const found = values.find(([, count]) => {
+    below += count;
     return below >= rank;
   });
   return found?.[0] ?? null;
@@ -53,64 +53,79 @@ function quantile(values: Values, rank: number): number | null {
  * A quantile of waits. Commits of one run resemble each other, so its interval comes from how the samples differ
  * (Woodruff's method), and is at least as wide as if each commit had been a run of its own.
  */
-function waitOf(samples: readonly Sample[], all: Sample, part: number): Estimate {
-  const values = countedValues(all.waits);
-  const total = commitsIn(all);
+function estimateLatencyQuantile(
+  samples: readonly RuleSample[],
+  all: RuleSample,
+  level: number,
+): IntervalEstimate {
+  const values = histogramEntries(all.waits);
+  const total = countCommits(all);
   if (total === 0) return { value: null, low: null, high: null };
-  const value = quantile(values, part * total);
+  const value = quantile(values, level * total);
   const counted = samples.map((sample) => {
-    const within = countedValues(sample.waits).filter(([wait]) => value === null || wait <= value);
-    return { below: sum(within.map(([, times]) => times)), commits: commitsIn(sample) };
+    const within = histogramEntries(sample.waits).filter(
+      ([wait]) => value === null || wait <= value,
+    );
+    return { below: sum(within.map(([, count]) => count)), commits: countCommits(sample) };
   });
-  const share = sum(counted.map(({ below }) => below)) / total;
-  const between = deviation(counted.map(({ below, commits }) => below - share * commits)) / total;
-  const off = STUDENT_T * Math.max(between, Math.sqrt((part * (1 - part)) / total));
+  const fraction = sum(counted.map(({ below }) => below)) / total;
+  const betweenSampleError =
+    standardErrorOfSum(counted.map(({ below, commits }) => below - fraction * commits)) / total;
+  const margin =
+    STUDENT_T_95 * Math.max(betweenSampleError, Math.sqrt((level * (1 - level)) / total));
   return {
     value,
-    low: quantile(values, Math.max(0, part - off) * total),
-    high: part + off >= 1 ? null : quantile(values, (part + off) * total),
+    low: quantile(values, Math.max(0, level - margin) * total),
+    high: level + margin >= 1 ? null : quantile(values, (level + margin) * total),
   };
 }
 
 /** A part of the time that is known from each run. */
-function shareOf(
-  samples: readonly Sample[],
+function estimateTimeFraction(
+  samples: readonly RuleSample[],
   untilUs: Micros,
-  of: (sample: Sample) => Micros,
-): Estimate {
+  durationOf: (sample: RuleSample) => Micros,
+): IntervalEstimate {
   const runs = sum(samples.map((sample) => sample.runs));
-  const value = sum(samples.map(of)) / (runs * untilUs);
-  const off =
-    (STUDENT_T * deviation(samples.map((sample) => of(sample) / untilUs - value * sample.runs))) /
+  const value = sum(samples.map(durationOf)) / (runs * untilUs);
+  const margin =
+    (STUDENT_T_95 *
+      standardErrorOfSum(
+        samples.map((sample) => durationOf(sample) / untilUs - value * sample.runs),
+      )) /
     runs;
   // What happened in none of many runs may still happen in three of as many.
-  const low = value === 1 ? 1 - Math.min(1, 3 / runs) : Math.max(0, value - off);
-  return { value, low, high: Math.min(1, value + off) };
+  const low = value === 1 ? 1 - Math.min(1, 3 / runs) : Math.max(0, value - margin);
+  return { value, low, high: Math.min(1, value + margin) };
 }
 
 /** Whether writes were possible longer under one rule than under another, and not by chance. */
-export function isApart(a: Figures, b: Figures): boolean {
-  const differences = a.writableIn.map((share, i) => share - (b.writableIn[i] ?? 0));
+export function availabilityDiffersSignificantly(a: RuleStatistics, b: RuleStatistics): boolean {
+  const differences = a.writableIn.map((fraction, i) => fraction - (b.writableIn[i] ?? 0));
   const total = sum(differences);
-  const each = total / differences.length;
+  const meanDifference = total / differences.length;
   return (
-    Math.abs(total) > STUDENT_T * deviation(differences.map((difference) => difference - each))
+    Math.abs(total) >
+    STUDENT_T_95 * standardErrorOfSum(differences.map((difference) => difference - meanDifference))
   );
 }
 
 /** What was counted, in figures; null before a few runs have come. */
-export function ruleFigures({ samples }: RuleResult, untilUs: Micros): Figures | null {
-  const all = samples.reduce(sumOfSamples);
+export function computeRuleStatistics(
+  { samples }: QuorumRuleResult,
+  untilUs: Micros,
+): RuleStatistics | null {
+  const all = samples.reduce(mergeSamples);
   if (samples.some(({ runs }) => runs === 0)) return null;
   return {
     runs: all.runs,
-    commits: commitsIn(all),
-    p50Us: waitOf(samples, all, 0.5),
-    p99Us: waitOf(samples, all, 0.99),
-    p999Us: waitOf(samples, all, 0.999),
-    writable: shareOf(samples, untilUs, ({ writableUs }) => writableUs),
+    commits: countCommits(all),
+    p50Us: estimateLatencyQuantile(samples, all, 0.5),
+    p99Us: estimateLatencyQuantile(samples, all, 0.99),
+    p999Us: estimateLatencyQuantile(samples, all, 0.999),
+    writable: estimateTimeFraction(samples, untilUs, ({ writableUs }) => writableUs),
     writableIn: samples.map((sample) => sample.writableUs / (sample.runs * untilUs)),
-    readable: shareOf(samples, untilUs, ({ readableUs }) => readableUs),
+    readable: estimateTimeFraction(samples, untilUs, ({ readableUs }) => readableUs),
     lost: all.lost,
     lossyRuns: all.lossy,
   };

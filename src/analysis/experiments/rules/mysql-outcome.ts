@@ -14,47 +14,50 @@ import {
 } from '../../../sim/mysql/places.ts';
 import type { MysqlInstance } from '../../../sim/mysql/server/mysql.ts';
 import type { BaselineKernel } from '../../../sim/mysql/view.ts';
-import { type CommitWait, commitDeadlineUs, type RuleOutcome, Stopwatch } from './outcome.ts';
+import { type CommitLatency, commitDeadlineUs, type RunOutcome, UptimeTracker } from './outcome.ts';
 
 /** The same run on MySQL and mirrored volumes. Nothing there is ever lost for good, so no write is. */
-export function mysqlOutcome(run: Run, untilUs: Micros): RuleOutcome {
+export function measureMysqlOutcome(run: Run, untilUs: Micros): RunOutcome {
   const model = createBaselineModel(toMysqlConfig(run.scenario.config));
   const world: BaselineKernel = new Kernel(model, run.seed, mysqlInterventions(run));
-  const commits: CommitWait[] = [];
-  const writable = new Stopwatch(untilUs);
-  const readable = new Stopwatch(untilUs);
-  while (goesOn(world, untilUs)) {
+  const commits: CommitLatency[] = [];
+  const writable = new UptimeTracker(untilUs);
+  const readable = new UptimeTracker(untilUs);
+  while (shouldContinue(world, untilUs)) {
     const event = world.step();
     if (event === null) break;
-    const { writes, reads } = possibleIn(world);
+    const { writes, reads } = mysqlAvailability(world);
     writable.set(writes, event.timeUs);
     readable.set(reads, event.timeUs);
     commits.push(...returnedCommits(event).filter(({ queuedUs }) => queuedUs <= untilUs));
   }
-  const open = waitingIn(world, untilUs).map((queuedUs) => ({ queuedUs, waitedUs: null }));
+  const pending = pendingCommitTimes(world, untilUs).map((queuedUs) => ({
+    queuedUs,
+    waitedUs: null,
+  }));
   return {
-    commits: [...commits, ...open],
-    writableUs: writable.total(),
-    stoppedUs: writable.stoppedUs,
-    readableUs: readable.total(),
+    commits: [...commits, ...pending],
+    writableUs: writable.totalUs(),
+    firstOutageUs: writable.firstOutageUs,
+    readableUs: readable.totalUs(),
     lost: 0,
   };
 }
 
-function goesOn(world: BaselineKernel, untilUs: Micros): boolean {
+function shouldContinue(world: BaselineKernel, untilUs: Micros): boolean {
   const nextUs = world.nextUs() ?? Number.POSITIVE_INFINITY;
   if (nextUs <= untilUs) return true;
-  return nextUs <= commitDeadlineUs(untilUs) && waitingIn(world, untilUs).length > 0;
+  return nextUs <= commitDeadlineUs(untilUs) && pendingCommitTimes(world, untilUs).length > 0;
 }
 
-const returnedCommits = ({ timeUs, notes }: BaselineEvent): readonly CommitWait[] =>
+const returnedCommits = ({ timeUs, notes }: BaselineEvent): readonly CommitLatency[] =>
   notes.flatMap((note) =>
     note.type === 'commit-returned'
       ? [{ queuedUs: timeUs - note.waitedUs, waitedUs: note.waitedUs }]
       : [],
   );
 
-const activeIn = (world: BaselineKernel): readonly (readonly [Zone, MysqlInstance])[] =>
+const activeInstances = (world: BaselineKernel): readonly (readonly [Zone, MysqlInstance])[] =>
   ZONES.flatMap((zone) => {
     const actor = world.actor(INSTANCE_IDS[zone]);
     const mysql = actor?.context as MysqlInstance | undefined;
@@ -62,25 +65,28 @@ const activeIn = (world: BaselineKernel): readonly (readonly [Zone, MysqlInstanc
   });
 
 /** Since when those wait who asked within the stretch. */
-const waitingIn = (world: BaselineKernel, untilUs: Micros): readonly Micros[] =>
-  activeIn(world).flatMap(([, { commits, group }]) =>
+const pendingCommitTimes = (world: BaselineKernel, untilUs: Micros): readonly Micros[] =>
+  activeInstances(world).flatMap(([, { commits, group }]) =>
     [...commits, ...(group?.commits ?? [])]
       .map(({ sinceUs }) => sinceUs)
       .filter((sinceUs) => sinceUs <= untilUs),
   );
 
 /** A write needs both volumes of the active zone and, unless the standby was given up, all of the other one. */
-function possibleIn(world: BaselineKernel): { readonly writes: boolean; readonly reads: boolean } {
+function mysqlAvailability(world: BaselineKernel): {
+  readonly writes: boolean;
+  readonly reads: boolean;
+} {
   const isUp = (id: string): boolean => world.actor(id)?.snapshot.value !== 'down';
   const hasBothVolumes = (zone: Zone): boolean => isUp(VOLUME_IDS[zone]) && isUp(MIRROR_IDS[zone]);
-  const [active] = activeIn(world);
+  const [active] = activeInstances(world);
   // Before the first event nobody has been heard of, and all is well.
   if (active === undefined) {
-    const isNew = world.actor(INSTANCE_IDS.A) === undefined;
-    return { writes: isNew, reads: isNew };
+    const isBeforeStart = world.actor(INSTANCE_IDS.A) === undefined;
+    return { writes: isBeforeStart, reads: isBeforeStart };
   }
   const [zone, { standby }] = active;
   const other = zone === 'A' ? 'B' : 'A';
-  const isAlone = standby !== 'in sync' || (isUp(INSTANCE_IDS[other]) && hasBothVolumes(other));
-  return { writes: hasBothVolumes(zone) && isAlone, reads: isUp(VOLUME_IDS[zone]) };
+  const isStandbyOk = standby !== 'in sync' || (isUp(INSTANCE_IDS[other]) && hasBothVolumes(other));
+  return { writes: hasBothVolumes(zone) && isStandbyOk, reads: isUp(VOLUME_IDS[zone]) };
 }

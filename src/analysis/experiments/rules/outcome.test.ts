@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import { auroraOutcome } from './aurora-outcome.ts';
+import { measureAuroraOutcome } from './aurora-outcome.ts';
 
 describe('commits that wait', () => {
   const waiting = (...more: readonly (readonly [ms: number, act: Act])[]) => {
@@ -12,7 +12,7 @@ describe('commits that wait', () => {
       [60, { op: 'restore', target: 'A1' }] as const,
     ];
     const interventions = acts.map(([ms, act]) => ({ at: { timeUs: millis(ms), n: 0 }, act }));
-    return auroraOutcome({ ...DEFAULT_RUN, interventions }, millis(100)).commits.filter(
+    return measureAuroraOutcome({ ...DEFAULT_RUN, interventions }, millis(100)).commits.filter(
       ({ waitedUs }) => waitedUs === null || waitedUs > millis(10),
     ).length;
   };

@@ -3,17 +3,17 @@ import { slotsOfModel } from '../../../sim/aurora/volume/quorum-model.ts';
 import type { Slot } from '../../../sim/aurora/volume/topology.ts';
 
 /** Which copies have to answer before a write counts; or another system altogether. */
-export type RuleId = QuorumModelName | 'mysql';
+export type QuorumRuleId = QuorumModelName | 'mysql';
 
-interface Rule {
-  readonly id: RuleId;
+interface QuorumRule {
+  readonly id: QuorumRuleId;
   readonly name: string;
   /** Where its copies are, and which have to answer. */
   readonly description: string;
 }
 
 /** Every rule that can be compared, Aurora's first. */
-export const COMPARED_RULES: readonly Rule[] = [
+export const QUORUM_RULES: readonly QuorumRule[] = [
   {
     id: '4/6',
     name: '4 of 6',
@@ -44,8 +44,8 @@ export const COMPARED_RULES: readonly Rule[] = [
 ];
 
 /** The places of a group that have a copy under a rule; none where there are no groups. */
-export const slotsForRule = (id: RuleId): readonly Slot[] =>
+export const slotsForRule = (id: QuorumRuleId): readonly Slot[] =>
   id === 'mysql' ? [] : slotsOfModel(id);
 
-export const comparedRule = (id: string): Rule | undefined =>
-  COMPARED_RULES.find((rule) => rule.id === id);
+export const findQuorumRule = (id: string): QuorumRule | undefined =>
+  QUORUM_RULES.find((rule) => rule.id === id);

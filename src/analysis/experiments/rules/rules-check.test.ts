@@ -2,17 +2,23 @@ import { expect, it } from 'vitest';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import type { EngineVersion } from '../../../sim/aurora/settings/engine-version.ts';
 import { parseExperimentQuery } from '../asked.ts';
-import { countRules, rulesCheck } from './rules-check.ts';
-import { RULES_EXPERIMENT } from './rules-experiment.ts';
-import { rulesReport } from './rules-report.ts';
-import { readRules } from './rules-settings.ts';
+import { crossCheckAvailability, estimateAvailabilityByRule } from './rules-check.ts';
+import { QUORUM_RULES_EXPERIMENT } from './rules-experiment.ts';
+import { buildRulesReport } from './rules-report.ts';
+import { parseRulesParams } from './rules-settings.ts';
 
 function answered(engine: EngineVersion, settings: string) {
   const { scenario } = DEFAULT_RUN;
   const run = { ...DEFAULT_RUN, scenario: { ...scenario, config: { ...scenario.config, engine } } };
-  const setup = { run, asked: readRules(parseExperimentQuery(`rules?${settings}`).settings) };
-  const result = RULES_EXPERIMENT.carryOut(setup, 1, 20);
-  return { check: rulesCheck(setup, result, countRules(setup)), rules: rulesReport(setup, result) };
+  const setup = {
+    run,
+    asked: parseRulesParams(parseExperimentQuery(`rules?${settings}`).settings),
+  };
+  const result = QUORUM_RULES_EXPERIMENT.runBatch(setup, 1, 20);
+  return {
+    check: crossCheckAvailability(setup, result, estimateAvailabilityByRule(setup)),
+    rules: buildRulesReport(setup, result),
+  };
 }
 
 // Under 6 of 6 every moment that a repair waits is one without writes.
@@ -29,8 +35,8 @@ it('engine 4 keeps its answer, and is told to wait for rounds', () => {
 }, 60_000);
 
 it('says where there is no calculation', () => {
-  const setup = { run: DEFAULT_RUN, asked: readRules(new Map([['fails', 'by-hand']])) };
-  expect(rulesCheck(setup, {}, countRules(setup))).toEqual({
+  const setup = { run: DEFAULT_RUN, asked: parseRulesParams(new Map([['fails', 'by-hand']])) };
+  expect(crossCheckAvailability(setup, {}, estimateAvailabilityByRule(setup))).toEqual({
     verdict: 'none',
     says: expect.stringContaining('only random failures'),
   });

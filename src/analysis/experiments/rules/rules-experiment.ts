@@ -2,23 +2,28 @@ import { runWithStallLink } from '../../../scenario/links/stall-link.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { addCounts, bucketOf, type Counts, countValue } from '../../history/metrics/histogram.ts';
-import type { Experiment } from '../experiment.ts';
-import { SAMPLES } from '../samples.ts';
-import { auroraOutcome } from './aurora-outcome.ts';
-import { failuresOf } from './failures.ts';
-import { mysqlOutcome } from './mysql-outcome.ts';
-import type { RuleOutcome } from './outcome.ts';
-import type { RuleId } from './rule.ts';
 import {
-  type Conditions,
-  conditionsOf,
-  isSameQuestion,
-  type RulesSetup,
+  addToHistogram,
+  bucketIndex,
+  type Histogram,
+  mergeHistogram,
+} from '../../history/metrics/histogram.ts';
+import type { Experiment } from '../experiment.ts';
+import { SAMPLE_COUNT } from '../samples.ts';
+import { measureAuroraOutcome } from './aurora-outcome.ts';
+import { generateRandomFailures } from './failures.ts';
+import { measureMysqlOutcome } from './mysql-outcome.ts';
+import type { RunOutcome } from './outcome.ts';
+import type { QuorumRuleId } from './rule.ts';
+import {
+  isSameExceptRunCount,
+  type RulesExperimentSetup,
+  type RunConditions,
+  runConditionsFor,
 } from './rules-settings.ts';
 
 /** A commit of some run, to be looked at. */
-export interface Example {
+export interface SampledCommit {
   readonly seed: number;
   readonly queuedUs: Micros;
   /** Null when it was never answered. */
@@ -26,7 +31,7 @@ export interface Example {
 }
 
 /** A run that was without writes for some time, or lost some. */
-export interface Standstill {
+export interface WriteOutage {
   readonly seed: number;
   /** When writes first stopped; the end of the run where they never did. */
   readonly fromUs: Micros;
@@ -36,9 +41,9 @@ export interface Standstill {
 }
 
 /** What some runs did, so that it can be said how sure figures are. */
-export interface Sample {
+export interface RuleSample {
   readonly runs: number;
-  readonly waits: Counts;
+  readonly waits: Histogram;
   readonly unanswered: number;
   readonly writableUs: Micros;
   readonly readableUs: Micros;
@@ -48,20 +53,20 @@ export interface Sample {
 }
 
 /** What all runs did under one rule. */
-export interface RuleResult {
+export interface QuorumRuleResult {
   /** Seed by seed in turn: each is a small experiment of its own. */
-  readonly samples: readonly Sample[];
+  readonly samples: readonly RuleSample[];
   /** The first commit of each length; those never answered under −1. */
-  readonly examples: ReadonlyMap<number, Example>;
-  readonly worst: Example | null;
-  readonly standstills: readonly Standstill[];
+  readonly examples: ReadonlyMap<number, SampledCommit>;
+  readonly worst: SampledCommit | null;
+  readonly standstills: readonly WriteOutage[];
 }
 
-export type RulesResult = Readonly<Partial<Record<RuleId, RuleResult>>>;
+export type ResultsByRule = Readonly<Partial<Record<QuorumRuleId, QuorumRuleResult>>>;
 
-export const UNANSWERED = -1;
+export const UNACKED_COMMIT_BUCKET = -1;
 
-const NO_SAMPLE: Sample = {
+const EMPTY_SAMPLE: RuleSample = {
   runs: 0,
   waits: new Map(),
   unanswered: 0,
@@ -71,63 +76,68 @@ const NO_SAMPLE: Sample = {
   lossy: 0,
 };
 
-const nothing = (): RuleResult => ({
-  samples: Array.from({ length: SAMPLES }, () => ({ ...NO_SAMPLE, waits: new Map() })),
+const emptyResult = (): QuorumRuleResult => ({
+  samples: Array.from({ length: SAMPLE_COUNT }, () => ({ ...EMPTY_SAMPLE, waits: new Map() })),
   examples: new Map(),
   worst: null,
   standstills: [],
 });
 
 /** The run that a rule is judged by on a seed: opened on the page, it does the same. */
-export function runUnder({ run, untilUs, failures }: Conditions, rule: RuleId, seed: number): Run {
+export function createRunForRule(
+  { run, untilUs, failures }: RunConditions,
+  rule: QuorumRuleId,
+  seed: number,
+): Run {
   const { config } = run.scenario;
   const quorumModel = rule === 'mysql' ? config.quorumModel : rule;
-  const drawn = failures && failuresOf(failures, config.hostsPerZone, seed, untilUs);
-  const felt = rule === 'mysql' ? drawn?.filter(hasVolume) : drawn;
+  const randomFailures =
+    failures && generateRandomFailures(failures, config.hostsPerZone, seed, untilUs);
+  const applicable = rule === 'mysql' ? randomFailures?.filter(targetsMysqlVolume) : randomFailures;
   return {
     scenario: { ...run.scenario, config: { ...config, quorumModel } },
     seed,
-    interventions: felt ?? run.interventions,
+    interventions: applicable ?? run.interventions,
   };
 }
 
 /** Two nodes in a zone stand for its volume and the mirror of that: others would make them fail too often. */
-const hasVolume = ({ act }: Intervention): boolean =>
+const targetsMysqlVolume = ({ act }: Intervention): boolean =>
   'target' in act && Number(act.target?.slice(1)) <= 2;
 
-function outcomeOf(conditions: Conditions, rule: RuleId, seed: number): RuleOutcome {
-  const run = runUnder(conditions, rule, seed);
-  const play = rule === 'mysql' ? mysqlOutcome : auroraOutcome;
-  return runWithStallLink(run, () => play(run, conditions.untilUs));
+function measureOutcome(conditions: RunConditions, rule: QuorumRuleId, seed: number): RunOutcome {
+  const run = createRunForRule(conditions, rule, seed);
+  const measure = rule === 'mysql' ? measureMysqlOutcome : measureAuroraOutcome;
+  return runWithStallLink(run, () => measure(run, conditions.untilUs));
 }
 
-const longer = (a: Example | null, b: Example | null): Example | null => {
+const slowerCommit = (a: SampledCommit | null, b: SampledCommit | null): SampledCommit | null => {
   if (a === null || b === null) return a ?? b;
-  const [forA, forB] = [a, b].map(({ waitedUs }) => waitedUs ?? Number.POSITIVE_INFINITY);
-  return (forB ?? 0) > (forA ?? 0) ? b : a;
+  const [latencyA, latencyB] = [a, b].map(({ waitedUs }) => waitedUs ?? Number.POSITIVE_INFINITY);
+  return (latencyB ?? 0) > (latencyA ?? 0) ? b : a;
 };
 
 /** Whoever came first stays the example. */
-function withOutcome(
-  result: RuleResult,
-  outcome: RuleOutcome,
+function addOutcome(
+  result: QuorumRuleResult,
+  outcome: RunOutcome,
   seed: number,
   untilUs: Micros,
-): RuleResult {
-  const { commits, stoppedUs, writableUs, readableUs, lost } = outcome;
+): QuorumRuleResult {
+  const { commits, firstOutageUs, writableUs, readableUs, lost } = outcome;
   const examples = new Map(result.examples);
-  const waits: Counts = new Map();
+  const waits: Histogram = new Map();
   let { worst } = result;
   let unanswered = 0;
   for (const { queuedUs, waitedUs } of commits) {
     const example = { seed, queuedUs, waitedUs };
-    const bucket = waitedUs === null ? UNANSWERED : bucketOf(waitedUs);
+    const bucket = waitedUs === null ? UNACKED_COMMIT_BUCKET : bucketIndex(waitedUs);
     if (!examples.has(bucket)) examples.set(bucket, example);
-    worst = longer(worst, example);
+    worst = slowerCommit(worst, example);
     if (waitedUs === null) unanswered++;
-    else countValue(waits, waitedUs);
+    else addToHistogram(waits, waitedUs);
   }
-  const sample: Sample = {
+  const sample: RuleSample = {
     runs: 1,
     waits,
     unanswered,
@@ -136,18 +146,18 @@ function withOutcome(
     lost,
     lossy: lost > 0 ? 1 : 0,
   };
-  const index = seed % SAMPLES;
+  const index = seed % SAMPLE_COUNT;
   const samples = result.samples.map((each, i) =>
-    i === index ? sumOfSamples(each, sample) : each,
+    i === index ? mergeSamples(each, sample) : each,
   );
-  const run = { seed, fromUs: stoppedUs ?? untilUs, lengthUs: untilUs - writableUs, lost };
-  const standstills = result.standstills.concat(run.lengthUs > 0 || lost > 0 ? run : []);
+  const outage = { seed, fromUs: firstOutageUs ?? untilUs, lengthUs: untilUs - writableUs, lost };
+  const standstills = result.standstills.concat(outage.lengthUs > 0 || lost > 0 ? outage : []);
   return { samples, examples, worst, standstills };
 }
 
-export function sumOfSamples(a: Sample, b: Sample): Sample {
-  const waits: Counts = new Map(a.waits);
-  addCounts(waits, b.waits);
+export function mergeSamples(a: RuleSample, b: RuleSample): RuleSample {
+  const waits: Histogram = new Map(a.waits);
+  mergeHistogram(waits, b.waits);
   return {
     runs: a.runs + b.runs,
     waits,
@@ -159,36 +169,46 @@ export function sumOfSamples(a: Sample, b: Sample): Sample {
   };
 }
 
-const joined = (a: RuleResult, b: RuleResult): RuleResult => ({
-  samples: a.samples.map((sample, i) => sumOfSamples(sample, b.samples[i] ?? NO_SAMPLE)),
+const mergeResults = (a: QuorumRuleResult, b: QuorumRuleResult): QuorumRuleResult => ({
+  samples: a.samples.map((sample, i) => mergeSamples(sample, b.samples[i] ?? EMPTY_SAMPLE)),
   examples: new Map([...b.examples, ...a.examples]),
-  worst: longer(a.worst, b.worst),
+  worst: slowerCommit(a.worst, b.worst),
   standstills: [...a.standstills, ...b.standstills],
 });
 
 /** What clients would have had of the same load under other rules. */
-export const RULES_EXPERIMENT: Experiment<RulesSetup, RulesResult, RulesResult> = {
+export const QUORUM_RULES_EXPERIMENT: Experiment<
+  RulesExperimentSetup,
+  ResultsByRule,
+  ResultsByRule
+> = {
   id: 'rules',
-  size: ({ asked: params }) => params.runs,
-  carryOut: (setup, from, to) => {
-    const conditions = conditionsOf(setup);
+  jobCount: ({ asked: params }) => params.runs,
+  runBatch: (setup, from, to) => {
+    const conditions = runConditionsFor(setup);
     return Object.fromEntries(
       setup.asked.rules.map((rule) => {
-        let result = nothing();
+        let result = emptyResult();
         for (let seed = from; seed <= to; seed++)
-          result = withOutcome(result, outcomeOf(conditions, rule, seed), seed, conditions.untilUs);
+          result = addOutcome(
+            result,
+            measureOutcome(conditions, rule, seed),
+            seed,
+            conditions.untilUs,
+          );
         return [rule, result];
       }),
     );
   },
-  continues: (before, setup) =>
-    before.run === setup.run && isSameQuestion(before.asked, setup.asked),
-  begin: ({ asked: params }) => Object.fromEntries(params.rules.map((rule) => [rule, nothing()])),
-  add: (accumulated, batch) =>
+  canResume: (previous, setup) =>
+    previous.run === setup.run && isSameExceptRunCount(previous.asked, setup.asked),
+  initialResult: ({ asked: params }) =>
+    Object.fromEntries(params.rules.map((rule) => [rule, emptyResult()])),
+  merge: (accumulated, batch) =>
     Object.fromEntries(
       Object.entries(batch).map(([rule, result]) => [
         rule,
-        joined(accumulated[rule as RuleId] ?? nothing(), result),
+        mergeResults(accumulated[rule as QuorumRuleId] ?? emptyResult(), result),
       ]),
     ),
 };

@@ -1,32 +1,35 @@
 import { encodeLink } from '../../../scenario/links/link.ts';
-import { type Figures, ruleFigures } from './figures.ts';
-import type { RuleId } from './rule.ts';
-import { type Example, type RulesResult, runUnder } from './rules-experiment.ts';
-import { conditionsOf, type RulesSetup } from './rules-settings.ts';
+import { computeRuleStatistics, type RuleStatistics } from './figures.ts';
+import type { QuorumRuleId } from './rule.ts';
+import { createRunForRule, type ResultsByRule, type SampledCommit } from './rules-experiment.ts';
+import { type RulesExperimentSetup, runConditionsFor } from './rules-settings.ts';
 
 /** A commit, and the link to the moment at which it began to wait. */
-interface Found extends Example {
+interface LinkedCommit extends SampledCommit {
   readonly link: string;
 }
 
 /** What was found out about one rule. */
-interface RuleReport extends Figures {
-  readonly rule: RuleId;
-  readonly worst: Found | null;
+interface RuleReport extends RuleStatistics {
+  readonly rule: QuorumRuleId;
+  readonly worst: LinkedCommit | null;
 }
 
 /** The experiment in figures, for programs. */
-export function rulesReport(setup: RulesSetup, result: RulesResult): readonly RuleReport[] {
-  const conditions = conditionsOf(setup);
+export function buildRulesReport(
+  setup: RulesExperimentSetup,
+  result: ResultsByRule,
+): readonly RuleReport[] {
+  const conditions = runConditionsFor(setup);
   return setup.asked.rules.flatMap((rule): RuleReport[] => {
     const ruleResult = result[rule];
-    const figures = ruleResult && ruleFigures(ruleResult, conditions.untilUs);
-    if (!ruleResult || !figures) return [];
-    const found = (worst: Example): Found => {
-      const run = runUnder(conditions, rule, worst.seed);
+    const statistics = ruleResult && computeRuleStatistics(ruleResult, conditions.untilUs);
+    if (!ruleResult || !statistics) return [];
+    const withLink = (worst: SampledCommit): LinkedCommit => {
+      const run = createRunForRule(conditions, rule, worst.seed);
       const at = { timeUs: worst.queuedUs, n: 0 };
       return { ...worst, link: encodeLink({ run, at, play: false, title: '', ui: {} }) };
     };
-    return [{ rule, ...figures, worst: ruleResult.worst && found(ruleResult.worst) }];
+    return [{ rule, ...statistics, worst: ruleResult.worst && withLink(ruleResult.worst) }];
   });
 }

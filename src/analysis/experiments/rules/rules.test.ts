@@ -5,19 +5,23 @@ import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { SeededRng } from '../../../verify/fuzz/dice.ts';
-import { countValue } from '../../history/metrics/histogram.ts';
-import { auroraOutcome } from './aurora-outcome.ts';
-import { dotsOf } from './dots.ts';
-import { failuresOf } from './failures.ts';
-import { ruleFigures } from './figures.ts';
-import { mysqlOutcome } from './mysql-outcome.ts';
-import type { RuleId } from './rule.ts';
-import { RULES_EXPERIMENT, type RuleResult, runUnder } from './rules-experiment.ts';
-import { rulesReport } from './rules-report.ts';
-import { conditionsOf, readRules } from './rules-settings.ts';
+import { addToHistogram } from '../../history/metrics/histogram.ts';
+import { measureAuroraOutcome } from './aurora-outcome.ts';
+import { latencyPercentileDots } from './dots.ts';
+import { generateRandomFailures } from './failures.ts';
+import { computeRuleStatistics } from './figures.ts';
+import { measureMysqlOutcome } from './mysql-outcome.ts';
+import type { QuorumRuleId } from './rule.ts';
+import {
+  createRunForRule,
+  QUORUM_RULES_EXPERIMENT,
+  type QuorumRuleResult,
+} from './rules-experiment.ts';
+import { buildRulesReport } from './rules-report.ts';
+import { parseRulesParams, runConditionsFor } from './rules-settings.ts';
 
 const settings = (text: string) =>
-  readRules(new Map(text.split('&').map((pair) => pair.split('=') as [string, string])));
+  parseRulesParams(new Map(text.split('&').map((pair) => pair.split('=') as [string, string])));
 
 const acted = (...acts: readonly (readonly [ms: number, act: Act])[]): Run => ({
   ...DEFAULT_RUN,
@@ -28,10 +32,13 @@ const crashes = (...hosts: readonly string[]) =>
   hosts.map((target) => [20, { op: 'crash', target }] as const);
 
 /** Parts of 100 ms in which writes and reads were possible. */
-function possible(run: Run, rule: RuleId) {
+function possible(run: Run, rule: QuorumRuleId) {
   const setup = { run, asked: settings('fails=by-hand') };
-  const outcome = rule === 'mysql' ? mysqlOutcome : auroraOutcome;
-  const { writableUs, readableUs } = outcome(runUnder(conditionsOf(setup), rule, 1), millis(100));
+  const outcome = rule === 'mysql' ? measureMysqlOutcome : measureAuroraOutcome;
+  const { writableUs, readableUs } = outcome(
+    createRunForRule(runConditionsFor(setup), rule, 1),
+    millis(100),
+  );
   return [writableUs / millis(100), readableUs / millis(100)].map((part) =>
     Number(part.toFixed(1)),
   );
@@ -59,9 +66,9 @@ describe('a rule', () => {
   it('loses an answered write with all copies that had it', () => {
     const lose = (...hosts: string[]) =>
       acted(...hosts.map((target) => [50, { op: 'lose', target }] as const));
-    const lost = (run: Run, rule: RuleId): number => {
-      const conditions = conditionsOf({ run, asked: settings('fails=by-hand') });
-      return auroraOutcome(runUnder(conditions, rule, 1), millis(60)).lost;
+    const lost = (run: Run, rule: QuorumRuleId): number => {
+      const conditions = runConditionsFor({ run, asked: settings('fails=by-hand') });
+      return measureAuroraOutcome(createRunForRule(conditions, rule, 1), millis(60)).lost;
     };
     const all = ['A1', 'B1', 'C1', 'A3', 'B3', 'C3'];
     expect(lost(lose(...all), '2/3')).toBeGreaterThan(10);
@@ -71,16 +78,21 @@ describe('a rule', () => {
 });
 
 describe('failures at random', () => {
-  const rates = { nodeUs: millis(500), zoneUs: null, downUs: millis(50), losesDisk: false };
+  const rates = {
+    nodeMtbfUs: millis(500),
+    zoneMtbfUs: null,
+    downtimeUs: millis(50),
+    losesDisk: false,
+  };
   const crashed = (each: typeof rates) =>
     Array.from({ length: 200 }, (_, seed) =>
-      failuresOf(each, 4, seed, millis(1_000)).filter(({ act }) => act.op === 'crash'),
+      generateRandomFailures(each, 4, seed, millis(1_000)).filter(({ act }) => act.op === 'crash'),
     ).flat().length;
 
   it('come as often as they should, and each is mended', () => {
     // Twelve nodes that are up for 500 ms and down for 50, for 200 seconds.
     expect(crashed(rates) / (12 * 200 * (1_000 / 550))).toBeCloseTo(1, 1);
-    const acts = failuresOf(rates, 4, 7, millis(1_000)).map(({ act }) => act.op);
+    const acts = generateRandomFailures(rates, 4, 7, millis(1_000)).map(({ act }) => act.op);
     expect(acts.filter((op) => op === 'restore')).toHaveLength(
       acts.filter((op) => op === 'crash').length,
     );
@@ -89,14 +101,14 @@ describe('failures at random', () => {
 
 describe('an estimate', () => {
   /** Commits of one run are alike; half of all wait less than 1,000. */
-  function experiment(seed: number): RuleResult {
+  function experiment(seed: number): QuorumRuleResult {
     const rng = new SeededRng(seed);
     const samples = Array.from({ length: 20 }, () => {
       const waits = new Map<number, number>();
       let writableUs = 0;
       for (let run = 0; run < 10; run++) {
         const shift = rng.below(1_001) - 500;
-        for (let i = 0; i < 10; i++) countValue(waits, 1_000 + shift + rng.below(101) - 50);
+        for (let i = 0; i < 10; i++) addToHistogram(waits, 1_000 + shift + rng.below(101) - 50);
         writableUs += rng.below(1_001);
       }
       return { runs: 10, waits, unanswered: 0, writableUs, readableUs: 10_000, lost: 0, lossy: 0 };
@@ -105,7 +117,10 @@ describe('an estimate', () => {
   }
 
   it('lies where it says 95 times in 100', () => {
-    const figures = Array.from({ length: 400 }, (_, seed) => ruleFigures(experiment(seed), 1_000)!);
+    const figures = Array.from(
+      { length: 400 },
+      (_, seed) => computeRuleStatistics(experiment(seed), 1_000)!,
+    );
     const within = (name: 'p50Us' | 'writable', truth: number): number =>
       figures.filter(({ [name]: { low, high } }) => low! <= truth && truth <= high!).length / 4;
     expect(within('writable', 0.5)).toBeGreaterThan(92);
@@ -115,7 +130,7 @@ describe('an estimate', () => {
   });
 
   it('leaves room for what has not happened yet', () => {
-    const { readable } = ruleFigures(experiment(1), 1_000)!;
+    const { readable } = computeRuleStatistics(experiment(1), 1_000)!;
     expect(readable).toEqual({ value: 1, low: 1 - 3 / 200, high: 1 });
   });
 });
@@ -129,8 +144,8 @@ it('says for how long writes were possible where nobody wrote', () => {
     scenario: { ...scenario, config: { ...config, workload } },
   };
   const setup = { run, asked: settings('fails=by-hand&of=4/6') };
-  const result = RULES_EXPERIMENT.carryOut(setup, 1, 20)['4/6']!;
-  expect(ruleFigures(result, conditionsOf(setup).untilUs)).toMatchObject({
+  const result = QUORUM_RULES_EXPERIMENT.runBatch(setup, 1, 20)['4/6']!;
+  expect(computeRuleStatistics(result, runConditionsFor(setup).untilUs)).toMatchObject({
     commits: 0,
     p50Us: { value: null, low: null, high: null },
     writable: { value: expect.closeTo(20 / 220, 3) },
@@ -139,28 +154,31 @@ it('says for how long writes were possible where nobody wrote', () => {
 
 describe('the comparison', () => {
   const setup = { run: DEFAULT_RUN, asked: settings('of=4/6,6/6&runs=24&ms=300&node=600') };
-  const { begin, add, carryOut } = RULES_EXPERIMENT;
-  const whole = add(begin(setup), carryOut(setup, 1, 24));
+  const { initialResult, merge, runBatch } = QUORUM_RULES_EXPERIMENT;
+  const whole = merge(initialResult(setup), runBatch(setup, 1, 24));
 
   it('is the same in one piece or in several', () => {
-    const parts = [carryOut(setup, 1, 5), carryOut(setup, 6, 23), carryOut(setup, 24, 24)];
-    expect(parts.reduce(add, begin(setup))).toEqual(whole);
+    const parts = [runBatch(setup, 1, 5), runBatch(setup, 6, 23), runBatch(setup, 24, 24)];
+    expect(parts.reduce(merge, initialResult(setup))).toEqual(whole);
   });
 
   it('shows a hundred commits, the shortest first, each of which is in its run', () => {
-    const dots = dotsOf(whole['6/6']!);
+    const dots = latencyPercentileDots(whole['6/6']!);
     expect(dots).toHaveLength(100);
     const waits = dots.map(({ waitedUs }) => waitedUs ?? Number.POSITIVE_INFINITY);
     expect(waits).toEqual(waits.toSorted((a, b) => a - b));
-    const conditions = conditionsOf(setup);
+    const conditions = runConditionsFor(setup);
     for (const { seed, queuedUs, waitedUs } of [dots[0]!, dots[50]!, dots[99]!]) {
-      const { commits } = auroraOutcome(runUnder(conditions, '6/6', seed), conditions.untilUs);
+      const { commits } = measureAuroraOutcome(
+        createRunForRule(conditions, '6/6', seed),
+        conditions.untilUs,
+      );
       expect(commits).toContainEqual({ queuedUs, waitedUs });
     }
   });
 
   it('reports the worst commit with a link that opens its moment', () => {
-    const [report] = rulesReport(setup, whole);
+    const [report] = buildRulesReport(setup, whole);
     const { seed, queuedUs, link } = report!.worst!;
     const opened = decodeLink(link);
     expect(opened).toMatchObject({

@@ -3,25 +3,26 @@ import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import { addSpread, slicesOf } from '../../history/metrics/seed-spread.ts';
-import { summaryOf } from '../../history/metrics/seed-summary.ts';
-import { MANY_SEEDS } from './seed-runs.ts';
+import { createTimeSlices, mergeLatencyHistograms } from '../../history/metrics/seed-spread.ts';
+import { summarizeLatencies } from '../../history/metrics/seed-summary.ts';
+import { MULTI_SEED_EXPERIMENT } from './seed-runs.ts';
 
-const slices = slicesOf(0, millis(60));
+const slices = createTimeSlices(0, millis(60));
 
 const runWith = (...acts: readonly (readonly [ms: number, act: Act])[]): Run => ({
   ...DEFAULT_RUN,
   interventions: acts.map(([ms, act]) => ({ at: { timeUs: millis(ms), n: 0 }, act })),
 });
 
-const done = (run: Run, from = 1, to = 10) => MANY_SEEDS.carryOut({ run, slices }, from, to);
-const figures = (run: Run) => summaryOf(done(run).spread, slices);
+const done = (run: Run, from = 1, to = 10) =>
+  MULTI_SEED_EXPERIMENT.runBatch({ run, slices }, from, to);
+const figures = (run: Run) => summarizeLatencies(done(run).spread, slices);
 
 describe('a run on many seeds', () => {
   it('is counted the same in one piece or in several', () => {
     const whole = done(DEFAULT_RUN, 1, 6);
     const { spread } = done(DEFAULT_RUN, 1, 2);
-    addSpread(spread, done(DEFAULT_RUN, 3, 6).spread);
+    mergeLatencyHistograms(spread, done(DEFAULT_RUN, 3, 6).spread);
     expect(spread).toEqual(whole.spread);
     expect(whole.broken).toBe(0);
   });

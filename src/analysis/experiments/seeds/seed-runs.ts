@@ -7,12 +7,12 @@ import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { StallError } from '../../../sim/engine/stall.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import {
-  addSpread,
-  emptySpread,
-  playedUntilUs,
-  type SeedSpread,
-  type Slices,
-  SpreadReader,
+  emptyLatencyHistograms,
+  LatencyCollector,
+  type LatencyHistograms,
+  mergeLatencyHistograms,
+  simulationEndUs,
+  type TimeSlices,
 } from '../../history/metrics/seed-spread.ts';
 import type { Experiment } from '../experiment.ts';
 
@@ -20,14 +20,14 @@ import type { Experiment } from '../experiment.ts';
 export const MAX_SEEDS = 1_000;
 
 /** One run, and the stretch of it that is counted. */
-export interface SeedSetup {
+export interface MultiSeedSetup {
   readonly run: Run;
-  readonly slices: Slices;
+  readonly slices: TimeSlices;
 }
 
 /** What some seeds came to. */
-export interface SeedBatch {
-  readonly spread: SeedSpread;
+export interface MultiSeedResult {
+  readonly spread: LatencyHistograms;
   /** Commits that were not answered when their run ended. */
   readonly waiting: number;
   /** By time of an act: in how many seeds there was nothing for it to do. */
@@ -37,19 +37,19 @@ export interface SeedBatch {
 }
 
 /** What one run does on many seeds. */
-export const MANY_SEEDS: Experiment<SeedSetup, SeedBatch, SeedBatch> = {
+export const MULTI_SEED_EXPERIMENT: Experiment<MultiSeedSetup, MultiSeedResult, MultiSeedResult> = {
   id: 'seeds',
-  size: () => MAX_SEEDS,
-  carryOut: runSeeds,
-  begin: ({ slices }) => ({
-    spread: emptySpread(slices),
+  jobCount: () => MAX_SEEDS,
+  runBatch: runSeeds,
+  initialResult: ({ slices }) => ({
+    spread: emptyLatencyHistograms(slices),
     waiting: 0,
     refused: new Map(),
     broken: 0,
   }),
-  add: ({ spread, ...accumulated }, batch) => {
+  merge: ({ spread, ...accumulated }, batch) => {
     // It is large, and added to in place.
-    addSpread(spread, batch.spread);
+    mergeLatencyHistograms(spread, batch.spread);
     const refused = new Map(accumulated.refused);
     for (const [timeUs, seeds] of batch.refused)
       refused.set(timeUs, (refused.get(timeUs) ?? 0) + seeds);
@@ -59,56 +59,57 @@ export const MANY_SEEDS: Experiment<SeedSetup, SeedBatch, SeedBatch> = {
 };
 
 /** Carries a run out on the seeds from one to another, both included. */
-function runSeeds({ run, slices }: SeedSetup, from: number, to: number): SeedBatch {
+function runSeeds({ run, slices }: MultiSeedSetup, from: number, to: number): MultiSeedResult {
   const { scenario, interventions } = run;
   const model = createAuroraModel(scenario.config);
-  const spread = emptySpread(slices);
+  const spread = emptyLatencyHistograms(slices);
   const refused = new Map<Micros, number>();
-  const untilUs = playedUntilUs(slices);
+  const untilUs = simulationEndUs(slices);
   // What is done after the stretch is no part of it.
   const acts = interventions.filter(({ at }) => at.timeUs <= slices.toUs);
   let waiting = 0;
   let broken = 0;
   for (let seed = from; seed <= to; seed++) {
-    const reader = new SpreadReader(slices, spread);
-    const replies = new Replies();
+    const collector = new LatencyCollector(slices, spread);
+    const refusals = new RefusedActTracker();
     try {
-      playUntil(new Kernel(model, seed, acts), untilUs, [reader, replies]);
+      runUntil(new Kernel(model, seed, acts), untilUs, [collector, refusals]);
     } catch (error) {
       if (error instanceof StallError) throw withStallLink(error, { ...run, seed });
       broken++;
     }
-    waiting += reader.finish();
-    for (const timeUs of replies.refused()) refused.set(timeUs, (refused.get(timeUs) ?? 0) + 1);
+    waiting += collector.finish();
+    for (const timeUs of refusals.refusedTimes())
+      refused.set(timeUs, (refused.get(timeUs) ?? 0) + 1);
   }
   return { spread, waiting, refused, broken };
 }
 
-function playUntil(
+function runUntil(
   world: World,
   untilUs: Micros,
-  readers: readonly { read(event: AuroraEvent): void }[],
+  observers: readonly { read(event: AuroraEvent): void }[],
 ): void {
   for (let next = world.nextUs(); next !== null && next <= untilUs; next = world.nextUs()) {
     const event = world.step();
     if (event === null) break;
-    for (const reader of readers) reader.read(event);
+    for (const observer of observers) observer.read(event);
   }
 }
 
 /** Whether those to whom acts are addressed had something to do. */
-class Replies {
+class RefusedActTracker {
   /** By time of the act. */
   readonly #accepted = new Map<Micros, boolean>();
-  #acted: Micros | null = null;
+  #lastActUs: Micros | null = null;
 
   read({ timeUs, envelope, accepted }: AuroraEvent): void {
-    if (envelope.type === 'INTERVENTION') this.#acted = timeUs;
-    else if (envelope.from === 'outside' && envelope.sentUs === this.#acted)
+    if (envelope.type === 'INTERVENTION') this.#lastActUs = timeUs;
+    else if (envelope.from === 'outside' && envelope.sentUs === this.#lastActUs)
       this.#accepted.set(timeUs, accepted || (this.#accepted.get(timeUs) ?? false));
   }
 
-  refused(): readonly Micros[] {
+  refusedTimes(): readonly Micros[] {
     return [...this.#accepted].flatMap(([timeUs, accepted]) => (accepted ? [] : [timeUs]));
   }
 }

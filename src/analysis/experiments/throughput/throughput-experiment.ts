@@ -1,16 +1,20 @@
-import { LARGEST_INSTANCE, throughputBounds } from '../checks/throughput-bounds.ts';
+import { R3_8XLARGE_BENCHMARK, throughputBounds } from '../checks/throughput-bounds.ts';
 import {
-  averageOf,
   type Curve,
   type CurvesReport,
-  checkOfCurves,
-  endsOf,
-  overSeeds,
-  type PublishedFigure,
-  threeDigits,
+  crossCheckCurves,
+  curveEndpoints,
+  formatThreeSignificantDigits,
+  mean,
+  type PublishedValue,
+  summarizeSeeds,
 } from '../curves/curves-report.ts';
-import { type AtPoint, type SweepParams, sweepOf } from '../curves/sweep.ts';
-import { measureThroughput, type Throughput, type ThroughputSetup } from './throughput-run.ts';
+import { defineSweep, type PointMeasurements, type SweepParams } from '../curves/sweep.ts';
+import {
+  measureThroughput,
+  type ThroughputMeasurement,
+  type ThroughputSetup,
+} from './throughput-run.ts';
 
 const CHOICES = {
   over: ['size', 'connections'],
@@ -23,87 +27,99 @@ const CHOICES = {
 type ThroughputParams = SweepParams<typeof CHOICES>;
 
 /** r3.large to r3.8xlarge. */
-const VCPUS = [2, 4, 8, 16, 32];
+const VCPU_COUNTS = [2, 4, 8, 16, 32];
 /** Those of the paper, and one between them to show the bend. */
-const CONNECTIONS = [50, 200, 500, 5_000];
+const CONNECTION_COUNTS = [50, 200, 500, 5_000];
 /** Writes a second by connections (SIGMOD'17 Table 3). */
 const TABLE_3: Readonly<Record<number, number>> = { 50: 40_000, 500: 71_000, 5000: 110_000 };
 
-const instanceAt = (
+const benchmarkSetupAt = (
   { over, load, connections }: ThroughputParams,
   x: number,
 ): Omit<ThroughputSetup, 'seed'> => ({
   load,
-  vcpus: over === 'size' ? x : LARGEST_INSTANCE.vcpus,
+  vcpus: over === 'size' ? x : R3_8XLARGE_BENCHMARK.vcpus,
   connections: over === 'size' ? Number(connections) : x,
 });
 
 /** Of figures 6 and 7 the text has numbers for the largest size only, and says that they double with each. */
-function publishedAt({ over, load }: ThroughputParams, x: number): PublishedFigure | null {
-  const part = x / LARGEST_INSTANCE.vcpus;
-  if (over === 'size') return { value: LARGEST_INSTANCE[load] * part, isDerived: part < 1 };
+function publishedValueAt({ over, load }: ThroughputParams, x: number): PublishedValue | null {
+  const fraction = x / R3_8XLARGE_BENCHMARK.vcpus;
+  if (over === 'size')
+    return { value: R3_8XLARGE_BENCHMARK[load] * fraction, isDerived: fraction < 1 };
   const value = load === 'writes' ? TABLE_3[x] : undefined;
   return value === undefined ? null : { value, isDerived: false };
 }
 
 /** Queues form before a bound is reached. */
-const ALLOWED_PERCENT = 15;
+const TOLERANCE_PERCENT = 15;
 
 /** These values appear in the JSON report. */
-type Limit = 'processors' | 'waiting clients' | 'neither processors nor clients alone';
+type Bottleneck = 'processors' | 'waiting clients' | 'neither processors nor clients alone';
 
 /** A bound explains only what comes near it. */
-function limitOf(perSecond: number, bounds: ReturnType<typeof throughputBounds>): Limit {
-  const { processors, clients } = bounds;
-  if (perSecond < Math.min(processors, clients) * (1 - ALLOWED_PERCENT / 100))
+function findBottleneck(
+  perSecond: number,
+  bounds: ReturnType<typeof throughputBounds>,
+): Bottleneck {
+  const { cpuBound, clientBound } = bounds;
+  if (perSecond < Math.min(cpuBound, clientBound) * (1 - TOLERANCE_PERCENT / 100))
     return 'neither processors nor clients alone';
-  return processors < clients ? 'processors' : 'waiting clients';
+  return cpuBound < clientBound ? 'processors' : 'waiting clients';
 }
 
-const LIMIT_LABELS: Readonly<Record<Limit, string>> = {
+const BOTTLENECK_LABELS: Readonly<Record<Bottleneck, string>> = {
   processors: 'CPU',
   'waiting clients': 'the number of connections',
   'neither processors nor clients alone': 'a mix of CPU and connections',
 };
 
-const CALIBRATION =
+const CALIBRATION_TEXT =
   'Every point is calibrated. A statement’s CPU time is set from the paper’s figure for 32 vCPUs, and the model scales linearly with vCPUs, so agreement with the paper proves nothing. Where the number of connections limits throughput, the points follow from the estimated delays and the cap of 2,408 batches per second.';
-const PUBLISHED = {
+const PUBLISHED_SOURCE_TEXT = {
   size: 'The published points (rings) come from SIGMOD’17 Figures 6 and 7 (r3.large to r3.8xlarge). The paper gives a number only for the largest size and says that throughput doubles with each size, so the others are derived.',
   connections:
     'SIGMOD’17 Table 3 counts the writes of SysBench OLTP on an r3.8xlarge; here each statement is a transaction on one row.',
 };
-const CALCULATED =
+const CALCULATION_TEXT =
   'The calculation takes the lower of two bounds: vCPUs divided by the CPU time per statement, and connections divided by the response time. It uses the same constants, so it checks the simulator, not the model.';
 
-function report(params: ThroughputParams, measured: readonly AtPoint<Throughput>[]): CurvesReport {
+function buildReport(
+  params: ThroughputParams,
+  measured: readonly PointMeasurements<ThroughputMeasurement>[],
+): CurvesReport {
   const { over, load } = params;
   const points = measured.map(({ x, runs }) => {
-    const { vcpus, connections } = instanceAt(params, x);
+    const { vcpus, connections } = benchmarkSetupAt(params, x);
     const bounds = throughputBounds(load, vcpus, connections);
-    const found = overSeeds(runs.map(({ perSecond }) => perSecond));
-    const limit = limitOf(found.simulated, bounds);
-    const iosPerTransaction = averageOf(runs.map((run) => run.iosPerTransaction));
-    const ios = load === 'writes' ? `; ${threeDigits(iosPerTransaction)} I/Os per transaction` : '';
+    const summary = summarizeSeeds(runs.map(({ perSecond }) => perSecond));
+    const limit = findBottleneck(summary.simulated, bounds);
+    const iosPerTransaction = mean(runs.map((run) => run.iosPerTransaction));
+    const ios =
+      load === 'writes'
+        ? `; ${formatThreeSignificantDigits(iosPerTransaction)} I/Os per transaction`
+        : '';
     return {
       x,
-      ...found,
-      calculated: Math.round(Math.min(bounds.processors, bounds.clients)),
-      published: publishedAt(params, x),
+      ...summary,
+      calculated: Math.round(Math.min(bounds.cpuBound, bounds.clientBound)),
+      published: publishedValueAt(params, x),
       limit,
       iosPerTransaction,
-      why: `Limited by ${LIMIT_LABELS[limit]}${ios}`,
+      why: `Limited by ${BOTTLENECK_LABELS[limit]}${ios}`,
     };
   });
   const curve: Curve = { name: 'Aurora', points };
-  const [first, last] = endsOf(curve);
+  const [first, last] = curveEndpoints(curve);
   const xUnit = over === 'size' ? 'vCPUs' : 'connections';
-  const limits = [...new Set(points.map(({ limit }) => LIMIT_LABELS[limit]))].join(', then by ');
+  const limits = [...new Set(points.map(({ limit }) => BOTTLENECK_LABELS[limit]))].join(
+    ', then by ',
+  );
   return {
-    answer: `Calibrated, not measured: from ${first.x} to ${threeDigits(last.x)} ${xUnit}, ${load} go from ${threeDigits(first.simulated)} to ${threeDigits(last.simulated)} per second, limited by ${limits}.`,
+    answer: `Calibrated, not measured: from ${first.x} to ${formatThreeSignificantDigits(last.x)} ${xUnit}, ${load} go from ${formatThreeSignificantDigits(first.simulated)} to ${formatThreeSignificantDigits(last.simulated)} per second, limited by ${limits}.`,
     kind: 'calibrated',
-    basis: `${CALIBRATION} ${PUBLISHED[over]}`,
-    check: checkOfCurves([curve], CALCULATED, ALLOWED_PERCENT),
+    basis: `${CALIBRATION_TEXT} ${PUBLISHED_SOURCE_TEXT[over]}`,
+    check: crossCheckCurves([curve], CALCULATION_TEXT, TOLERANCE_PERCENT),
     xUnit,
     yUnit: `${load} a second`,
     xLabel: xUnit,
@@ -114,10 +130,10 @@ function report(params: ThroughputParams, measured: readonly AtPoint<Throughput>
 }
 
 /** How many statements an instance answers, as it grows or more clients ask. */
-export const THROUGHPUT_EXPERIMENT = sweepOf({
+export const THROUGHPUT_EXPERIMENT = defineSweep({
   id: 'throughput',
   choices: CHOICES,
-  points: ({ over }) => (over === 'size' ? VCPUS : CONNECTIONS),
-  measure: (params, x, seed) => measureThroughput({ ...instanceAt(params, x), seed }),
-  report,
+  points: ({ over }) => (over === 'size' ? VCPU_COUNTS : CONNECTION_COUNTS),
+  measure: (params, x, seed) => measureThroughput({ ...benchmarkSetupAt(params, x), seed }),
+  report: buildReport,
 });

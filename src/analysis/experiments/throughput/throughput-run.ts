@@ -19,7 +19,7 @@ export interface ThroughputSetup {
   readonly seed: number;
 }
 
-export interface Throughput {
+export interface ThroughputMeasurement {
   /** Statements answered; each is a transaction. */
   readonly perSecond: number;
   readonly iosPerTransaction: number;
@@ -29,7 +29,7 @@ export interface Throughput {
  * As in SIGMOD'17 §6.1.1: 1 GB, which is one group and fits in the cache. Undo and the allocation limit are small in
  * other runs so that they can be seen to fill; here they would be all that is measured.
  */
-const BENCHMARK: ClusterConfig = {
+const BENCHMARK_CONFIG: ClusterConfig = {
   ...IDLE_CONFIG,
   groups: 1,
   pagesPerGroup: 31,
@@ -40,10 +40,10 @@ const BENCHMARK: ClusterConfig = {
 };
 
 /** Answers before the count begins, and answers that are counted. */
-const WARM_UP = 500;
-const COUNTED = 3_000;
+const WARM_UP_REPLIES = 500;
+const MEASURED_REPLIES = 3_000;
 
-function statementOf(load: ThroughputSetup['load'], n: number): Statement {
+function benchmarkStatement(load: ThroughputSetup['load'], n: number): Statement {
   const table = { database: 'shop', table: 'orders' };
   const value = DEFAULT_KEYS.first + (n % DEFAULT_KEYS.count) * DEFAULT_KEYS.step;
   const where = [{ column: 'id', is: '=', value }] as const;
@@ -53,22 +53,24 @@ function statementOf(load: ThroughputSetup['load'], n: number): Statement {
 }
 
 /** Each has more to ask than its share, so that none is idle before the count ends. */
-function clientsOf({ connections, load }: ThroughputSetup): readonly Intervention[] {
-  const length = Math.ceil((2 * (WARM_UP + COUNTED)) / connections);
+function clientInterventions({ connections, load }: ThroughputSetup): readonly Intervention[] {
+  const length = Math.ceil((2 * (WARM_UP_REPLIES + MEASURED_REPLIES)) / connections);
   return Array.from({ length: connections }, (_, client) => ({
     at: { timeUs: 0, n: 0 },
     act: {
       op: 'sql',
       session: FIRST_CONSOLE_SESSION + client,
       endpoint: INITIAL_WRITER_ID,
-      statements: Array.from({ length }, (_, i) => statementOf(load, i * connections + client)),
+      statements: Array.from({ length }, (_, i) =>
+        benchmarkStatement(load, i * connections + client),
+      ),
       text: '',
     },
   }));
 }
 
 /** Plays until so many more answers have left the instance, or a few more where they leave together. */
-function play(kernel: Kernel<AuroraSystem>, minReplies: number): Throughput {
+function runUntilReplies(kernel: Kernel<AuroraSystem>, minReplies: number): ThroughputMeasurement {
   const fromUs = kernel.position.timeUs;
   let replies = 0;
   let ios = 0;
@@ -86,9 +88,9 @@ function play(kernel: Kernel<AuroraSystem>, minReplies: number): Throughput {
   return { perSecond: (replies * seconds(1)) / tookUs, iosPerTransaction: ios / replies };
 }
 
-export function measureThroughput(setup: ThroughputSetup): Throughput {
-  const model = createAuroraModel({ ...BENCHMARK, vcpus: setup.vcpus });
-  const kernel = new Kernel(model, setup.seed, clientsOf(setup));
-  play(kernel, WARM_UP);
-  return play(kernel, COUNTED);
+export function measureThroughput(setup: ThroughputSetup): ThroughputMeasurement {
+  const model = createAuroraModel({ ...BENCHMARK_CONFIG, vcpus: setup.vcpus });
+  const kernel = new Kernel(model, setup.seed, clientInterventions(setup));
+  runUntilReplies(kernel, WARM_UP_REPLIES);
+  return runUntilReplies(kernel, MEASURED_REPLIES);
 }

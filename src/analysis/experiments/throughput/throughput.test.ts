@@ -1,11 +1,14 @@
 import { expect, it } from 'vitest';
-import { swept } from '../curves/sweep.testkit.ts';
+import { runSweep } from '../curves/sweep.testkit.ts';
 import { THROUGHPUT_EXPERIMENT } from './throughput-experiment.ts';
 
 it.each(['reads', 'writes'])(
   '%s double with the size until clients limit them, as calculated',
   (load) => {
-    const { answer, check, curves } = swept(THROUGHPUT_EXPERIMENT, `load=${load}&connections=50`);
+    const { answer, check, curves } = runSweep(
+      THROUGHPUT_EXPERIMENT,
+      `load=${load}&connections=50`,
+    );
     const { points } = curves[0]!;
     expect(points[1]!.simulated / points[0]!.simulated).toBeCloseTo(2, 1);
     expect(points[4]!.simulated / points[3]!.simulated).toBeCloseTo(1, 1);

@@ -2,10 +2,10 @@ import type { AuroraEnvelope, AuroraEvent } from '../../../sim/aurora/aurora-hap
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import { recordBytes } from '../../../sim/aurora/volume/record-bytes.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
-import { type CommitLife, Commits } from './commits.ts';
+import { type CommitLifecycle, CommitTracker } from './commits.ts';
 
 /** What was sent since the run began, or since its account does. */
-export interface Traffic {
+export interface MessageTraffic {
   /** Boxcars of redo to segments, what these answer, and the stream to replicas. */
   readonly writes: number;
   readonly acks: number;
@@ -17,11 +17,11 @@ export interface Traffic {
 }
 
 /** A commit whose client was answered; acknowledgements that come later still join the others. */
-export interface CommitMetric extends CommitLife {
+export interface AckedCommit extends CommitLifecycle {
   readonly returned: Position;
   readonly waitedUs: Micros;
   /** All that had been sent when it was answered. */
-  readonly sent: Traffic;
+  readonly sent: MessageTraffic;
   /** Boxcars and what gossip brought that segments had on disk by then, each copy counted. */
   readonly stored: number;
 }
@@ -31,63 +31,64 @@ const MAX_COMMITS = 1_000;
 
 /** Commits whose clients were answered, and what had been sent by then: the newest thousand or so. */
 export class AckedCommitHistory {
-  readonly #lives = new Commits();
-  #all: CommitMetric[] = [];
+  readonly #tracker = new CommitTracker();
+  #all: AckedCommit[] = [];
   #fromUs: Micros = 0;
   #stored = 0;
-  #sent: Traffic = { writes: 0, acks: 0, streams: 0, other: 0, bytes: 0 };
+  #sent: MessageTraffic = { writes: 0, acks: 0, streams: 0, other: 0, bytes: 0 };
 
   /** In the order of their answers. */
-  get all(): readonly CommitMetric[] {
+  get all(): readonly AckedCommit[] {
     return this.#all;
   }
   /** Since when there are all of them; 0 while none has been let go of. */
   get fromUs(): Micros {
     return this.#fromUs;
   }
-  get sent(): Traffic {
+  get sent(): MessageTraffic {
     return this.#sent;
   }
 
   read({ count, timeUs, n, envelope, notes, sent }: AuroraEvent): void {
     const at: Position = { timeUs, n };
-    if (sent.length > 0) this.#sent = withSent(this.#sent, sent);
+    if (sent.length > 0) this.#sent = addTraffic(this.#sent, sent);
     for (const note of notes) {
       if (note.type === 'persisted' || note.type === 'gossip-filled') this.#stored++;
-      const life = this.#lives.read(note, envelope.to, at, count);
-      if (life && note.type === 'commit-returned') this.#onCommitReturned(life, at, note.waitedUs);
+      const commit = this.#tracker.read(note, envelope.to, at, count);
+      if (commit && note.type === 'commit-returned')
+        this.#onCommitReturned(commit, at, note.waitedUs);
     }
   }
 
-  #onCommitReturned(life: CommitLife, returned: Position, waitedUs: Micros): void {
-    this.#all.push({ ...life, returned, waitedUs, sent: this.#sent, stored: this.#stored });
+  #onCommitReturned(commit: CommitLifecycle, returned: Position, waitedUs: Micros): void {
+    this.#all.push({ ...commit, returned, waitedUs, sent: this.#sent, stored: this.#stored });
     if (this.#all.length <= 2 * MAX_COMMITS) return;
     this.#all = this.#all.slice(-MAX_COMMITS);
     this.#fromUs = this.#all[0]?.queuedUs ?? 0;
   }
 }
 
-const KINDS: Readonly<Record<string, 'writes' | 'acks' | 'streams'>> = {
+const COUNTER_BY_MESSAGE_TYPE: Readonly<Record<string, 'writes' | 'acks' | 'streams'>> = {
   WRITE: 'writes',
   ACK: 'acks',
   STREAM: 'streams',
 };
 
 /** What had been sent before, and what is sent now. */
-function withSent(before: Traffic, sent: readonly AuroraEnvelope[]): Traffic {
+function addTraffic(before: MessageTraffic, sent: readonly AuroraEnvelope[]): MessageTraffic {
   const after = { ...before };
   // The copies of one boxcar share its records: they are weighed once.
-  let weighed: readonly LogRecord[] | null = null;
-  let weight = 0;
+  let lastRecords: readonly LogRecord[] | null = null;
+  let batchBytes = 0;
   for (const { type, message } of sent) {
-    after[KINDS[type] ?? 'other']++;
+    after[COUNTER_BY_MESSAGE_TYPE[type] ?? 'other']++;
     if (type !== 'WRITE') continue;
     const { records } = message;
-    if (records !== weighed) {
-      weighed = records;
-      weight = records.reduce((sum, record) => sum + recordBytes(record), 0);
+    if (records !== lastRecords) {
+      lastRecords = records;
+      batchBytes = records.reduce((sum, record) => sum + recordBytes(record), 0);
     }
-    after.bytes += weight;
+    after.bytes += batchBytes;
   }
   return after;
 }

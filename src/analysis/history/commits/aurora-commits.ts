@@ -1,34 +1,34 @@
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { Lsn, TxnId } from '../../../sim/database/ids.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { type LogEntry, LogHistory } from '../log-history.ts';
-import { AckedCommitHistory, type CommitMetric } from './answered-commits.ts';
-import { Submissions } from './submissions.ts';
+import { LogHistory, type RedoRecordHistory } from '../log-history.ts';
+import { type AckedCommit, AckedCommitHistory } from './answered-commits.ts';
+import { SubmissionTracker } from './submissions.ts';
 
 /** A database that opened again after a crash. */
-export interface Reopening {
+export interface CompletedRecovery {
   readonly atUs: Micros;
   readonly tookUs: Micros;
 }
 
 /** Commits of the cluster, with the work they belong to: for setting another system beside it. */
-export class AuroraCommits {
+export class AuroraCommitHistory {
   readonly #commits = new AckedCommitHistory();
   readonly #log = new LogHistory();
-  readonly #submissions = new Submissions();
+  readonly #submissions = new SubmissionTracker();
   readonly #keys = new Map<TxnId, string>();
-  #recoveries: readonly Reopening[] = [];
-  #beganLate: boolean | null = null;
+  #recoveries: readonly CompletedRecovery[] = [];
+  #startedMidRun: boolean | null = null;
 
   /** Those that were answered, in that order: the newest thousand or so. */
-  get all(): readonly CommitMetric[] {
+  get all(): readonly AckedCommit[] {
     return this.#commits.all;
   }
   /** Whether they are all there were: none came before what was read, or has been let go of. */
   get isComplete(): boolean {
-    return this.#beganLate !== true && this.#commits.fromUs === 0;
+    return this.#startedMidRun !== true && this.#commits.fromUs === 0;
   }
-  get recoveries(): readonly Reopening[] {
+  get recoveries(): readonly CompletedRecovery[] {
     return this.#recoveries;
   }
 
@@ -38,25 +38,25 @@ export class AuroraCommits {
   }
 
   /** What became of a record, as long as it is kept. */
-  recordOf(lsn: Lsn): LogEntry | null {
+  recordOf(lsn: Lsn): RedoRecordHistory | null {
     return this.#log.entries.findLast((entry) => entry.lsn === lsn) ?? null;
   }
 
   read(event: AuroraEvent): void {
     const { count, timeUs, notes } = event;
-    this.#beganLate ??= count > 1;
+    this.#startedMidRun ??= count > 1;
     this.#submissions.read(event);
     this.#log.read(event);
     this.#commits.read(event);
     for (const note of notes) {
       if (note.type === 'commit-queued')
-        this.#queued(note.txn, this.#submissions.keyOf(note.session));
+        this.#onCommitQueued(note.txn, this.#submissions.keyOf(note.session));
       if (note.type === 'volume-opened')
         this.#recoveries = [...this.#recoveries, { atUs: timeUs, tookUs: note.tookUs }];
     }
   }
 
-  #queued(txn: TxnId, key: string | null): void {
+  #onCommitQueued(txn: TxnId, key: string | null): void {
     if (key !== null) this.#keys.set(txn, key);
     if (this.#keys.size <= 2 * MAX_KEYS) return;
     for (const old of [...this.#keys.keys()].slice(0, -MAX_KEYS)) this.#keys.delete(old);

@@ -8,7 +8,7 @@ import {
 import type { Lsn, TxnId } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
-import { isOff } from '../../../status/components/machines.ts';
+import { isDownOrDestroyed } from '../../../status/components/machines.ts';
 
 /** That the writer heard that a copy has a commit's record. */
 export interface CommitAck {
@@ -18,11 +18,11 @@ export interface CommitAck {
   readonly host: HostId;
   readonly atUs: Micros;
   /** It is the one that completed the write quorum. */
-  readonly seals: boolean;
+  readonly completesQuorum: boolean;
 }
 
 /** A transaction's commit, from the closing of its last mini-transaction to its client's answer. */
-export interface CommitLife {
+export interface CommitLifecycle {
   readonly txn: TxnId;
   /** Its commit record, the last one it wrote. */
   readonly lsn: Lsn;
@@ -42,75 +42,82 @@ export interface CommitLife {
   /** When its client was answered. */
   readonly returned: Position | null;
   /** When its writer went away first. */
-  readonly brokenUs: Micros | null;
+  readonly interruptedUs: Micros | null;
 }
 
-type Life = { -readonly [K in keyof CommitLife]: CommitLife[K] } & { acks: CommitAck[] };
+type MutableCommit = { -readonly [K in keyof CommitLifecycle]: CommitLifecycle[K] } & {
+  acks: CommitAck[];
+};
 
 /** Older ones are let go of, some at a time. */
 const MAX_COMMITS = 1_000;
-const SLACK = 1.25;
+const TRIM_FACTOR = 1.25;
 const MAX_RECORDS = 4_000;
 /** Of each group: acknowledgements of older ones are not waited for any longer. */
 const MAX_AWAITING_ACKS = 128;
 
 /** Commits and what each waits for. */
-export class Commits {
-  #all: Life[] = [];
+export class CommitTracker {
+  #all: MutableCommit[] = [];
   /** Neither answered nor broken. */
-  readonly #waiting = new Map<Lsn, Life>();
+  readonly #pending = new Map<Lsn, MutableCommit>();
   /** By group, in order: those that not every member has acknowledged. */
-  readonly #open = new Map<GroupId, Life[]>();
+  readonly #awaitingAcks = new Map<GroupId, MutableCommit[]>();
   /** Where newest records belong and when their mini-transaction closed. */
-  readonly #closed = new Map<Lsn, { readonly group: GroupId; readonly atUs: Micros }>();
+  readonly #closedRecords = new Map<Lsn, { readonly group: GroupId; readonly atUs: Micros }>();
 
   /** In the order in which they began to wait. */
-  get all(): readonly CommitLife[] {
+  get all(): readonly CommitLifecycle[] {
     return this.#all;
   }
 
   /** Reads what an event told at an actor. Answers with the commit that it answered, if any. */
-  read(note: AuroraNote, actor: ActorId, at: Position, count: number): CommitLife | null {
+  read(note: AuroraNote, actor: ActorId, at: Position, count: number): CommitLifecycle | null {
     switch (note.type) {
       case 'mtr-closed':
-        this.#close(note, at.timeUs);
+        this.#onMtrClosed(note, at.timeUs);
         break;
       case 'commit-queued':
-        this.#queue(note, actor, at.timeUs, count);
+        this.#onCommitQueued(note, actor, at.timeUs, count);
         break;
       case 'acked':
-        this.#acked(note, at.timeUs);
+        this.#onAcked(note, at.timeUs);
         break;
       case 'pgcl':
-        this.#sealed(note, at.timeUs);
+        this.#onPgclAdvanced(note, at.timeUs);
         break;
       case 'vdl':
-        for (const life of this.#waiting.values())
-          if (life.lsn <= note.to) life.durableUs ??= at.timeUs;
+        for (const commit of this.#pending.values())
+          if (commit.lsn <= note.to) commit.durableUs ??= at.timeUs;
         break;
       case 'commit-returned':
-        return this.#returned(note.lsn, at);
+        return this.#onCommitReturned(note.lsn, at);
       case 'instance':
-        if (isOff(note)) this.#broken(note.instance, at.timeUs);
+        if (isDownOrDestroyed(note)) this.#onWriterLost(note.instance, at.timeUs);
         break;
       case 'fenced':
-        this.#broken(note.instance, at.timeUs);
+        this.#onWriterLost(note.instance, at.timeUs);
     }
     return null;
   }
 
-  #close({ records }: NoteOf<'mtr-closed'>, atUs: Micros): void {
-    for (const { lsn, group } of records) this.#closed.set(lsn, { group, atUs });
-    for (const lsn of this.#closed.keys()) {
-      if (this.#closed.size <= MAX_RECORDS) break;
-      this.#closed.delete(lsn);
+  #onMtrClosed({ records }: NoteOf<'mtr-closed'>, atUs: Micros): void {
+    for (const { lsn, group } of records) this.#closedRecords.set(lsn, { group, atUs });
+    for (const lsn of this.#closedRecords.keys()) {
+      if (this.#closedRecords.size <= MAX_RECORDS) break;
+      this.#closedRecords.delete(lsn);
     }
   }
 
-  #queue(note: NoteOf<'commit-queued'>, instance: ActorId, atUs: Micros, count: number): void {
+  #onCommitQueued(
+    note: NoteOf<'commit-queued'>,
+    instance: ActorId,
+    atUs: Micros,
+    count: number,
+  ): void {
     const { txn, lsn } = note;
-    const closed = this.#closed.get(lsn);
-    const life: Life = {
+    const closed = this.#closedRecords.get(lsn);
+    const commit: MutableCommit = {
       txn,
       lsn,
       group: closed?.group ?? null,
@@ -122,58 +129,61 @@ export class Commits {
       quorumUs: null,
       durableUs: null,
       returned: null,
-      brokenUs: null,
+      interruptedUs: null,
     };
-    this.#all.push(life);
-    this.#waiting.set(lsn, life);
-    if (closed) this.#await(closed.group, life);
-    if (this.#all.length > SLACK * MAX_COMMITS) this.#all = this.#all.slice(-MAX_COMMITS);
+    this.#all.push(commit);
+    this.#pending.set(lsn, commit);
+    if (closed) this.#trackAcks(closed.group, commit);
+    if (this.#all.length > TRIM_FACTOR * MAX_COMMITS) this.#all = this.#all.slice(-MAX_COMMITS);
   }
 
-  #await(group: GroupId, life: Life): void {
-    const open = this.#open.get(group) ?? [];
-    open.push(life);
-    if (open.length > MAX_AWAITING_ACKS) open.shift();
-    this.#open.set(group, open);
+  #trackAcks(group: GroupId, commit: MutableCommit): void {
+    const awaiting = this.#awaitingAcks.get(group) ?? [];
+    awaiting.push(commit);
+    if (awaiting.length > MAX_AWAITING_ACKS) awaiting.shift();
+    this.#awaitingAcks.set(group, awaiting);
   }
 
-  #acked({ segment, host, scl, members }: NoteOf<'acked'>, atUs: Micros): void {
+  #onAcked({ segment, host, scl, members }: NoteOf<'acked'>, atUs: Micros): void {
     const { group, member } = parseSegmentId(segment);
-    const open = this.#open.get(group);
-    if (!open || open.length === 0) return;
-    for (const { lsn, acks } of open) {
+    const awaiting = this.#awaitingAcks.get(group);
+    if (!awaiting || awaiting.length === 0) return;
+    for (const { lsn, acks } of awaiting) {
       if (lsn > scl) break;
       if (acks.some((ack) => ack.segment === segment)) continue;
-      acks.push({ segment, member, host, atUs, seals: false });
+      acks.push({ segment, member, host, atUs, completesQuorum: false });
     }
-    const left = open.filter(({ acks, quorumUs }) => quorumUs === null || acks.length < members);
-    if (left.length < open.length) this.#open.set(group, left);
+    const remaining = awaiting.filter(
+      ({ acks, quorumUs }) => quorumUs === null || acks.length < members,
+    );
+    if (remaining.length < awaiting.length) this.#awaitingAcks.set(group, remaining);
   }
 
   /** The group has the commit record: an acknowledgement that has come just now completed the quorum. */
-  #sealed({ group, to }: NoteOf<'pgcl'>, atUs: Micros): void {
-    for (const life of this.#open.get(group) ?? []) {
-      if (life.lsn > to) break;
-      if (life.quorumUs !== null) continue;
-      life.quorumUs = atUs;
-      const last = life.acks.at(-1);
-      if (last?.atUs === atUs) life.acks[life.acks.length - 1] = { ...last, seals: true };
+  #onPgclAdvanced({ group, to }: NoteOf<'pgcl'>, atUs: Micros): void {
+    for (const commit of this.#awaitingAcks.get(group) ?? []) {
+      if (commit.lsn > to) break;
+      if (commit.quorumUs !== null) continue;
+      commit.quorumUs = atUs;
+      const last = commit.acks.at(-1);
+      if (last?.atUs === atUs)
+        commit.acks[commit.acks.length - 1] = { ...last, completesQuorum: true };
     }
   }
 
-  #returned(lsn: Lsn, at: Position): CommitLife | null {
-    const life = this.#waiting.get(lsn);
-    if (!life) return null;
-    this.#waiting.delete(lsn);
-    life.returned = at;
-    return life;
+  #onCommitReturned(lsn: Lsn, at: Position): CommitLifecycle | null {
+    const commit = this.#pending.get(lsn);
+    if (!commit) return null;
+    this.#pending.delete(lsn);
+    commit.returned = at;
+    return commit;
   }
 
-  #broken(instance: ActorId, atUs: Micros): void {
-    for (const [lsn, life] of this.#waiting) {
-      if (life.instance !== instance) continue;
-      life.brokenUs = atUs;
-      this.#waiting.delete(lsn);
+  #onWriterLost(instance: ActorId, atUs: Micros): void {
+    for (const [lsn, commit] of this.#pending) {
+      if (commit.instance !== instance) continue;
+      commit.interruptedUs = atUs;
+      this.#pending.delete(lsn);
     }
   }
 }

@@ -12,8 +12,8 @@ import type { SystemTypes } from '../../../sim/engine/model.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
 import type { BaselineEvent } from '../../../sim/mysql/baseline-happening.ts';
-import { AuroraCommits } from './aurora-commits.ts';
-import { MirroredCommits } from './mirrored-commits.ts';
+import { AuroraCommitHistory } from './aurora-commits.ts';
+import { MysqlCommitHistory } from './mirrored-commits.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -39,8 +39,8 @@ function* until<S extends SystemTypes>(
 }
 
 function both(run: Run, untilUs: number) {
-  const aurora = new AuroraCommits();
-  const mysql = new MirroredCommits();
+  const aurora = new AuroraCommitHistory();
+  const mysql = new MysqlCommitHistory();
   for (const event of until(createTimeline(run), untilUs)) aurora.read(event);
   for (const event of until(openMysqlTimeline(run), untilUs)) mysql.read(event);
   return { aurora, mysql };
@@ -94,7 +94,7 @@ describe('the same work on both systems', () => {
     expect(new Set(mysql.all.map(({ key }) => key)).size).toBe(mysql.all.length);
     for (const commit of mysql.all) {
       expect(keys.has(commit.key)).toBe(true);
-      expect(mysql.ofKey(commit.key!)).toBe(commit);
+      expect(mysql.findByKey(commit.key!)).toBe(commit);
       expect(commit.text).toMatch(/^(UPDATE|INSERT|DELETE)/);
     }
     // It falls behind, and numbers its transactions as it begins them.
@@ -154,10 +154,10 @@ describe('what was not read', () => {
   }
 
   it.each([
-    ['Aurora', () => readBy(createTimeline(runOf('first-write')), () => new AuroraCommits())],
+    ['Aurora', () => readBy(createTimeline(runOf('first-write')), () => new AuroraCommitHistory())],
     [
       'mirrored MySQL',
-      () => readBy(openMysqlTimeline(runOf('first-write')), () => new MirroredCommits()),
+      () => readBy(openMysqlTimeline(runOf('first-write')), () => new MysqlCommitHistory()),
     ],
   ] as const)('from the beginning is not the whole of %s', (_, read) => {
     const [whole, part] = read();
@@ -169,12 +169,12 @@ describe('what was not read', () => {
 describe('what a mirrored commit waits for', () => {
   it('its steps follow each other without a pause, from its group to its answer', () => {
     const { mysql } = both(runOf('first-write'), millis(400));
-    for (const { begunUs, queuedUs, returnedUs, waitedUs, path } of mysql.all) {
+    for (const { groupStartUs, queuedUs, returnedUs, waitedUs, path } of mysql.all) {
       expect(path.map(({ block }) => block)).toEqual(['redo', 'binlog']);
       const hops = path.flatMap((write) => write.hops);
       expect(hops).toHaveLength(12);
-      expect(hops[0]!.fromUs).toBe(begunUs);
-      expect(begunUs).toBeGreaterThanOrEqual(queuedUs);
+      expect(hops[0]!.fromUs).toBe(groupStartUs);
+      expect(groupStartUs).toBeGreaterThanOrEqual(queuedUs);
       for (const [i, { toUs }] of hops.slice(0, -1).entries())
         expect(hops[i + 1]!.fromUs).toBe(toUs);
       expect(hops.at(-1)!.toUs).toBe(returnedUs);

@@ -21,19 +21,19 @@ interface InFlightStatement {
   readonly index: number;
 }
 
-const sameStatement = (a: Statement | undefined, b: Statement): boolean =>
+const isSameStatement = (a: Statement | undefined, b: Statement): boolean =>
   a === b || JSON.stringify(a) === JSON.stringify(b);
 
 /**
  * Tells what each connection is at, by what its client was given and when: on two systems under the same load
  * this names the same work, whatever number either database gives to its transaction.
  */
-export class Submissions {
-  readonly #waiting = new Map<string, Submission[]>();
+export class SubmissionTracker {
+  readonly #queued = new Map<string, Submission[]>();
   readonly #inFlight = new Map<SessionId, InFlightStatement>();
-  readonly #served = new Map<SessionId, string>();
+  readonly #keyBySession = new Map<SessionId, string>();
   #lastUs: Micros = -1;
-  #inThisMicrosecond = 0;
+  #ordinal = 0;
 
   read({ envelope, accepted, timeUs, sent, notes }: AuroraEvent | BaselineEvent): void {
     if (envelope.type === 'SUBMIT' && accepted)
@@ -42,42 +42,43 @@ export class Submissions {
     for (const each of sent)
       if (each.type === 'QUERY' && each.from !== each.to)
         this.#onQuerySent(each.from, each.message);
-    for (const note of notes) if (note.type === 'statement') this.#begun(note);
+    for (const note of notes) if (note.type === 'statement') this.#onStatementStarted(note);
   }
 
   /** The name of what an instance does for a connection, or has done last; null when nobody knows who asked. */
   keyOf(session: SessionId | null): string | null {
-    return session === null ? null : (this.#served.get(session) ?? null);
+    return session === null ? null : (this.#keyBySession.get(session) ?? null);
   }
 
-  #begun({ session }: Pick<NoteOf<'statement'>, 'session'>): void {
+  #onStatementStarted({ session }: Pick<NoteOf<'statement'>, 'session'>): void {
     const inFlight = this.#inFlight.get(session);
-    if (inFlight) this.#served.set(session, `${inFlight.submission.key} ${inFlight.index}`);
+    if (inFlight) this.#keyBySession.set(session, `${inFlight.submission.key} ${inFlight.index}`);
   }
 
   #onSubmit(to: ActorId, statements: readonly Statement[], atUs: Micros): void {
-    this.#inThisMicrosecond = atUs === this.#lastUs ? this.#inThisMicrosecond + 1 : 0;
+    this.#ordinal = atUs === this.#lastUs ? this.#ordinal + 1 : 0;
     this.#lastUs = atUs;
-    const key = `${to} ${atUs} ${this.#inThisMicrosecond}`;
-    const waiting = this.#waiting.get(to) ?? [];
-    waiting.push({ key, statements });
-    this.#waiting.set(to, waiting);
+    const key = `${to} ${atUs} ${this.#ordinal}`;
+    const queue = this.#queued.get(to) ?? [];
+    queue.push({ key, statements });
+    this.#queued.set(to, queue);
   }
 
   /** A statement leaves: the next of what is under way, the first of something later, or the same again. */
   #onQuerySent(from: ActorId, { session, statement }: SessionStatement): void {
-    const now = this.#inFlight.get(session);
-    if (now && sameStatement(now.submission.statements[now.index + 1], statement)) {
-      this.#inFlight.set(session, { submission: now.submission, index: now.index + 1 });
+    const current = this.#inFlight.get(session);
+    if (current && isSameStatement(current.submission.statements[current.index + 1], statement)) {
+      this.#inFlight.set(session, { submission: current.submission, index: current.index + 1 });
       return;
     }
-    const waiting = this.#waiting.get(from) ?? [];
+    const queue = this.#queued.get(from) ?? [];
     // What stands before it was dropped, or went with a connection that broke.
-    const at = waiting.findIndex(({ statements }) => sameStatement(statements[0], statement));
-    const repeats = now && sameStatement(now.submission.statements[now.index], statement);
-    const submission = waiting[at];
-    if (submission === undefined || (repeats && at > 0)) return;
-    this.#waiting.set(from, waiting.slice(at + 1));
+    const index = queue.findIndex(({ statements }) => isSameStatement(statements[0], statement));
+    const isRetry =
+      current && isSameStatement(current.submission.statements[current.index], statement);
+    const submission = queue[index];
+    if (submission === undefined || (isRetry && index > 0)) return;
+    this.#queued.set(from, queue.slice(index + 1));
     this.#inFlight.set(session, { submission, index: 0 });
   }
 }

@@ -7,10 +7,16 @@ import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import { AZS } from '../../../sim/aurora/volume/topology.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
-import { type Fleet, type FleetHost, liveFleet, PLACES, withoutHosts } from './fleet.ts';
-import { fleetAtScale, hostsPerZoneAt } from './fleet-at-scale.ts';
-import { SCALES } from './fleet-scales.ts';
-import { recoveriesIn } from './recoveries.ts';
+import {
+  computeHostLossImpact,
+  type FleetHost,
+  fleetFromView,
+  SLOTS_PER_GROUP,
+  type StorageFleet,
+} from './fleet.ts';
+import { extrapolateFleet, hostsPerZoneAtScale } from './fleet-at-scale.ts';
+import { VOLUME_SIZE_PRESETS } from './fleet-scales.ts';
+import { computeRepairProgress } from './recoveries.ts';
 
 /** A quiet cluster in which these things were done, some time later. */
 function runWith(acts: readonly Act[] = [], untilUs: number = millis(50)) {
@@ -23,25 +29,25 @@ function runWith(acts: readonly Act[] = [], untilUs: number = millis(50)) {
 }
 
 /** The same count made the slow way, by asking every place of every group. */
-function counted(fleet: Fleet, gone: (host: FleetHost) => boolean): readonly number[] {
+function counted(fleet: StorageFleet, gone: (host: FleetHost) => boolean): readonly number[] {
   const tally = [0, 0, 0, 0, 0, 0, 0];
-  for (let group = 0; group < fleet.size; group++) {
-    const copies = Array.from({ length: PLACES }, (_, k) => fleet.segmentAt(group, k));
+  for (let group = 0; group < fleet.groupCount; group++) {
+    const copies = Array.from({ length: SLOTS_PER_GROUP }, (_, k) => fleet.segmentAt(group, k));
     const left = copies.filter((copy) => copy?.status.name === 'well' && !gone(copy.host)).length;
     tally[left]!++;
   }
   return tally;
 }
 
-const tallyOf = (fleet: Fleet) => withoutHosts(fleet, () => false).tally;
+const tallyOf = (fleet: StorageFleet) => computeHostLossImpact(fleet, () => false).histogram;
 
 describe('the fleet of a run', () => {
   it('has the six hosts of each group and nothing missing', () => {
     const view = runWith();
-    const fleet = liveFleet(view);
-    expect(fleet.size).toBe(view.groups.length);
+    const fleet = fleetFromView(view);
+    expect(fleet.groupCount).toBe(view.groups.length);
     for (const group of view.groups)
-      for (let k = 0; k < PLACES; k++) {
+      for (let k = 0; k < SLOTS_PER_GROUP; k++) {
         const copy = fleet.segmentAt(group.id, k);
         expect(copy?.host.id).toBe(group.segments[k]?.host);
         expect(copy?.status.name).toBe('well');
@@ -50,23 +56,23 @@ describe('the fleet of a run', () => {
   });
 
   it('tells what the loss of a host leaves before and after it is lost alike', () => {
-    const expected = withoutHosts(liveFleet(runWith()), ({ id }) => id === 'A1');
-    const fleet = liveFleet(runWith([{ op: 'crash', target: 'A1' }]));
-    expect(tallyOf(fleet)).toEqual(expected.tally);
+    const expected = computeHostLossImpact(fleetFromView(runWith()), ({ id }) => id === 'A1');
+    const fleet = fleetFromView(runWith([{ op: 'crash', target: 'A1' }]));
+    expect(tallyOf(fleet)).toEqual(expected.histogram);
     expect(expected.minCopies).toBe(5);
-    expect(fleet.hosts.find(({ id }) => id === 'A1')?.away).toBe('down');
+    expect(fleet.hosts.find(({ id }) => id === 'A1')?.downReason).toBe('down');
   });
 
   it('shows an isolated host as out of reach and a copy on its way as being filled', () => {
-    const cut = liveFleet(runWith([{ op: 'isolate', target: 'B2', on: true }]));
-    const states = [...Array(cut.size).keys()].flatMap((g) =>
+    const cut = fleetFromView(runWith([{ op: 'isolate', target: 'B2', on: true }]));
+    const states = [...Array(cut.groupCount).keys()].flatMap((g) =>
       [0, 1, 2, 3, 4, 5].map((k) => cut.segmentAt(g, k)).filter((copy) => copy?.host.id === 'B2'),
     );
     expect(states.length).toBeGreaterThan(0);
     for (const copy of states) expect(copy?.status.name).toBe('isolated');
     const repaired = runWith([{ op: 'lose', target: 'B2' }], seconds(4));
-    const filling = liveFleet(repaired);
-    const coming = [...Array(filling.size).keys()].flatMap((g) =>
+    const filling = fleetFromView(repaired);
+    const coming = [...Array(filling.groupCount).keys()].flatMap((g) =>
       [0, 1, 2, 3, 4, 5]
         .map((k) => filling.segmentAt(g, k))
         .filter((copy) => copy?.status.name === 'filling'),
@@ -74,33 +80,33 @@ describe('the fleet of a run', () => {
     expect(coming.length).toBeGreaterThan(0);
     for (const copy of coming) expect(copy?.host.id).not.toBe('B2');
     for (const { id, segments } of filling.hosts)
-      expect(withoutHosts(filling, (host) => host.id === id).segments).toBe(segments);
+      expect(computeHostLossImpact(filling, (host) => host.id === id).segments).toBe(segments);
   });
 });
 
 describe('the fleet at scale', () => {
   const calm = runWith();
 
-  it.each(SCALES.map(({ groups }) => groups))(
+  it.each(VOLUME_SIZE_PRESETS.map(({ groups }) => groups))(
     'keeps six copies of each of %i groups on six hosts, two in each zone',
     (groups) => {
-      const fleet = fleetAtScale(calm, groups);
-      expect(fleet.size).toBe(groups);
+      const fleet = extrapolateFleet(calm, groups);
+      expect(fleet.groupCount).toBe(groups);
       const wrong: number[] = [];
       for (let group = 0; group < groups; group++) {
         const hosts = [0, 1, 2, 3, 4, 5].map((k) => fleet.segmentAt(group, k)!.host);
         const zones = hosts.map(({ az }) => az).join('');
-        if (new Set(hosts).size !== PLACES || zones !== 'AABBCC') wrong.push(group);
+        if (new Set(hosts).size !== SLOTS_PER_GROUP || zones !== 'AABBCC') wrong.push(group);
       }
       expect(wrong).toEqual([]);
-      expect(fleet.hosts).toHaveLength(AZS.length * hostsPerZoneAt(groups, 4));
+      expect(fleet.hosts).toHaveLength(AZS.length * hostsPerZoneAtScale(groups, 4));
     },
   );
 
-  it.each(SCALES.map(({ groups }) => groups))(
+  it.each(VOLUME_SIZE_PRESETS.map(({ groups }) => groups))(
     'counts what losses leave of %i groups as brute force does',
     (groups) => {
-      const fleet = fleetAtScale(calm, groups);
+      const fleet = extrapolateFleet(calm, groups);
       const losses: readonly ((host: FleetHost) => boolean)[] = [
         () => false,
         ({ id }) => id === 'A1',
@@ -109,7 +115,7 @@ describe('the fleet at scale', () => {
         ({ id, az }) => az === 'C' || ['A1', 'B1'].includes(id),
       ];
       for (const gone of losses)
-        expect(withoutHosts(fleet, gone).tally).toEqual(counted(fleet, gone));
+        expect(computeHostLossImpact(fleet, gone).histogram).toEqual(counted(fleet, gone));
     },
   );
 
@@ -118,13 +124,13 @@ describe('the fleet at scale', () => {
       { op: 'crash-zone', az: 'C' },
       { op: 'crash', target: 'A1' },
     ]);
-    const expected = withoutHosts(
-      fleetAtScale(calm, 1_024),
+    const expected = computeHostLossImpact(
+      extrapolateFleet(calm, 1_024),
       ({ id, az }) => az === 'C' || id === 'A1',
     );
-    const fleet = fleetAtScale(view, 1_024);
-    expect(tallyOf(fleet)).toEqual(expected.tally);
-    expect(expected.tally).toEqual([0, 0, 0, 32, 992, 0, 0]);
+    const fleet = extrapolateFleet(view, 1_024);
+    expect(tallyOf(fleet)).toEqual(expected.histogram);
+    expect(expected.histogram).toEqual([0, 0, 0, 32, 992, 0, 0]);
     expect(fleet.writesOk.filter((ok) => ok === 0)).toHaveLength(32);
     expect(fleet.readsOk.every((ok) => ok === 1)).toBe(true);
   });
@@ -132,7 +138,7 @@ describe('the fleet at scale', () => {
   it('counts four of six as quorum, three of four where a zone was given up', () => {
     const view = runWith([{ op: 'extended-loss', az: 'C', on: true }], seconds(2));
     expect(view.groups[0]?.copies).toBe(4);
-    const fleet = fleetAtScale(view, 64);
+    const fleet = extrapolateFleet(view, 64);
     expect(tallyOf(fleet)).toEqual([0, 0, 0, 0, 64, 0, 0]);
     expect(fleet.segmentAt(0, 4)?.status.name).toBe('not counted');
   });
@@ -147,13 +153,16 @@ describe('healing at scale', () => {
     for (let ms = acts.at(-1)![0] + 1; ms <= untilMs; ms += Math.ceil(ms / 50)) {
       while (world.nextUs()! <= millis(ms)) world.step();
       const view = buildClusterView(world);
-      yield { live: liveFleet(view), large: fleetAtScale(view, 1_024, recoveriesIn(view, done)) };
+      yield {
+        live: fleetFromView(view),
+        large: extrapolateFleet(view, 1_024, computeRepairProgress(view, done)),
+      };
     }
   }
 
-  const copiesOf = (fleet: Fleet, condition: string) =>
-    Array.from({ length: fleet.size * PLACES }, (_, at) =>
-      fleet.segmentAt(Math.floor(at / PLACES), at % PLACES),
+  const copiesOf = (fleet: StorageFleet, condition: string) =>
+    Array.from({ length: fleet.groupCount * SLOTS_PER_GROUP }, (_, at) =>
+      fleet.segmentAt(Math.floor(at / SLOTS_PER_GROUP), at % SLOTS_PER_GROUP),
     ).filter((copy) => copy?.status.name === condition);
 
   it('goes through a zone that is back as it does in the run, the first groups first', () => {
@@ -163,13 +172,13 @@ describe('healing at scale', () => {
     ] as const;
     const shares = new Set<number>();
     for (const { live, large } of fleetsOf(acts, 400)) {
-      const share = (fleet: Fleet) =>
+      const share = (fleet: StorageFleet) =>
         copiesOf(fleet, 'catching up').filter((copy) => copy?.host.az === 'C').length /
-        (2 * fleet.size);
-      if (large.hosts.some(({ away }) => away)) continue;
+        (2 * fleet.groupCount);
+      if (large.hosts.some(({ downReason }) => downReason)) continue;
       expect(share(large)).toBe(share(live));
       shares.add(share(large));
-      const heals = [...large.healing.map((mask) => mask >> 4)];
+      const heals = [...large.repairingMasks.map((mask) => mask >> 4)];
       expect(heals).toEqual(heals.toSorted());
     }
     expect(shares.size).toBeGreaterThan(2);
@@ -184,7 +193,7 @@ describe('healing at scale', () => {
       [300, { op: 'crash', target: 'B1' }],
     ] as const;
     const [first] = fleetsOf(acts, 310);
-    expect(first?.live.size).toBe(7);
+    expect(first?.live.groupCount).toBe(7);
     expect(copiesOf(first!.large, 'down')).toHaveLength(32);
   });
 
@@ -195,7 +204,7 @@ describe('healing at scale', () => {
     for (const [i, { live }] of fleets.entries())
       expect(down[i] === 0).toBe(copiesOf(live, 'down').length === 0);
     const { large } = fleets.at(-1)!;
-    for (let group = 0; group < large.size; group++)
+    for (let group = 0; group < large.groupCount; group++)
       expect(large.segmentAt(group, 2)?.host).not.toBe(large.segmentAt(group, 3)?.host);
     expect(tallyOf(large)).toEqual([0, 0, 0, 0, 0, 0, 1_024]);
   });

@@ -18,8 +18,8 @@ import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { Timeline } from '../../../sim/engine/timeline.ts';
 import { parseSql } from '../../../sql/parse-sql.ts';
-import { PageOwners } from './page-owners.ts';
-import { placesPages } from './placements.ts';
+import { PageOwnerIndex } from './page-owners.ts';
+import { changesPageOwnership } from './placements.ts';
 
 /** More than a run begins with: the volume may grow. */
 const GROUPS = 8;
@@ -98,8 +98,8 @@ function walked(events: readonly AuroraEvent[]) {
 
 const ALL_PAGES = Array.from({ length: GROUPS * IDLE_CONFIG.pagesPerGroup }, (_, no) => no);
 
-function expectAgreement(events: readonly AuroraEvent[]): PageOwners {
-  const found = new PageOwners(START, IDLE_CONFIG, events.filter(placesPages));
+function expectAgreement(events: readonly AuroraEvent[]): PageOwnerIndex {
+  const found = new PageOwnerIndex(START, IDLE_CONFIG, events.filter(changesPageOwnership));
   const { owners, taken } = walked(events);
   const tables = ALL_PAGES.flatMap((no) => {
     const owner = found.ownerOf(no);
@@ -119,7 +119,15 @@ describe('whose pages are', () => {
     const owners = expectAgreement([]);
     expect(owners.ownerOf(CATALOG_PAGE)).toEqual({ kind: 'catalogue' });
     for (let group = 0; group < IDLE_CONFIG.groups; group++) {
-      const { first, size, databases, undo, catalogue: catalog, map, free } = owners.group(group);
+      const {
+        first,
+        size,
+        databases,
+        undo,
+        catalogue: catalog,
+        map,
+        free,
+      } = owners.groupPages(group);
       const data = databases.flatMap(({ tables }) => tables.flatMap(({ pages }) => pages));
       const all = [...data, ...undo, ...catalog, ...map, ...free].toSorted((a, b) => a - b);
       expect(all).toEqual(Array.from({ length: size }, (_, i) => first + i));
@@ -130,7 +138,7 @@ describe('whose pages are', () => {
   it('agrees with a walk of all trees after tables were created and their pages were split', async () => {
     const { events } = played(2_000, await secondDatabase());
     const owners = expectAgreement(events);
-    const groups = Array.from({ length: GROUPS }, (_, group) => owners.group(group));
+    const groups = Array.from({ length: GROUPS }, (_, group) => owners.groupPages(group));
     const pagesOf = (name: string): number =>
       groups
         .flatMap(({ databases }) => databases.filter(({ database }) => database === name))
@@ -139,7 +147,7 @@ describe('whose pages are', () => {
     expect(pagesOf('shop')).toBeGreaterThan(17);
     // No database has a group of its own.
     for (const { databases } of groups.slice(0, IDLE_CONFIG.groups))
-      expect(databases.map(({ database, number }) => [database, number])).toEqual([
+      expect(databases.map(({ database, index }) => [database, index])).toEqual([
         ['shop', 0],
         ['crm', 1],
       ]);
@@ -147,7 +155,7 @@ describe('whose pages are', () => {
 
   it('agrees at every moment in between', async () => {
     const { events } = played(2_000, await secondDatabase());
-    const placing = events.filter(placesPages);
+    const placing = events.filter(changesPageOwnership);
     expect(placing.length).toBeGreaterThan(15);
     for (const { count } of placing) expectAgreement(events.slice(0, count));
   });
@@ -156,19 +164,19 @@ describe('whose pages are', () => {
     const acts = await secondDatabase();
     const memory = { spacing: 384, denseWindow: 1_000, density: 8, pageSize: 64, pages: 2 };
     const model = createAuroraModel(IDLE_CONFIG);
-    const line = new Timeline(model, 1, acts, undefined, memory, placesPages);
+    const line = new Timeline(model, 1, acts, undefined, memory, changesPageOwnership);
     line.seek({ timeUs: millis(2_000), n: 0 });
     expect(line.oldestCachedCount).toBeGreaterThan(1_000);
     const { events } = played(2_000, acts);
-    const kept = new PageOwners(START, IDLE_CONFIG, line.landmarks);
+    const kept = new PageOwnerIndex(START, IDLE_CONFIG, line.landmarks);
     const all = expectAgreement(events);
     for (let group = 0; group < GROUPS; group++)
-      expect(kept.group(group)).toEqual(all.group(group));
+      expect(kept.groupPages(group)).toEqual(all.groupPages(group));
   });
 
   it('takes back what a lost writer had given and recovery cancelled', async () => {
     const acts = await secondDatabase();
-    const split = played(200, acts).events.filter(placesPages).at(3)!;
+    const split = played(200, acts).events.filter(changesPageOwnership).at(3)!;
     const crash: Intervention = {
       at: { timeUs: split.timeUs, n: split.n },
       act: { op: 'crash', target: 'W' },
@@ -184,8 +192,8 @@ describe('whose pages are', () => {
     const [range] = view.volume.ranges;
     expect(lsns.length).toBeGreaterThan(0);
     for (const lsn of lsns) expect(range!.above < lsn && lsn <= range!.upTo).toBe(true);
-    const issued = events.slice(0, split.count).filter(placesPages);
-    const asIssued = new PageOwners(START, IDLE_CONFIG, issued);
+    const issued = events.slice(0, split.count).filter(changesPageOwnership);
+    const asIssued = new PageOwnerIndex(START, IDLE_CONFIG, issued);
     const owners = expectAgreement(events);
     for (const { delta } of given)
       if (delta.kind === 'add-child') {

@@ -8,17 +8,17 @@ import {
 } from '../../../sim/database/pages/layout.ts';
 import { catalogBodyOf, type Page } from '../../../sim/database/pages/page.ts';
 import type { InitialVolume } from '../../../sim/database/volume.ts';
-import { isPlacing, type PlacingDelta } from './placements.ts';
+import { isPageAllocationDelta, type PageAllocationDelta } from './placements.ts';
 
 /** A table, by the name of its database and its own. */
-export interface TableOwner {
+export interface TablePageOwner {
   readonly kind: 'table';
   readonly database: string;
   readonly table: string;
 }
 
 /** Whose a page is: a table's, or the engine's own. */
-export type Owner = TableOwner | { readonly kind: 'catalogue' | 'map' | 'undo' };
+export type PageOwner = TablePageOwner | { readonly kind: 'catalogue' | 'map' | 'undo' };
 
 interface TablePages {
   readonly table: string;
@@ -28,7 +28,7 @@ interface TablePages {
 export interface DatabasePages {
   readonly database: string;
   /** Its number among the databases that have pages, the oldest first: the same in every group. */
-  readonly number: number;
+  readonly index: number;
   /** Of all its tables here. */
   readonly count: number;
   readonly tables: readonly TablePages[];
@@ -46,7 +46,7 @@ export interface GroupPages {
   readonly free: readonly PageNo[];
 }
 
-interface Shape {
+interface PageLayout {
   readonly pagesPerGroup: number;
 }
 
@@ -56,47 +56,47 @@ interface Shape {
  * began with, and from the records that have changed them since. Pages of a dropped table are its own until
  * they are given back.
  */
-export class PageOwners {
-  readonly #owners: ReadonlyMap<PageNo, TableOwner>;
-  readonly #names: readonly string[];
+export class PageOwnerIndex {
+  readonly #owners: ReadonlyMap<PageNo, TablePageOwner>;
+  readonly #databaseNames: readonly string[];
   readonly #pagesPerGroup: number;
 
-  /** `events`: those that `placesPages` picks, from the run's beginning up to the moment, in order. */
-  constructor(start: InitialVolume, { pagesPerGroup }: Shape, events: readonly AuroraEvent[]) {
-    this.#owners = ownersAfter(start, events);
-    this.#names = [...new Set([...this.#owners.values()].map(({ database }) => database))];
+  /** `events`: those that `changesPageOwnership` picks, from the run's beginning up to the moment, in order. */
+  constructor(start: InitialVolume, { pagesPerGroup }: PageLayout, events: readonly AuroraEvent[]) {
+    this.#owners = replayOwnership(start, events);
+    this.#databaseNames = [...new Set([...this.#owners.values()].map(({ database }) => database))];
     this.#pagesPerGroup = pagesPerGroup;
   }
 
   /** Null for a page that is free. */
-  ownerOf(page: PageNo): Owner | null {
+  ownerOf(page: PageNo): PageOwner | null {
     // Every group begins with the map of its free pages and its undo pages.
-    const nth = page % this.#pagesPerGroup;
-    if (nth === 0) return { kind: 'map' };
-    if (nth <= UNDO_PAGES_PER_GROUP) return { kind: 'undo' };
+    const offset = page % this.#pagesPerGroup;
+    if (offset === 0) return { kind: 'map' };
+    if (offset <= UNDO_PAGES_PER_GROUP) return { kind: 'undo' };
     if (page === CATALOG_PAGE) return { kind: 'catalogue' };
     return this.#owners.get(page) ?? null;
   }
 
-  group(group: number): GroupPages {
+  groupPages(group: number): GroupPages {
     const size = this.#pagesPerGroup;
     const first = group * size;
     const pages = Array.from({ length: size }, (_, i) => first + i);
-    const of = (kind: Owner['kind'] | null): readonly PageNo[] =>
+    const pagesOfKind = (kind: PageOwner['kind'] | null): readonly PageNo[] =>
       pages.filter((page) => (this.ownerOf(page)?.kind ?? null) === kind);
     return {
       first,
       size,
-      databases: this.#databasesOf(of('table')),
-      undo: of('undo'),
-      catalogue: of('catalogue'),
-      map: of('map'),
-      free: of(null),
+      databases: this.#databasesOf(pagesOfKind('table')),
+      undo: pagesOfKind('undo'),
+      catalogue: pagesOfKind('catalogue'),
+      map: pagesOfKind('map'),
+      free: pagesOfKind(null),
     };
   }
 
   #databasesOf(pages: readonly PageNo[]): readonly DatabasePages[] {
-    return this.#names.flatMap((database, number) => {
+    return this.#databaseNames.flatMap((database, index) => {
       const databasePages = pages.filter((page) => this.#owners.get(page)?.database === database);
       const names = new Set(databasePages.map((page) => this.#owners.get(page)?.table ?? ''));
       const tables = [...names].map((table) => ({
@@ -104,16 +104,16 @@ export class PageOwners {
         pages: databasePages.filter((page) => this.#owners.get(page)?.table === table),
       }));
       return databasePages.length > 0
-        ? [{ database, number, count: databasePages.length, tables }]
+        ? [{ database, index, count: databasePages.length, tables }]
         : [];
     });
   }
 }
 
-type Owners = Map<PageNo, TableOwner>;
+type OwnerMap = Map<PageNo, TablePageOwner>;
 
-function ownersAfter({ pages }: InitialVolume, events: readonly AuroraEvent[]): Owners {
-  const owners = ownersAtStart(pages);
+function replayOwnership({ pages }: InitialVolume, events: readonly AuroraEvent[]): OwnerMap {
+  const owners = initialOwners(pages);
   const notes = events.flatMap((event) => event.notes);
   // Whoever opens a volume goes on above what it cancels: a record in such a range never came to be.
   const ranges = notes.filter((note) => note.type === 'range-recorded');
@@ -122,24 +122,24 @@ function ownersAfter({ pages }: InitialVolume, events: readonly AuroraEvent[]): 
   for (const note of notes)
     if (note.type === 'mtr-closed')
       for (const record of note.records)
-        if (isPlacing(record.delta) && !isAnnulled(record))
-          place(owners, record.page, record.delta);
+        if (isPageAllocationDelta(record.delta) && !isAnnulled(record))
+          applyAllocation(owners, record.page, record.delta);
   return owners;
 }
 
 /** The trees that the catalogue leads to. */
-function ownersAtStart(pages: readonly Page[]): Owners {
+function initialOwners(pages: readonly Page[]): OwnerMap {
   const images = new Map(pages.map((page) => [page.no, page]));
   const catalog = images.get(CATALOG_PAGE);
-  const owners: Owners = new Map();
+  const owners: OwnerMap = new Map();
   for (const { name: database, tables } of catalog ? catalogBodyOf(catalog).databases : [])
     for (const { name: table, root } of tables) {
-      const owner: TableOwner = { kind: 'table', database, table };
-      const ahead = [root];
-      for (let no = ahead.pop(); no !== undefined; no = ahead.pop()) {
-        owners.set(no, owner);
-        const body = images.get(no)?.body;
-        if (body?.kind === 'branch') ahead.push(...body.children.map(({ page }) => page));
+      const owner: TablePageOwner = { kind: 'table', database, table };
+      const stack = [root];
+      for (let pageNo = stack.pop(); pageNo !== undefined; pageNo = stack.pop()) {
+        owners.set(pageNo, owner);
+        const body = images.get(pageNo)?.body;
+        if (body?.kind === 'branch') stack.push(...body.children.map(({ page }) => page));
       }
     }
   return owners;
@@ -149,24 +149,28 @@ function ownersAtStart(pages: readonly Page[]): Owners {
  * A split gives the new page to its parent, in the same mini-transaction as it fills it: children belong
  * to whom their parent belongs to.
  */
-function place(owners: Owners, page: PageNo, delta: PlacingDelta): void {
+function applyAllocation(owners: OwnerMap, page: PageNo, delta: PageAllocationDelta): void {
   if (delta.kind === 'free-pages') {
-    for (const no of pageIndexesInBitmap(delta.freed)) owners.delete(page + no);
+    for (const pageNo of pageIndexesInBitmap(delta.freed)) owners.delete(page + pageNo);
     return;
   }
   const owner = newOwner(owners, page, delta);
-  if (owner !== undefined) for (const no of assignedPages(delta)) owners.set(no, owner);
+  if (owner !== undefined) for (const pageNo of assignedPages(delta)) owners.set(pageNo, owner);
 }
 
-type GivingDelta = Exclude<PlacingDelta, { readonly kind: 'free-pages' }>;
+type AssigningDelta = Exclude<PageAllocationDelta, { readonly kind: 'free-pages' }>;
 
-function newOwner(owners: Owners, page: PageNo, delta: GivingDelta): TableOwner | undefined {
+function newOwner(
+  owners: OwnerMap,
+  page: PageNo,
+  delta: AssigningDelta,
+): TablePageOwner | undefined {
   if (delta.kind === 'add-table')
     return { kind: 'table', database: delta.database, table: delta.table.name };
   return owners.get(delta.kind === 'truncate-table' ? delta.root : page);
 }
 
-function assignedPages(delta: GivingDelta): readonly PageNo[] {
+function assignedPages(delta: AssigningDelta): readonly PageNo[] {
   if (delta.kind === 'add-table') return [delta.table.root];
   if (delta.kind === 'truncate-table') return [delta.to];
   return (delta.kind === 'add-child' ? [delta.child] : delta.children).map(({ page }) => page);

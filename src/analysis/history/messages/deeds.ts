@@ -5,10 +5,10 @@ import { parseSegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import { isUp } from '../../../status/components/machines.ts';
 import { formatCount } from '../../../text/format.ts';
-import type { LocalEvent } from './message.ts';
+import type { ActorLocalEvent } from './message.ts';
 
-type LocalEventDescription = Pick<LocalEvent, 'action' | 'text'> &
-  Partial<Pick<LocalEvent, 'actor' | 'lsn' | 'page' | 'waitedUs' | 'step'>>;
+type LocalEventDescription = Pick<ActorLocalEvent, 'action' | 'text'> &
+  Partial<Pick<ActorLocalEvent, 'actor' | 'lsn' | 'page' | 'waitedUs' | 'step'>>;
 
 const RECOVERY_STEPS: Readonly<Record<NoteOf<'recovery'>['phase'], string>> = {
   claiming: 'raising the epoch',
@@ -42,13 +42,17 @@ const NODE_STATES: Readonly<Record<NoteOf<'node'>['state'], string>> = {
 };
 
 /** What a note tells that happened at one actor; null for what only messages show, or nobody needs to see. */
-export function describeLocalEvent(note: AuroraNote, at: ActorId): LocalEventDescription | null {
+export function describeLocalEvent(note: AuroraNote, actor: ActorId): LocalEventDescription | null {
   return (
-    ofStorage(note) ?? ofWriting(note) ?? ofReading(note) ?? ofRecovery(note) ?? ofFault(note, at)
+    describeStorageNote(note) ??
+    describeWriteNote(note) ??
+    describeReadNote(note) ??
+    describeRecoveryNote(note) ??
+    describeFaultNote(note, actor)
   );
 }
 
-function ofStorage(note: AuroraNote): LocalEventDescription | null {
+function describeStorageNote(note: AuroraNote): LocalEventDescription | null {
   switch (note.type) {
     case 'persisted': {
       const { segment, first, last } = note;
@@ -66,8 +70,8 @@ function ofStorage(note: AuroraNote): LocalEventDescription | null {
     }
     case 'gossip-filled': {
       const { segment, peer, first, last, byBlocks } = note;
-      const what = byBlocks ? `pages as of LSN ${last}` : formatLsnRange(first, last);
-      const text = `receives ${what} from segment ${parseSegmentId(peer).member.toUpperCase()} by gossip`;
+      const payload = byBlocks ? `pages as of LSN ${last}` : formatLsnRange(first, last);
+      const text = `receives ${payload} from segment ${parseSegmentId(peer).member.toUpperCase()} by gossip`;
       return { action: 'fill', actor: segment, lsn: last, text };
     }
     case 'coalesced': {
@@ -106,7 +110,7 @@ function ofStorage(note: AuroraNote): LocalEventDescription | null {
   }
 }
 
-function ofWriting(note: AuroraNote): LocalEventDescription | null {
+function describeWriteNote(note: AuroraNote): LocalEventDescription | null {
   switch (note.type) {
     case 'mtr-closed': {
       const first = note.records[0]?.lsn ?? 0;
@@ -138,7 +142,7 @@ function ofWriting(note: AuroraNote): LocalEventDescription | null {
   }
 }
 
-function ofReading(note: AuroraNote): LocalEventDescription | null {
+function describeReadNote(note: AuroraNote): LocalEventDescription | null {
   switch (note.type) {
     case 'record-applied': {
       const { segment, page, lsn } = note;
@@ -192,7 +196,7 @@ function ofReading(note: AuroraNote): LocalEventDescription | null {
   }
 }
 
-function ofRecovery(note: AuroraNote): LocalEventDescription | null {
+function describeRecoveryNote(note: AuroraNote): LocalEventDescription | null {
   switch (note.type) {
     case 'recovery': {
       const step = RECOVERY_STEPS[note.phase];
@@ -234,7 +238,7 @@ function ofRecovery(note: AuroraNote): LocalEventDescription | null {
 
 const HEALTHY_NODE_STATES: readonly string[] = ['up', 'normal speed', 'connected'];
 
-function ofFault(note: AuroraNote, at: ActorId): LocalEventDescription | null {
+function describeFaultNote(note: AuroraNote, actor: ActorId): LocalEventDescription | null {
   switch (note.type) {
     case 'node':
       return {
@@ -260,7 +264,7 @@ function ofFault(note: AuroraNote, at: ActorId): LocalEventDescription | null {
         text: 'is repaired, and counts toward the read quorum',
       };
     case 'control':
-      return { action: note.state, actor: at, text: `is ${note.state}` };
+      return { action: note.state, actor, text: `is ${note.state}` };
     default:
       return null;
   }

@@ -9,9 +9,9 @@ import {
   zoneOfInstance,
 } from '../../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
-import type { Distance } from './message.ts';
+import type { NetworkDistance } from './message.ts';
 
-const CLIENT = /^(?:app|you)\d/;
+const CLIENT_ID_PATTERN = /^(?:app|you)\d/;
 
 /** The zone that an actor's name tells; null for services and clients. */
 function zoneOf(id: ActorId): Az | null {
@@ -24,10 +24,10 @@ function zoneOf(id: ActorId): Az | null {
 }
 
 /** How far apart two actors are. */
-export function distanceOf(from: ActorId, to: ActorId): Distance {
-  if (CLIENT.test(from) || CLIENT.test(to)) return 'to a client';
-  const here = zoneOf(from);
+export function networkDistance(from: ActorId, to: ActorId): NetworkDistance {
+  if (CLIENT_ID_PATTERN.test(from) || CLIENT_ID_PATTERN.test(to)) return 'to a client';
+  const fromZone = zoneOf(from);
   const toZone = zoneOf(to);
-  if (here === null || toZone === null) return 'to a service';
-  return here === toZone ? 'same zone' : 'across zones';
+  if (fromZone === null || toZone === null) return 'to a service';
+  return fromZone === toZone ? 'same zone' : 'across zones';
 }

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { millis } from '../../../sim/engine/time.ts';
-import { coneOf, coneOfMessage } from './causal-cone.ts';
-import { nextMotif } from './motifs.ts';
-import { act, played } from './played.testkit.ts';
+import { causalConeOfEvent, causalConeOfMessage } from './causal-cone.ts';
+import { findNextPatternEvent } from './motifs.ts';
+import { interventionAt, recordRun } from './played.testkit.ts';
 
 describe('the history of messages', () => {
   it('has under way what the cluster has under way, and no more', () => {
-    const { history, view } = played(61);
+    const { history, view } = recordRun(61);
     const underWay = history.messages.filter(
       ({ arrivedN, lost, dueUs }) => arrivedN === null && (lost === null || dueUs > view.timeUs),
     );
@@ -15,7 +15,7 @@ describe('the history of messages', () => {
   });
 
   it('has every message after what it answers, and in order of sending', () => {
-    const { history } = played(60);
+    const { history } = recordRun(60);
     const sent = history.messages.map(({ sentUs }) => sentUs);
     expect(sent).toEqual(sent.toSorted((a, b) => a - b));
     for (const { sentUs, dueUs, sentN, arrivedN } of history.messages) {
@@ -25,14 +25,14 @@ describe('the history of messages', () => {
   });
 
   it('says of a lost message why, and never that it arrived', () => {
-    const { history } = played(200, [act(5, { op: 'drop-next', target: '0/e' })]);
+    const { history } = recordRun(200, [interventionAt(5, { op: 'drop-next', target: '0/e' })]);
     const lost = history.messages.filter((message) => message.lost !== null);
     expect(lost.map(({ to, lost }) => [to, lost])).toEqual([['0/e', 'dropped by the user']]);
     expect(lost.every(({ arrivedN, reach }) => arrivedN === null && reach < 1)).toBe(true);
   });
 
   it('has six copies of each batch on their way to six members, and their acknowledgements', () => {
-    const { history } = played(60);
+    const { history } = recordRun(60);
     const [batch] = history.messages.filter(({ kind }) => kind === 'redo');
     const same = history.messages.filter(
       ({ kind, first, sentUs }) =>
@@ -47,28 +47,32 @@ describe('the history of messages', () => {
   });
 
   it('finds slow what a slow host sends', () => {
-    const { history } = played(300, [act(60, { op: 'slow', target: 'B2', on: true })]);
+    const { history } = recordRun(300, [
+      interventionAt(60, { op: 'slow', target: 'B2', on: true }),
+    ]);
     const slow = history.messages.filter((message) => history.isSlow(message));
     const ofSlow = slow.filter(({ from, to }) => /\/[cd]$/.test(from) || /\/[cd]$/.test(to));
     expect(ofSlow.length).toBeGreaterThan(slow.length / 2);
   });
 
   it('has the fourth acknowledgement of every commit seal it, and the late ones follow', () => {
-    const { history } = played(60);
+    const { history } = recordRun(60);
     const done = history.commits.filter(({ returned }) => returned !== null);
     expect(done.length).toBeGreaterThan(10);
     for (const { acks, closedUs, queuedUs, durableUs, returned } of done) {
       expect(closedUs).toBeLessThanOrEqual(queuedUs);
       expect(durableUs).toBe(returned!.timeUs);
-      expect(acks.map(({ seals }) => seals)).toEqual(acks.map((_, i) => i === 3));
+      expect(acks.map(({ completesQuorum }) => completesQuorum)).toEqual(
+        acks.map((_, i) => i === 3),
+      );
       expect(acks[3]!.atUs).toBeLessThanOrEqual(durableUs!);
     }
   });
 
   it('has waits broken and instances down when the writer goes away', () => {
-    const { history } = played(900, [
-      act(20, { op: 'crash', target: 'W' }),
-      act(400, { op: 'restore', target: 'W' }),
+    const { history } = recordRun(900, [
+      interventionAt(20, { op: 'crash', target: 'W' }),
+      interventionAt(400, { op: 'restore', target: 'W' }),
     ]);
     const [outage] = history.outages.filter(({ id }) => id === 'W');
     expect(outage!.fromUs).toBe(millis(20));
@@ -77,7 +81,7 @@ describe('the history of messages', () => {
   });
 
   it('keeps no more than it promises', () => {
-    const { history } = played(3_000);
+    const { history } = recordRun(3_000);
     expect(history.messages.length).toBeLessThanOrEqual(3_750);
     expect(history.messages.length).toBeGreaterThanOrEqual(3_000);
   });
@@ -85,10 +89,10 @@ describe('the history of messages', () => {
 
 describe('the causal cone', () => {
   it('of a commit returned is the statement, four copies written and their acknowledgements', () => {
-    const { history } = played(60);
+    const { history } = recordRun(60);
     const [returned] = history.events.filter(({ action }) => action === 'return');
     const commit = history.commits.find(({ lsn }) => lsn === returned!.lsn);
-    const { messages, until } = coneOf(history.messages, returned!);
+    const { messages, lastEvent } = causalConeOfEvent(history.messages, returned!);
     const kinds = history.messages
       .filter(({ order }) => messages.has(order))
       .map(({ kind }) => kind);
@@ -103,40 +107,42 @@ describe('the causal cone', () => {
     const sealers = commit!.acks
       .filter(({ atUs }) => atUs <= commit!.quorumUs!)
       .map(({ segment }) => segment);
-    for (const segment of sealers) expect(until.has(segment)).toBe(true);
-    expect([...until.keys()].filter((id) => id.includes('/')).toSorted()).toEqual(
+    for (const segment of sealers) expect(lastEvent.has(segment)).toBe(true);
+    expect([...lastEvent.keys()].filter((id) => id.includes('/')).toSorted()).toEqual(
       sealers.toSorted(),
     );
   });
 
   it('holds nothing that is later than what it explains', () => {
-    const { history } = played(60);
+    const { history } = recordRun(60);
     for (const message of history.messages.slice(-40)) {
-      const { until } = coneOfMessage(history.messages, message);
+      const { lastEvent } = causalConeOfMessage(history.messages, message);
       const end = message.arrivedN ?? message.sentN;
-      for (const n of until.values()) expect(n).toBeLessThanOrEqual(end);
+      for (const n of lastEvent.values()) expect(n).toBeLessThanOrEqual(end);
     }
   });
 });
 
 describe('patterns', () => {
   it('are found in both directions, and not where there are none', () => {
-    const { events } = played(60);
-    const first = nextMotif(events, 'Quorum write', 0, 1);
-    const second = nextMotif(events, 'Quorum write', first!.count, 1);
-    expect(nextMotif(events, 'Quorum write', second!.count, -1)).toBe(first);
-    expect(nextMotif(events, 'Page read', 0, 1)).not.toBeNull();
-    expect(nextMotif(events, 'Failover', 0, 1)).toBeNull();
-    expect(nextMotif(events, 'Recovery', events.cachedRange().to, -1)).toBeNull();
+    const { eventSource } = recordRun(60);
+    const first = findNextPatternEvent(eventSource, 'Quorum write', 0, 1);
+    const second = findNextPatternEvent(eventSource, 'Quorum write', first!.count, 1);
+    expect(findNextPatternEvent(eventSource, 'Quorum write', second!.count, -1)).toBe(first);
+    expect(findNextPatternEvent(eventSource, 'Page read', 0, 1)).not.toBeNull();
+    expect(findNextPatternEvent(eventSource, 'Failover', 0, 1)).toBeNull();
+    expect(
+      findNextPatternEvent(eventSource, 'Recovery', eventSource.cachedRange().to, -1),
+    ).toBeNull();
   });
 
   it('tell gap repair after a lost batch, and recovery after a crash', () => {
-    const gap = played(700, [act(5, { op: 'drop-next', target: '0/e' })]);
-    expect(nextMotif(gap.events, 'Gap repair', 0, 1)).not.toBeNull();
-    const crash = played(1_500, [
-      act(20, { op: 'crash', target: 'W' }),
-      act(400, { op: 'restore', target: 'W' }),
+    const gap = recordRun(700, [interventionAt(5, { op: 'drop-next', target: '0/e' })]);
+    expect(findNextPatternEvent(gap.eventSource, 'Gap repair', 0, 1)).not.toBeNull();
+    const crash = recordRun(1_500, [
+      interventionAt(20, { op: 'crash', target: 'W' }),
+      interventionAt(400, { op: 'restore', target: 'W' }),
     ]);
-    expect(nextMotif(crash.events, 'Recovery', 0, 1)).not.toBeNull();
+    expect(findNextPatternEvent(crash.eventSource, 'Recovery', 0, 1)).not.toBeNull();
   });
 });

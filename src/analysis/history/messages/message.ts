@@ -4,7 +4,7 @@ import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 
 /** How far apart two ends of a message are, as far as delays go. */
-export type Distance = 'same zone' | 'across zones' | 'to a client' | 'to a service';
+export type NetworkDistance = 'same zone' | 'across zones' | 'to a client' | 'to a service';
 
 /** One message from sending to its end. `N` counts events of the run: what has the lower one came first. */
 export interface SentMessage extends Omit<FlightView, 'id' | 'fromHost' | 'toHost'> {
@@ -14,8 +14,8 @@ export interface SentMessage extends Omit<FlightView, 'id' | 'fromHost' | 'toHos
   /** Null while it is on its way, and for ever when it is lost. */
   readonly arrivedN: number | null;
   /** It arrived, and its receiver was in no state to take it. */
-  readonly unheard: boolean;
-  readonly distance: Distance;
+  readonly ignored: boolean;
+  readonly distance: NetworkDistance;
 }
 
 /** What an actor does by itself, as far as it is worth a mark on its lane. */
@@ -48,7 +48,7 @@ export type LocalEventKind =
   | 'up';
 
 /** Something that happened at one actor. */
-export interface LocalEvent {
+export interface ActorLocalEvent {
   readonly id: string;
   readonly n: number;
   readonly atUs: Micros;
@@ -66,7 +66,7 @@ export interface LocalEvent {
 }
 
 /** A host or an instance being down. */
-export interface Outage {
+export interface NodeOutage {
   readonly id: ActorId;
   readonly fromUs: Micros;
   /** Null while it lasts. */

@@ -2,24 +2,33 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
 
 /** Patterns that are worth finding again. */
-export const MOTIFS = ['Quorum write', 'Gap repair', 'Page read', 'Recovery', 'Failover'] as const;
-export type Motif = (typeof MOTIFS)[number];
+export const MESSAGE_PATTERNS = [
+  'Quorum write',
+  'Gap repair',
+  'Page read',
+  'Recovery',
+  'Failover',
+] as const;
+export type MessagePattern = (typeof MESSAGE_PATTERNS)[number];
 
-type Ending = NoteOf<
+type PatternEndNote = NoteOf<
   'commit-returned' | 'gossip-filled' | 'page-admitted' | 'volume-opened' | 'failover'
 >;
 
 /** The note that completes a pattern, if an event does. */
-export function endOf(motif: Motif, { notes }: AuroraEvent): Ending | null {
+export function findPatternEndNote(
+  pattern: MessagePattern,
+  { notes }: AuroraEvent,
+): PatternEndNote | null {
   for (const note of notes) {
-    const ending = endingOf(motif, note);
-    if (ending !== null) return ending;
+    const endNote = matchPatternEnd(pattern, note);
+    if (endNote !== null) return endNote;
   }
   return null;
 }
 
-function endingOf(motif: Motif, note: AuroraNote): Ending | null {
-  switch (motif) {
+function matchPatternEnd(pattern: MessagePattern, note: AuroraNote): PatternEndNote | null {
+  switch (pattern) {
     case 'Quorum write':
       return note.type === 'commit-returned' ? note : null;
     case 'Gap repair':
@@ -34,22 +43,22 @@ function endingOf(motif: Motif, note: AuroraNote): Ending | null {
 }
 
 /** Events of a run by number, as far as they are kept. */
-export interface Events {
+export interface CachedEventSource {
   cachedRange(): { readonly from: number; readonly to: number };
   eventAt(count: number): AuroraEvent | null;
 }
 
 /** The nearest event after (1) or before (−1) the one of a number that completes a pattern. */
-export function nextMotif(
-  events: Events,
-  motif: Motif,
+export function findNextPatternEvent(
+  events: CachedEventSource,
+  pattern: MessagePattern,
   count: number,
   direction: 1 | -1,
 ): AuroraEvent | null {
   const { from, to } = events.cachedRange();
   for (let n = count + direction; n >= from && n <= to; n += direction) {
     const event = events.eventAt(n);
-    if (event !== null && endOf(motif, event) !== null) return event;
+    if (event !== null && findPatternEndNote(pattern, event) !== null) return event;
   }
   return null;
 }

@@ -8,24 +8,24 @@ import { millis } from '../../../sim/engine/time.ts';
 import { MessageHistory } from './message-history.ts';
 
 /** A run up to a moment, with its events and what was said in it. */
-export function played(untilMs: number, interventions: readonly Intervention[] = [], seed = 1) {
+export function recordRun(untilMs: number, interventions: readonly Intervention[] = [], seed = 1) {
   const world = new Kernel(createAuroraModel(DEFAULT_RUN.scenario.config), seed, interventions);
   const history = new MessageHistory();
-  const simEvents: AuroraEvent[] = [];
+  const events: AuroraEvent[] = [];
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(untilMs)) {
     const event = world.step();
     if (event === null) break;
-    simEvents.push(event);
+    events.push(event);
     history.read(event);
   }
-  const events = {
-    cachedRange: () => ({ from: 1, to: simEvents.length }),
-    eventAt: (count: number) => simEvents[count - 1] ?? null,
+  const eventSource = {
+    cachedRange: () => ({ from: 1, to: events.length }),
+    eventAt: (count: number) => events[count - 1] ?? null,
   };
-  return { history, happenings: simEvents, events, view: buildClusterView(world) };
+  return { history, events, eventSource, view: buildClusterView(world) };
 }
 
-export const act = (timeMs: number, what: Intervention['act']): Intervention => ({
+export const interventionAt = (timeMs: number, act: Intervention['act']): Intervention => ({
   at: { timeUs: millis(timeMs), n: 0 },
-  act: what,
+  act,
 });

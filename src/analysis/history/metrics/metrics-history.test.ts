@@ -71,7 +71,7 @@ describe('what is measured of commits', () => {
 describe('how far things have come', () => {
   it('agrees with the writer and its replicas', () => {
     const { history, view } = played(300);
-    const last = history.frontier.at(-1)!;
+    const last = history.lsnProgress.at(-1)!;
     expect(last).toMatchObject({
       allocated: view.volume.allocated,
       vcl: view.volume.vcl,
@@ -79,14 +79,14 @@ describe('how far things have come', () => {
     });
     for (const { id, role, readPoint, lagUs } of view.instances) {
       if (role !== 'replica') continue;
-      expect(last.reads.get(id)).toBe(readPoint);
+      expect(last.readPoints.get(id)).toBe(readPoint);
       expect(history.lags.findLast(({ replica }) => replica === id)?.lagUs).toBe(lagUs);
     }
   });
 
   it('never has VDL above VCL, nor either above what was given out', () => {
     const { history } = played(300);
-    for (const { allocated, vcl, vdl } of history.frontier.filter(({ vdl }) => vdl > 0)) {
+    for (const { allocated, vcl, vdl } of history.lsnProgress.filter(({ vdl }) => vdl > 0)) {
       expect(vdl).toBeLessThanOrEqual(vcl);
       expect(vcl).toBeLessThanOrEqual(allocated);
     }
@@ -97,7 +97,7 @@ describe('how far things have come', () => {
       act(20, { op: 'crash', target: 'W' }),
       act(400, { op: 'restore', target: 'W' }),
     ]);
-    expect(history.frontier.at(-1)).toMatchObject({
+    expect(history.lsnProgress.at(-1)).toMatchObject({
       allocated: view.volume.allocated,
       vdl: view.volume.vdl,
     });
@@ -130,7 +130,7 @@ describe('healthy copies of the worst group', () => {
       if (event.timeUs > millis(50)) history.read(event);
     }
     expect(history.fromUs).toBeGreaterThan(millis(50));
-    history.agree(buildClusterView(world), world.position);
+    history.syncWithView(buildClusterView(world), world.position);
     expect(history.segmentHealth.map(({ healthy }) => healthy)).toEqual([5]);
     expect(history.segmentHealth[0]!.at).toEqual(world.position);
   });

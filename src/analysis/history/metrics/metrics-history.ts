@@ -3,72 +3,76 @@ import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 import {
+  type AckedCommit,
   AckedCommitHistory,
-  type CommitMetric,
-  type Traffic,
+  type MessageTraffic,
 } from '../commits/answered-commits.ts';
 import { SegmentHealthHistory, type SegmentHealthSample } from './copies-history.ts';
-import { FrontierHistory, type FrontierSample, type LagSample } from './frontier-history.ts';
+import {
+  LsnProgressHistory,
+  type LsnProgressSample,
+  type ReplicaLagSample,
+} from './frontier-history.ts';
 
 /** What the charts are drawn from. */
-export interface Metrics {
+export interface RunMetrics {
   /** Since when everything is known: the run's beginning, or what is left of its accounts. */
   readonly fromUs: Micros;
   /** In the order of their answers. */
-  readonly commits: readonly CommitMetric[];
-  readonly frontier: readonly FrontierSample[];
-  readonly lags: readonly LagSample[];
+  readonly commits: readonly AckedCommit[];
+  readonly lsnProgress: readonly LsnProgressSample[];
+  readonly lags: readonly ReplicaLagSample[];
   readonly segmentHealth: readonly SegmentHealthSample[];
-  readonly sent: Traffic;
+  readonly sent: MessageTraffic;
 }
 
 /** What can be measured of a run, event by event. It keeps the newest thousand commits or so. */
-export class MetricsHistory implements Metrics {
+export class MetricsHistory implements RunMetrics {
   readonly #commits = new AckedCommitHistory();
-  readonly #frontier = new FrontierHistory();
+  readonly #lsnProgress = new LsnProgressHistory();
   readonly #segmentHealth: SegmentHealthHistory;
   #fromUs: Micros | null = null;
-  #beganLate = false;
+  #startedMidRun = false;
 
   constructor(config: ClusterConfig) {
     this.#segmentHealth = new SegmentHealthHistory(config);
   }
 
   get fromUs(): Micros {
-    return Math.max(this.#fromUs ?? 0, this.#commits.fromUs, this.#frontier.fromUs);
+    return Math.max(this.#fromUs ?? 0, this.#commits.fromUs, this.#lsnProgress.fromUs);
   }
-  get commits(): readonly CommitMetric[] {
+  get commits(): readonly AckedCommit[] {
     return this.#commits.all;
   }
-  get frontier(): readonly FrontierSample[] {
-    return this.#frontier.frontier;
+  get lsnProgress(): readonly LsnProgressSample[] {
+    return this.#lsnProgress.samples;
   }
-  get lags(): readonly LagSample[] {
-    return this.#frontier.lags;
+  get lags(): readonly ReplicaLagSample[] {
+    return this.#lsnProgress.lags;
   }
   get segmentHealth(): readonly SegmentHealthSample[] {
     return this.#segmentHealth.samples;
   }
-  get sent(): Traffic {
+  get sent(): MessageTraffic {
     return this.#commits.sent;
   }
 
   read(event: AuroraEvent): void {
     const { count, timeUs, n, notes } = event;
-    this.#beganLate ||= this.#fromUs === null && count > 1;
+    this.#startedMidRun ||= this.#fromUs === null && count > 1;
     this.#fromUs ??= count > 1 ? timeUs : 0;
     const at: Position = { timeUs, n };
     this.#commits.read(event);
     for (const note of notes) {
-      this.#frontier.read(note, at);
+      this.#lsnProgress.read(note, at);
       this.#segmentHealth.read(note, at);
     }
   }
 
   /** For a history that began in the middle of a run: how things stand at the last event it read. */
-  agree(view: ClusterView, at: Position): void {
-    if (!this.#beganLate) return;
-    this.#beganLate = false;
-    this.#segmentHealth.agree(view, at);
+  syncWithView(view: ClusterView, at: Position): void {
+    if (!this.#startedMidRun) return;
+    this.#startedMidRun = false;
+    this.#segmentHealth.syncWithView(view, at);
   }
 }

@@ -1,10 +1,10 @@
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
-import { type CommitLife, Commits } from '../commits/commits.ts';
-import { addCounts, type Counts, countValue } from './histogram.ts';
+import { type CommitLifecycle, CommitTracker } from '../commits/commits.ts';
+import { addToHistogram, type Histogram, mergeHistogram } from './histogram.ts';
 
 /** A stretch of simulated time in slices of one length: what happens in one slice is counted together. */
-export interface Slices {
+export interface TimeSlices {
   readonly fromUs: Micros;
   readonly toUs: Micros;
   readonly sliceUs: Micros;
@@ -13,73 +13,77 @@ export interface Slices {
 const MAX_SLICES = 40;
 const MAX_ACKS = 6;
 /** Copies that are late answer within this time, as a rule: nothing else is counted after the stretch. */
-const LATE_US: Micros = 5_000;
+const LATE_ACK_GRACE_US: Micros = 5_000;
 
 /** A stretch cut into slices. */
-export const slicesOf = (fromUs: Micros, toUs: Micros): Slices => {
+export const createTimeSlices = (fromUs: Micros, toUs: Micros): TimeSlices => {
   const sliceUs = Math.max(1, Math.ceil((toUs - fromUs) / MAX_SLICES));
   return { fromUs, toUs, sliceUs };
 };
 
-const countOf = ({ fromUs, toUs, sliceUs }: Slices): number =>
+const sliceCount = ({ fromUs, toUs, sliceUs }: TimeSlices): number =>
   Math.max(1, Math.ceil((toUs - fromUs) / sliceUs));
 
 /** What many runs did, by slice of time; lengths of time in microseconds. */
-export interface SeedSpread {
+export interface LatencyHistograms {
   /** Waiting of the commits answered in each slice. */
-  readonly waits: readonly Counts[];
+  readonly waits: readonly Histogram[];
   /** Of the commits that began to wait in each slice: when their first acknowledgement came, their second … */
-  readonly acks: readonly (readonly Counts[])[];
+  readonly acks: readonly (readonly Histogram[])[];
   /** When they had their write quorum. */
-  readonly quorums: readonly Counts[];
+  readonly quorums: readonly Histogram[];
   /** How late replicas moved their read points. */
-  readonly lags: readonly Counts[];
+  readonly lags: readonly Histogram[];
 }
 
 /** Nothing counted yet. */
-export function emptySpread(slices: Slices): SeedSpread {
-  const counts = (): Counts[] => Array.from({ length: countOf(slices) }, () => new Map());
-  const acks = Array.from({ length: MAX_ACKS }, counts);
-  return { waits: counts(), acks, quorums: counts(), lags: counts() };
+export function emptyLatencyHistograms(slices: TimeSlices): LatencyHistograms {
+  const emptySeries = (): Histogram[] =>
+    Array.from({ length: sliceCount(slices) }, () => new Map());
+  const acks = Array.from({ length: MAX_ACKS }, emptySeries);
+  return { waits: emptySeries(), acks, quorums: emptySeries(), lags: emptySeries() };
 }
 
 /** Adds what other runs did in the same slices. */
-export function addSpread(spread: SeedSpread, other: SeedSpread): void {
-  const add = (to: readonly Counts[], from: readonly Counts[]): void =>
-    to.forEach((counts, i) => {
-      addCounts(counts, from[i] ?? new Map());
+export function mergeLatencyHistograms(
+  latencies: LatencyHistograms,
+  other: LatencyHistograms,
+): void {
+  const add = (to: readonly Histogram[], from: readonly Histogram[]): void =>
+    to.forEach((histogram, i) => {
+      mergeHistogram(histogram, from[i] ?? new Map());
     });
-  add(spread.waits, other.waits);
-  add(spread.quorums, other.quorums);
-  add(spread.lags, other.lags);
-  spread.acks.forEach((each, i) => {
+  add(latencies.waits, other.waits);
+  add(latencies.quorums, other.quorums);
+  add(latencies.lags, other.lags);
+  latencies.acks.forEach((each, i) => {
     add(each, other.acks[i] ?? []);
   });
 }
 
 /** How long a run is played to be counted whole. */
-export const playedUntilUs = ({ toUs }: Slices): Micros => toUs + LATE_US;
+export const simulationEndUs = ({ toUs }: TimeSlices): Micros => toUs + LATE_ACK_GRACE_US;
 
 /** Counts what one run does, event by event, into what others did. */
-export class SpreadReader {
-  readonly #slices: Slices;
-  readonly #spread: SeedSpread;
-  readonly #lives = new Commits();
-  readonly #ackedCommits: CommitLife[] = [];
+export class LatencyCollector {
+  readonly #slices: TimeSlices;
+  readonly #histograms: LatencyHistograms;
+  readonly #tracker = new CommitTracker();
+  readonly #ackedCommits: CommitLifecycle[] = [];
 
-  constructor(slices: Slices, spread: SeedSpread) {
+  constructor(slices: TimeSlices, latencies: LatencyHistograms) {
     this.#slices = slices;
-    this.#spread = spread;
+    this.#histograms = latencies;
   }
 
-  read({ count: number, timeUs, n, envelope, notes }: AuroraEvent): void {
+  read({ count: eventNumber, timeUs, n, envelope, notes }: AuroraEvent): void {
     const at: Position = { timeUs, n };
     for (const note of notes) {
-      const life = this.#lives.read(note, envelope.to, at, number);
-      if (life && note.type === 'commit-returned') {
-        this.#count(this.#spread.waits, timeUs, note.waitedUs);
-        if (this.#sliceAt(life.queuedUs) !== null) this.#ackedCommits.push(life);
-      } else if (note.type === 'read-view') this.#count(this.#spread.lags, timeUs, note.lagUs);
+      const commit = this.#tracker.read(note, envelope.to, at, eventNumber);
+      if (commit && note.type === 'commit-returned') {
+        this.#record(this.#histograms.waits, timeUs, note.waitedUs);
+        if (this.#sliceAt(commit.queuedUs) !== null) this.#ackedCommits.push(commit);
+      } else if (note.type === 'read-view') this.#record(this.#histograms.lags, timeUs, note.lagUs);
     }
   }
 
@@ -87,24 +91,24 @@ export class SpreadReader {
   finish(): number {
     for (const { queuedUs, quorumUs, acks } of this.#ackedCommits) {
       acks.forEach(({ atUs }, i) => {
-        this.#count(this.#spread.acks[i] ?? [], queuedUs, atUs - queuedUs);
+        this.#record(this.#histograms.acks[i] ?? [], queuedUs, atUs - queuedUs);
       });
-      if (quorumUs !== null) this.#count(this.#spread.quorums, queuedUs, quorumUs - queuedUs);
+      if (quorumUs !== null) this.#record(this.#histograms.quorums, queuedUs, quorumUs - queuedUs);
     }
-    const waits = ({ queuedUs, returned, brokenUs }: CommitLife): boolean =>
-      returned === null && brokenUs === null && queuedUs <= this.#slices.toUs;
-    return this.#lives.all.filter(waits).length;
+    const isPending = ({ queuedUs, returned, interruptedUs }: CommitLifecycle): boolean =>
+      returned === null && interruptedUs === null && queuedUs <= this.#slices.toUs;
+    return this.#tracker.all.filter(isPending).length;
   }
 
-  #count(counts: readonly Counts[], timeUs: Micros, us: Micros): void {
+  #record(series: readonly Histogram[], timeUs: Micros, latencyUs: Micros): void {
     const slice = this.#sliceAt(timeUs);
-    const histogram = slice === null ? undefined : counts[slice];
-    if (histogram) countValue(histogram, us);
+    const histogram = slice === null ? undefined : series[slice];
+    if (histogram) addToHistogram(histogram, latencyUs);
   }
 
   #sliceAt(timeUs: Micros): number | null {
     const { fromUs, toUs, sliceUs } = this.#slices;
     if (timeUs < fromUs || timeUs > toUs) return null;
-    return Math.min(countOf(this.#slices) - 1, Math.floor((timeUs - fromUs) / sliceUs));
+    return Math.min(sliceCount(this.#slices) - 1, Math.floor((timeUs - fromUs) / sliceUs));
   }
 }

@@ -1,9 +1,9 @@
 import type { Micros } from '../../../sim/engine/time.ts';
-import { addCounts, type Counts, quantilesOf, totalOf } from './histogram.ts';
-import type { SeedSpread, Slices } from './seed-spread.ts';
+import { type Histogram, histogramQuantiles, mergeHistogram, totalCount } from './histogram.ts';
+import type { LatencyHistograms, TimeSlices } from './seed-spread.ts';
 
 /** What most values of one kind lie between, in microseconds. */
-export interface Percentiles {
+export interface LatencyPercentiles {
   readonly p5Us: Micros;
   readonly p50Us: Micros;
   readonly p95Us: Micros;
@@ -13,59 +13,66 @@ export interface Percentiles {
 }
 
 /** The same of one slice of time. */
-export interface Band extends Percentiles {
+export interface PercentileBand extends LatencyPercentiles {
   readonly fromUs: Micros;
   readonly toUs: Micros;
 }
 
 /** One kind of value: over time, and of the whole stretch; null when there was none. */
-interface Measure {
-  readonly bands: readonly Band[];
-  readonly all: Percentiles | null;
+interface MetricSummary {
+  readonly bands: readonly PercentileBand[];
+  readonly all: LatencyPercentiles | null;
 }
 
 /** What many runs did between two moments, in figures. */
-export interface SeedSummary {
-  readonly waits: Measure;
-  readonly quorums: Measure;
-  readonly lags: Measure;
+export interface LatencySummary {
+  readonly waits: MetricSummary;
+  readonly quorums: MetricSummary;
+  readonly lags: MetricSummary;
   /** The first acknowledgement, the second …, of the whole stretch. */
-  readonly acks: readonly Percentiles[];
+  readonly acks: readonly LatencyPercentiles[];
 }
 
 /** Fewer values than this say nothing about five per cent of them. */
 const MIN_BAND_SAMPLES = 20;
 
 /** Puts what was counted into figures. */
-export function summaryOf(spread: SeedSpread, slices: Slices): SeedSummary {
-  const measure = (counts: readonly Counts[]): Measure => ({
-    bands: counts.flatMap((each, i) => bandOf(each, slices, i)),
-    all: quantiles(together(counts)),
+export function summarizeLatencies(
+  latencies: LatencyHistograms,
+  slices: TimeSlices,
+): LatencySummary {
+  const summarize = (series: readonly Histogram[]): MetricSummary => ({
+    bands: series.flatMap((each, i) => bandOf(each, slices, i)),
+    all: percentilesOf(mergeAll(series)),
   });
   return {
-    waits: measure(spread.waits),
-    quorums: measure(spread.quorums),
-    lags: measure(spread.lags),
-    acks: spread.acks.flatMap((counts) => quantiles(together(counts)) ?? []),
+    waits: summarize(latencies.waits),
+    quorums: summarize(latencies.quorums),
+    lags: summarize(latencies.lags),
+    acks: latencies.acks.flatMap((series) => percentilesOf(mergeAll(series)) ?? []),
   };
 }
 
-function together(counts: readonly Counts[]): Counts {
-  const all: Counts = new Map();
-  for (const each of counts) addCounts(all, each);
+function mergeAll(series: readonly Histogram[]): Histogram {
+  const all: Histogram = new Map();
+  for (const each of series) mergeHistogram(all, each);
   return all;
 }
 
-function quantiles(counts: Counts): Percentiles | null {
+function percentilesOf(histogram: Histogram): LatencyPercentiles | null {
   const [p5Us = 0, p50Us = 0, p95Us = 0, p99Us = 0] =
-    quantilesOf(counts, [0.05, 0.5, 0.95, 0.99]) ?? [];
-  const count = totalOf(counts);
+    histogramQuantiles(histogram, [0.05, 0.5, 0.95, 0.99]) ?? [];
+  const count = totalCount(histogram);
   return count === 0 ? null : { p5Us, p50Us, p95Us, p99Us, count };
 }
 
-function bandOf(counts: Counts, { fromUs, toUs, sliceUs }: Slices, i: number): readonly Band[] {
-  const found = quantiles(counts);
-  if (found === null || found.count < MIN_BAND_SAMPLES) return [];
+function bandOf(
+  histogram: Histogram,
+  { fromUs, toUs, sliceUs }: TimeSlices,
+  i: number,
+): readonly PercentileBand[] {
+  const percentiles = percentilesOf(histogram);
+  if (percentiles === null || percentiles.count < MIN_BAND_SAMPLES) return [];
   const beginUs = fromUs + i * sliceUs;
-  return [{ ...found, fromUs: beginUs, toUs: Math.min(toUs, beginUs + sliceUs) }];
+  return [{ ...percentiles, fromUs: beginUs, toUs: Math.min(toUs, beginUs + sliceUs) }];
 }

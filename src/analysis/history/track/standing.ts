@@ -36,7 +36,7 @@ import type { ActorId } from '../../../sim/engine/effect.ts';
 import { isUp } from '../../../status/components/machines.ts';
 
 /** What of a cluster's configuration decides who has to answer. */
-export type Shape = Pick<
+export type ClusterTopology = Pick<
   ClusterConfig,
   'hostsPerZone' | 'groups' | 'quorumModel' | 'mutations' | 'replicas'
 >;
@@ -56,49 +56,53 @@ export interface VolumeStatus {
   /** Instances that answer readers. */
   readonly serving: ReadonlySet<ActorId>;
   /** The zone that the volume is leaving or has left. */
-  readonly awayZone: Az | null;
+  readonly excludedZone: Az | null;
 }
 
 /** A cluster as every run begins. */
-export function initialVolumeStatus(shape: Shape): VolumeStatus {
-  const groups = Array.from({ length: shape.groups }, (_, group) => group);
-  const replicas = Array.from({ length: shape.replicas }, (_, index) => replicaId(index));
+export function initialVolumeStatus(topology: ClusterTopology): VolumeStatus {
+  const groups = Array.from({ length: topology.groups }, (_, group) => group);
+  const replicas = Array.from({ length: topology.replicas }, (_, index) => replicaId(index));
   return {
-    memberships: new Map(groups.map((group) => [group, initialMembership(shape, group)])),
+    memberships: new Map(groups.map((group) => [group, initialMembership(topology, group)])),
     gone: new Set(),
     isolated: new Set(),
     failing: new Set(),
     stuck: new Set(),
-    awayZone: null,
+    excludedZone: null,
     writer: INITIAL_WRITER_ID,
     serving: new Set([INITIAL_WRITER_ID, ...replicas]),
   };
 }
 
 /** A cluster as it is seen to stand; which model groups are on their way to cannot be seen. */
-export function volumeStatusFromView(view: ClusterView, shape: Shape): VolumeStatus {
+export function volumeStatusFromView(view: ClusterView, topology: ClusterTopology): VolumeStatus {
   const { groups, hosts, instances, control } = view;
   const segments = groups.flatMap((group) => group.segments);
-  const open = instances.filter(isUp);
+  const running = instances.filter(isUp);
   return {
-    memberships: new Map(groups.map((group) => [group.id, membershipIn(group, shape)])),
+    memberships: new Map(groups.map((group) => [group.id, membershipFromView(group, topology)])),
     gone: new Set(segments.flatMap(({ id, state }) => (isUnavailable(state) ? [id] : []))),
     isolated: new Set(hosts.flatMap(({ id, isolated }) => (isolated ? [id] : []))),
     failing: new Set(
       segments.flatMap(({ id, simulated }) => (simulated === 'disk-failure' ? [id] : [])),
     ),
     stuck: new Set(),
-    writer: open.find(({ role }) => role === 'writer')?.id ?? null,
-    serving: new Set(open.map(({ id }) => id)),
-    awayZone: control.withoutZone,
+    writer: running.find(({ role }) => role === 'writer')?.id ?? null,
+    serving: new Set(running.map(({ id }) => id)),
+    excludedZone: control.withoutZone,
   };
 }
 
-function membershipIn({ id, membershipEpoch, places }: GroupView, shape: Shape): Membership {
+function membershipFromView(
+  { id, membershipEpoch, places }: GroupView,
+  topology: ClusterTopology,
+): Membership {
   const away = places.flatMap(({ slot, struck }) => (struck ? [slot] : []));
-  const model = away.length > 0 ? '3/4' : effectiveQuorumModel(shape.quorumModel, shape.mutations);
+  const model =
+    away.length > 0 ? '3/4' : effectiveQuorumModel(topology.quorumModel, topology.mutations);
   return {
-    ...initialMembership(shape, id),
+    ...initialMembership(topology, id),
     epoch: membershipEpoch,
     model,
     away,
@@ -120,50 +124,56 @@ function membershipIn({ id, membershipEpoch, places }: GroupView, shape: Shape):
 export function volumeStatusAfterEvent(
   before: VolumeStatus,
   { envelope, notes }: AuroraEvent,
-  shape: Shape,
+  topology: ClusterTopology,
 ) {
   let after = before;
-  if (envelope.type === 'EXTENDED_LOSS') after = { ...after, awayZone: envelope.message.az };
-  for (const note of notes) after = afterNote(after, note, shape);
+  if (envelope.type === 'EXTENDED_LOSS') after = { ...after, excludedZone: envelope.message.az };
+  for (const note of notes) after = applyNote(after, note, topology);
   return after;
 }
 
-function afterNote(before: VolumeStatus, note: AuroraNote, shape: Shape): VolumeStatus {
+function applyNote(
+  before: VolumeStatus,
+  note: AuroraNote,
+  topology: ClusterTopology,
+): VolumeStatus {
   switch (note.type) {
     case 'segment-state':
-      return withSet(before, 'gone', note.segment, isUnavailable(note.state));
+      return withSetMember(before, 'gone', note.segment, isUnavailable(note.state));
     case 'node':
-      return afterNode(before, note);
+      return applyNodeNote(before, note);
     case 'simulated-fault':
       return { ...before, failing: new Set(note.failing) };
     case 'membership':
-      return withMembership(before, note.group, (now) => stepped(now, note, before.awayZone));
+      return withMembership(before, note.group, (membership) =>
+        applyMembershipStep(membership, note, before.excludedZone),
+      );
     case 'hydrated':
-      return withMembership(before, note.group, (now) => hydrated(now, note));
+      return withMembership(before, note.group, (membership) => applyHydration(membership, note));
     case 'group-founded':
-      return withMembership(before, note.group, () => initialMembership(shape, note.group));
+      return withMembership(before, note.group, () => initialMembership(topology, note.group));
     case 'write-quorum-lost':
-      return withSet(before, 'stuck', note.group, true);
+      return withSetMember(before, 'stuck', note.group, true);
     case 'write-quorum-regained':
-      return withSet(before, 'stuck', note.group, false);
+      return withSetMember(before, 'stuck', note.group, false);
     default:
-      return afterInstance(before, note);
+      return applyInstanceNote(before, note);
   }
 }
 
 const isUnavailable = (state: string): boolean =>
   state === 'down' || state === 'absent' || state === 'retired';
 
-function afterNode(before: VolumeStatus, { host, state }: NoteOf<'node'>): VolumeStatus {
+function applyNodeNote(before: VolumeStatus, { host, state }: NoteOf<'node'>): VolumeStatus {
   if (state !== 'isolated' && state !== 'connected') return before;
-  return withSet(before, 'isolated', host, state === 'isolated');
+  return withSetMember(before, 'isolated', host, state === 'isolated');
 }
 
-function afterInstance(before: VolumeStatus, note: AuroraNote): VolumeStatus {
+function applyInstanceNote(before: VolumeStatus, note: AuroraNote): VolumeStatus {
   switch (note.type) {
     case 'instance':
       return isUp(note)
-        ? withSet(before, 'serving', note.instance, true)
+        ? withSetMember(before, 'serving', note.instance, true)
         : withoutInstance(before, note.instance);
     case 'fenced':
     case 'recovery':
@@ -173,7 +183,7 @@ function afterInstance(before: VolumeStatus, note: AuroraNote): VolumeStatus {
       return { ...before, writer: null };
     case 'volume-opened':
       return {
-        ...withSet(before, 'serving', note.instance, true),
+        ...withSetMember(before, 'serving', note.instance, true),
         writer: note.instance,
         stuck: new Set(),
       };
@@ -183,14 +193,14 @@ function afterInstance(before: VolumeStatus, note: AuroraNote): VolumeStatus {
 }
 
 function withoutInstance(before: VolumeStatus, instance: ActorId): VolumeStatus {
-  const after = withSet(before, 'serving', instance, false);
+  const after = withSetMember(before, 'serving', instance, false);
   return after.writer === instance ? { ...after, writer: null } : after;
 }
 
 type SetName = 'gone' | 'isolated' | 'stuck' | 'serving';
 type MemberOf<N extends SetName> = VolumeStatus[N] extends ReadonlySet<infer M> ? M : never;
 
-function withSet<N extends SetName>(
+function withSetMember<N extends SetName>(
   before: VolumeStatus,
   name: N,
   member: MemberOf<N>,
@@ -207,66 +217,74 @@ function withSet<N extends SetName>(
 function withMembership(
   before: VolumeStatus,
   group: GroupId,
-  step: (now: Membership | undefined) => Membership | undefined,
+  step: (membership: Membership | undefined) => Membership | undefined,
 ): VolumeStatus {
   const next = step(before.memberships.get(group));
   if (next === undefined) return before;
   return { ...before, memberships: new Map(before.memberships).set(group, next) };
 }
 
-function hydrated(now: Membership | undefined, { segment, joinedAt }: NoteOf<'hydrated'>) {
-  const place = now && findSlotAssignment(now, segment);
-  return now && place && setHydrationProgress(now, place.slot, { joinedAt, hydrated: true });
+function applyHydration(
+  membership: Membership | undefined,
+  { segment, joinedAt }: NoteOf<'hydrated'>,
+) {
+  const assignment = membership && findSlotAssignment(membership, segment);
+  return (
+    membership &&
+    assignment &&
+    setHydrationProgress(membership, assignment.slot, { joinedAt, hydrated: true })
+  );
 }
 
 /** The next membership, by the same steps that the control plane takes. */
-function stepped(
-  now: Membership | undefined,
+function applyMembershipStep(
+  membership: Membership | undefined,
   { step, subject, instead }: NoteOf<'membership'>,
   awayZone: Az | null,
 ): Membership | undefined {
-  if (now === undefined) return undefined;
-  const away = now.places.flatMap(({ slot }) => (azOfSlot(slot) === awayZone ? [slot] : []));
+  if (membership === undefined) return undefined;
+  const away = membership.places.flatMap(({ slot }) => (azOfSlot(slot) === awayZone ? [slot] : []));
   switch (step) {
     case 'leaving the zone':
-      return beginQuorumChange(now, { model: '3/4', away });
+      return beginQuorumChange(membership, { model: '3/4', away });
     case 'returning to the zone':
-      return beginQuorumChange(now, { model: '4/6', away: [] });
+      return beginQuorumChange(membership, { model: '4/6', away: [] });
     case 'without the zone':
     case 'with the zone':
-      return completeQuorumChange(now);
+      return completeQuorumChange(membership);
     case 'keeping the zone':
-      return cancelQuorumChange(now);
+      return cancelQuorumChange(membership);
     default:
-      return replaced(now, step, subject, instead);
+      return applyReplacementStep(membership, step, subject, instead);
   }
 }
 
-function replaced(
-  now: Membership,
+function applyReplacementStep(
+  membership: Membership,
   step: 'added' | 'forward' | 'back',
   subject: SegmentId | null,
   instead: SegmentId | null,
 ): Membership | undefined {
-  const place =
-    (subject && findSlotAssignment(now, subject)) ?? (instead && findSlotAssignment(now, instead));
-  if (!place || subject === null) return undefined;
-  if (step === 'added') return beginReplacement(now, place.slot, subject, 'suspected');
+  const assignment =
+    (subject && findSlotAssignment(membership, subject)) ??
+    (instead && findSlotAssignment(membership, instead));
+  if (!assignment || subject === null) return undefined;
+  if (step === 'added') return beginReplacement(membership, assignment.slot, subject, 'suspected');
   return step === 'forward'
-    ? completeReplacement(now, place.slot)
-    : cancelReplacement(now, place.slot);
+    ? completeReplacement(membership, assignment.slot)
+    : cancelReplacement(membership, assignment.slot);
 }
 
 /**
  * What can be done: `yes`, it `waits` for something that may come back, or it is `lost`: writes without even
  * a read quorum, so that nobody can say what is durable; reads of a group of which no copy answers.
  */
-export type Ability = 'yes' | 'waits' | 'lost';
+export type AvailabilityLevel = 'yes' | 'waits' | 'lost';
 
 /** Availability at a moment: of the whole volume, which is as well as its worst group. */
-export interface Availability {
-  readonly writes: Ability;
-  readonly reads: Ability;
+export interface VolumeAvailability {
+  readonly writes: AvailabilityLevel;
+  readonly reads: AvailabilityLevel;
   /** The group that decides, with the copies of it that could answer; null when no group stands out. */
   readonly worst: {
     readonly group: GroupId;
@@ -274,52 +292,56 @@ export interface Availability {
     readonly copies: number;
   } | null;
   /** Why writes wait when all copies are well. */
-  readonly why: 'no writer' | 'not heard' | null;
+  readonly stallReason: 'no writer' | 'not heard' | null;
 }
 
-const RANK: Readonly<Record<Ability, number>> = { yes: 0, waits: 1, lost: 2 };
-const worse = (a: Ability, b: Ability): Ability => (RANK[a] >= RANK[b] ? a : b);
+const SEVERITY: Readonly<Record<AvailabilityLevel, number>> = { yes: 0, waits: 1, lost: 2 };
+const worseLevel = (a: AvailabilityLevel, b: AvailabilityLevel): AvailabilityLevel =>
+  SEVERITY[a] >= SEVERITY[b] ? a : b;
 
 /** What could be written and read at a moment. */
-export function availabilityOf(status: VolumeStatus, { hostsPerZone }: Shape): Availability {
+export function computeAvailability(
+  status: VolumeStatus,
+  { hostsPerZone }: ClusterTopology,
+): VolumeAvailability {
   const isReachable = (id: SegmentId): boolean =>
     !status.gone.has(id) &&
     !status.failing.has(id) &&
     !status.isolated.has(hostOfSegment(hostsPerZone, id));
-  let writes: Ability = status.writer === null || status.stuck.size > 0 ? 'waits' : 'yes';
-  let reads: Ability = status.serving.size === 0 ? 'waits' : 'yes';
-  let worst: Availability['worst'] = null;
+  let writes: AvailabilityLevel = status.writer === null || status.stuck.size > 0 ? 'waits' : 'yes';
+  let reads: AvailabilityLevel = status.serving.size === 0 ? 'waits' : 'yes';
+  let worst: VolumeAvailability['worst'] = null;
   for (const membership of status.memberships.values()) {
-    const group = groupLevels(membership, isReachable);
-    writes = worse(writes, group.writes);
-    reads = worse(reads, group.reads);
+    const group = groupAvailability(membership, isReachable);
+    writes = worseLevel(writes, group.writes);
+    reads = worseLevel(reads, group.reads);
     if (group.healthy < group.copies && (worst === null || group.healthy < worst.healthy))
       worst = { group: membership.group, healthy: group.healthy, copies: group.copies };
   }
-  return { writes, reads, worst, why: reasonOf(status) };
+  return { writes, reads, worst, stallReason: writeStallReason(status) };
 }
 
-function reasonOf({ writer, stuck }: VolumeStatus): Availability['why'] {
+function writeStallReason({ writer, stuck }: VolumeStatus): VolumeAvailability['stallReason'] {
   if (writer === null) return 'no writer';
   return stuck.size > 0 ? 'not heard' : null;
 }
 
-function groupLevels(membership: Membership, isReachable: (id: SegmentId) => boolean) {
+function groupAvailability(membership: Membership, isReachable: (id: SegmentId) => boolean) {
   const { places, away } = membership;
-  const counted = places.filter(({ slot }) => !away.includes(slot));
-  const healthy = counted.filter(
+  const included = places.filter(({ slot }) => !away.includes(slot));
+  const healthy = included.filter(
     ({ member, replacement }) =>
       isReachable(member) || (replacement?.hydrated === true && isReachable(replacement.segment)),
   ).length;
   const readable = membersOf(membership).some(
     (id) => isFullSegment(membership, id) && isReachable(id),
   );
-  const quorum = satisfiesQuorum(writeQuorumOf(membership), isReachable);
+  const hasWriteQuorum = satisfiesQuorum(writeQuorumOf(membership), isReachable);
   const hasReadQuorum = satisfiesQuorum(readQuorumOf(membership), isReachable);
-  const writes: Ability = quorum ? 'yes' : hasReadQuorum ? 'waits' : 'lost';
+  const writes: AvailabilityLevel = hasWriteQuorum ? 'yes' : hasReadQuorum ? 'waits' : 'lost';
   return {
     healthy,
-    copies: counted.length,
+    copies: included.length,
     writes,
     reads: readable ? ('yes' as const) : ('lost' as const),
   };

@@ -7,12 +7,12 @@ const DEFAULT_CAPACITY = 16_384;
  * Times in order, however many: when there are too many every other one is let go of, and each that is left
  * stands for twice as many.
  */
-export class ThinnedTimes {
+export class DownsampledTimestamps {
   readonly #capacity: number;
   #times: Micros[] = [];
   #stride = 1;
   /** Those since the last one kept. */
-  #since = 0;
+  #skipped = 0;
 
   constructor(capacity = DEFAULT_CAPACITY) {
     this.#capacity = capacity;
@@ -28,13 +28,13 @@ export class ThinnedTimes {
   }
   /** How many there were, those let go of included. */
   get count(): number {
-    return this.#times.length * this.#stride + this.#since;
+    return this.#times.length * this.#stride + this.#skipped;
   }
 
   add(timeUs: Micros): void {
-    this.#since++;
-    if (this.#since < this.#stride) return;
-    this.#since = 0;
+    this.#skipped++;
+    if (this.#skipped < this.#stride) return;
+    this.#skipped = 0;
     this.#times.push(timeUs);
     if (this.#times.length < this.#capacity) return;
     this.#times = this.#times.filter((_, i) => i % 2 === 1);
@@ -42,10 +42,10 @@ export class ThinnedTimes {
   }
 
   /** Lets go of those from a time on. */
-  forget(fromUs: Micros): void {
+  truncateFrom(fromUs: Micros): void {
     const keepCount = this.#times.findIndex((timeUs) => timeUs >= fromUs);
     if (keepCount < 0) return;
     this.#times.length = keepCount;
-    this.#since = 0;
+    this.#skipped = 0;
   }
 }

@@ -9,13 +9,13 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import {
-  availabilityOf,
+  computeAvailability,
   initialVolumeStatus,
   volumeStatusAfterEvent,
   volumeStatusFromView,
 } from './standing.ts';
-import { ThinnedTimes } from './thinned-times.ts';
-import { TrackHistory } from './track-history.ts';
+import { DownsampledTimestamps } from './thinned-times.ts';
+import { TimelineHistory } from './track-history.ts';
 
 const CONFIG = { ...IDLE_CONFIG, ...FAST_FAILURE_DETECTION };
 
@@ -35,8 +35,8 @@ function* run(
   }
 }
 
-function track(interventions: readonly Intervention[], untilMs: number): TrackHistory {
-  const history = new TrackHistory(CONFIG);
+function track(interventions: readonly Intervention[], untilMs: number): TimelineHistory {
+  const history = new TimelineHistory(CONFIG);
   for (const [event] of run(interventions, untilMs)) history.read(event);
   return history;
 }
@@ -67,7 +67,7 @@ describe('availability', () => {
       standing = volumeStatusAfterEvent(standing, event, CONFIG);
       if (standing === before) continue;
       looks++;
-      const { worst, writes } = availabilityOf({ ...standing, stuck: new Set() }, CONFIG);
+      const { worst, writes } = computeAvailability({ ...standing, stuck: new Set() }, CONFIG);
       expect([writes, worst?.healthy ?? 6]).toEqual(seenIn(view()));
     }
     expect(looks).toBeGreaterThan(10);
@@ -81,11 +81,11 @@ describe('availability', () => {
 
   it('waits while nobody has the volume open, and knows who opened it', () => {
     const history = track(script([20, { op: 'crash', target: 'W' }]), 3_000);
-    const writes = history.availability.map(({ writes, why }) => [writes, why]);
+    const writes = history.availability.map(({ writes, stallReason }) => [writes, stallReason]);
     expect(writes).toContainEqual(['waits', 'no writer']);
     expect(writes.at(-1)).toEqual(['yes', null]);
     expect(history.epochs).toEqual([{ epoch: 2, atUs: expect.any(Number), writer: 'R1' }]);
-    const done = history.stretches.filter(({ toUs }) => toUs !== null);
+    const done = history.incidents.filter(({ toUs }) => toUs !== null);
     expect(done.map(({ kind, id }) => `${kind} ${id}`)).toEqual(
       expect.arrayContaining(['failover W', 'recovery R1']),
     );
@@ -101,9 +101,9 @@ describe('availability', () => {
       standing = volumeStatusAfterEvent(standing, event, CONFIG);
       if (event.timeUs > millis(3_990)) end ??= view();
     }
-    const seen = availabilityOf(volumeStatusFromView(end!, CONFIG), CONFIG);
+    const seen = computeAvailability(volumeStatusFromView(end!, CONFIG), CONFIG);
     expect(seen.writes).toBe('yes');
-    expect(availabilityOf(standing, CONFIG)).toEqual(seen);
+    expect(computeAvailability(standing, CONFIG)).toEqual(seen);
     const moved = [...standing.memberships.values()].filter(({ epoch }) => epoch > 1);
     expect(moved.length).toBeGreaterThan(0);
   });
@@ -113,34 +113,34 @@ describe('what is forgotten', () => {
   it('from a fork on is as if it had never been read', () => {
     const history = track(ZONE_AND_ONE, 3_000);
     const shorter = track(ZONE_AND_ONE, 9.999);
-    history.forget(millis(10));
-    expect(history.stretches).toEqual(shorter.stretches);
+    history.truncateFrom(millis(10));
+    expect(history.incidents).toEqual(shorter.incidents);
     expect(history.availability).toEqual(shorter.availability);
     expect(history.commits.times).toEqual(shorter.commits.times);
-    expect(history.beats.times).toEqual(shorter.beats.times);
-    expect(history.beats.count).toBeGreaterThan(3);
+    expect(history.keyEvents.times).toEqual(shorter.keyEvents.times);
+    expect(history.keyEvents.count).toBeGreaterThan(3);
   });
 
   it('is said, and what it led to is looked at', () => {
-    const history = new TrackHistory(CONFIG);
+    const history = new TimelineHistory(CONFIG);
     const gap = { fromUs: millis(2), toUs: millis(12) };
     const events = [...run(ZONE_AND_ONE, 12)];
     for (const [event] of events) if (event.timeUs < gap.fromUs) history.read(event);
-    history.skip(gap, events.at(-1)![1]());
-    expect(history.unread).toEqual([gap]);
+    history.skipGap(gap, events.at(-1)![1]());
+    expect(history.gaps).toEqual([gap]);
     expect(history.availability.map(({ writes }) => writes)).toEqual(['yes', 'lost']);
-    const down = history.stretches.map(({ id }) => id);
+    const down = history.incidents.map(({ id }) => id);
     expect(down).toEqual(expect.arrayContaining(['A1', 'B2', 'C1', 'C']));
   });
 });
 
 describe('thinned times', () => {
   it('keep every second, then every fourth, and how many there were', () => {
-    const times = new ThinnedTimes(8);
+    const times = new DownsampledTimestamps(8);
     for (let at = 1; at <= 16; at++) times.add(at * 10);
     expect(times.count).toBe(16);
     expect([times.stride, times.times]).toEqual([4, [40, 80, 120, 160]]);
-    times.forget(100);
+    times.truncateFrom(100);
     expect(times.times).toEqual([40, 80]);
     expect(times.count).toBe(8);
   });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { AuroraCommits } from '../../../analysis/history/commits/aurora-commits.ts';
-import { MirroredCommits } from '../../../analysis/history/commits/mirrored-commits.ts';
+import { AuroraCommitHistory } from '../../../analysis/history/commits/aurora-commits.ts';
+import { MysqlCommitHistory } from '../../../analysis/history/commits/mirrored-commits.ts';
 import { openMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
 import { createTimeline } from '../../../scenario/open.ts';
 import { findPreset } from '../../../scenario/presets.ts';
@@ -48,7 +48,7 @@ function momentAt(ms: number, acts: readonly (readonly [ms: number, act: Act])[]
 /** Both systems at a moment, with the waterfalls of the latest transaction that both have answered. */
 function computed(ms: number, acts: readonly (readonly [ms: number, act: Act])[]) {
   const run = runOf(acts);
-  const [aurora, mysql] = [new AuroraCommits(), new MirroredCommits()];
+  const [aurora, mysql] = [new AuroraCommitHistory(), new MysqlCommitHistory()];
   const [cluster, pair] = [createTimeline(run), openMysqlTimeline(run)];
   readTo(cluster, ms, aurora);
   readTo(pair, ms, mysql);
@@ -130,11 +130,11 @@ describe('the same transaction on both systems', () => {
 });
 
 /** The same with older commits gone. */
-const trimmed = (mysql: MirroredCommits): Both['mysql'] => ({
+const trimmed = (mysql: MysqlCommitHistory): Both['mysql'] => ({
   all: mysql.all.slice(20),
   isComplete: false,
   recoveries: mysql.recoveries,
-  ofKey: (key) => mysql.ofKey(key),
+  findByKey: (key) => mysql.findByKey(key),
 });
 
 describe('what both cost', () => {

@@ -1,6 +1,6 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { BaselineView } from '../../../sim/mysql/view.ts';
-import { isWriting } from '../../../status/components/machines.ts';
+import { isActiveWriter } from '../../../status/components/machines.ts';
 import type { TxnId } from '../drawing/view-types.ts';
 import type { Waterfall } from './waterfall.ts';
 
@@ -39,7 +39,7 @@ export const stoppedIn = (
   aurora: ClusterView,
   mysql: BaselineView | null,
 ): ComparedMoment['stopped'] => ({
-  aurora: !aurora.instances.some(isWriting) || aurora.groups.some(({ writesOk }) => !writesOk),
+  aurora: !aurora.instances.some(isActiveWriter) || aurora.groups.some(({ writesOk }) => !writesOk),
   mysql: mysql?.isStopped ?? null,
 });
 

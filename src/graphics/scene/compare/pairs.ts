@@ -1,28 +1,31 @@
-import type { CommitMetric } from '../../../analysis/history/commits/answered-commits.ts';
-import type { AuroraCommits } from '../../../analysis/history/commits/aurora-commits.ts';
+import type { AckedCommit } from '../../../analysis/history/commits/answered-commits.ts';
+import type { AuroraCommitHistory } from '../../../analysis/history/commits/aurora-commits.ts';
 import type {
-  MirroredCommit,
-  MirroredCommits,
+  MysqlCommit,
+  MysqlCommitHistory,
 } from '../../../analysis/history/commits/mirrored-commits.ts';
 import type { Micros, TxnId } from '../drawing/view-types.ts';
 
 /** What was committed on either system. */
 export interface Both {
-  readonly aurora: Pick<AuroraCommits, 'all' | 'isComplete' | 'keyOf' | 'recordOf' | 'recoveries'>;
-  readonly mysql: Pick<MirroredCommits, 'all' | 'isComplete' | 'ofKey' | 'recoveries'>;
+  readonly aurora: Pick<
+    AuroraCommitHistory,
+    'all' | 'isComplete' | 'keyOf' | 'recordOf' | 'recoveries'
+  >;
+  readonly mysql: Pick<MysqlCommitHistory, 'all' | 'isComplete' | 'findByKey' | 'recoveries'>;
 }
 
 /** The same transaction on both systems: Aurora has answered it, MySQL perhaps not yet. */
 export interface Pair {
-  readonly aurora: CommitMetric;
-  readonly mysql: MirroredCommit | null;
+  readonly aurora: AckedCommit;
+  readonly mysql: MysqlCommit | null;
 }
 
 interface CompletedCommitPair extends Pair {
-  readonly mysql: MirroredCommit;
+  readonly mysql: MysqlCommit;
 }
 
-const returnedUs = ({ returned }: CommitMetric): Micros => returned.timeUs;
+const returnedUs = ({ returned }: AckedCommit): Micros => returned.timeUs;
 
 /** Every transaction that both have answered by now, in the order of the later answers. */
 export function pairsUpTo({ aurora, mysql }: Both, nowUs: Micros): readonly CompletedCommitPair[] {
@@ -43,7 +46,7 @@ export function pairAt(both: Both, nowUs: Micros, selectedTxn: TxnId | null): Pa
     selectedTxn === null ? undefined : aurora.all.find(({ txn }) => txn === selectedTxn);
   if (selected && returnedUs(selected) <= nowUs) {
     const key = aurora.keyOf(selected.txn);
-    const mysqlCommit = key === null ? null : mysql.ofKey(key);
+    const mysqlCommit = key === null ? null : mysql.findByKey(key);
     return {
       aurora: selected,
       mysql: mysqlCommit && mysqlCommit.returnedUs <= nowUs ? mysqlCommit : null,

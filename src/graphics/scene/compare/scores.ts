@@ -1,7 +1,7 @@
 import { quantile } from 'd3-array';
-import type { CommitMetric } from '../../../analysis/history/commits/answered-commits.ts';
-import type { AuroraCommits } from '../../../analysis/history/commits/aurora-commits.ts';
-import type { MirroredCommit } from '../../../analysis/history/commits/mirrored-commits.ts';
+import type { AckedCommit } from '../../../analysis/history/commits/answered-commits.ts';
+import type { AuroraCommitHistory } from '../../../analysis/history/commits/aurora-commits.ts';
+import type { MysqlCommit } from '../../../analysis/history/commits/mirrored-commits.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import type { Both } from './pairs.ts';
 
@@ -30,14 +30,14 @@ interface Done {
   readonly bytes: number;
 }
 
-const ofAurora = ({ queuedUs, waitedUs, sent, stored }: CommitMetric): Done => ({
+const ofAurora = ({ queuedUs, waitedUs, sent, stored }: AckedCommit): Done => ({
   queuedUs,
   waitedUs,
   ios: sent.writes,
   storedIos: stored,
   bytes: sent.bytes,
 });
-const ofMysql = ({ queuedUs, waitedUs, written }: MirroredCommit): Done => ({
+const ofMysql = ({ queuedUs, waitedUs, written }: MysqlCommit): Done => ({
   queuedUs,
   waitedUs,
   ...written,
@@ -65,7 +65,7 @@ function each(
 
 interface Source {
   readonly isComplete: boolean;
-  readonly recoveries: AuroraCommits['recoveries'];
+  readonly recoveries: AuroraCommitHistory['recoveries'];
 }
 
 function scoreOf(done: readonly Done[], { isComplete, recoveries }: Source, nowUs: Micros) {

@@ -1,10 +1,10 @@
-import type { CommitMetric } from '../../../analysis/history/commits/answered-commits.ts';
+import type { AckedCommit } from '../../../analysis/history/commits/answered-commits.ts';
 import type {
-  MirroredCommit,
-  PathWrite,
+  CommitPathWrite,
+  MysqlCommit,
   WriteHop,
 } from '../../../analysis/history/commits/mirrored-commits.ts';
-import type { LogEntry } from '../../../analysis/history/log-history.ts';
+import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { lengthText } from '../metrics/axis-words.ts';
@@ -52,7 +52,7 @@ interface SegmentAck {
 
 /** The group's members now, and, of those gone since, the ones that answered. */
 function segmentAcks(
-  { acks, queuedUs }: CommitMetric,
+  { acks, queuedUs }: AckedCommit,
   segments: readonly SegmentView[],
 ): readonly SegmentAck[] {
   const formerMembers = acks.filter(({ segment }) => !segments.some(({ id }) => id === segment));
@@ -67,14 +67,14 @@ function segmentAcks(
 
 /** The fan-out of a commit on Aurora: six copies side by side, as far as they have come by now. */
 export function auroraWaterfall(
-  commit: CommitMetric,
-  record: LogEntry | null,
+  commit: AckedCommit,
+  record: RedoRecordHistory | null,
   segments: readonly SegmentView[],
   nowUs: Micros,
 ): Waterfall {
   const { queuedUs, quorumUs, waitedUs, acks } = commit;
   const members = segmentAcks(commit, segments);
-  const deciding = acks.findIndex(({ seals }) => seals);
+  const deciding = acks.findIndex(({ completesQuorum }) => completesQuorum);
   const sealedUs = quorumUs === null ? null : quorumUs - queuedUs;
   const bars = members.flatMap((member, lane): readonly Bar[] => {
     const { ackUs, id, host } = member;
@@ -161,10 +161,10 @@ const STEP_DESCRIPTIONS: Readonly<Record<WriteHop['step'], string>> = {
 };
 
 /** The chain of a commit on mirrored MySQL: every step begins where the one before ends. */
-export function mirroredWaterfall(commit: MirroredCommit): Waterfall {
-  const { queuedUs, begunUs, path, waitedUs } = commit;
+export function mirroredWaterfall(commit: MysqlCommit): Waterfall {
+  const { queuedUs, groupStartUs, path, waitedUs } = commit;
   const bars = path.flatMap((write) => write.hops.map((hop) => barOf(write, hop, queuedUs)));
-  const ahead = begunUs - queuedUs;
+  const ahead = groupStartUs - queuedUs;
   const wait: readonly Bar[] =
     ahead <= 0
       ? []
@@ -182,7 +182,11 @@ export function mirroredWaterfall(commit: MirroredCommit): Waterfall {
   return { counted: [], bars: [...wait, ...bars], waitedUs, hops: bars.length, quorum: null };
 }
 
-function barOf({ block }: PathWrite, { step, fromUs, toUs }: WriteHop, queuedUs: Micros): Bar {
+function barOf(
+  { block }: CommitPathWrite,
+  { step, fromUs, toUs }: WriteHop,
+  queuedUs: Micros,
+): Bar {
   const [from, to] = [fromUs - queuedUs, toUs - queuedUs];
   return {
     id: `${block} ${step}`,

@@ -1,9 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import type { BrokenStory, StoryLine } from '../../../analysis/experiments/broken/broken-story.ts';
+import type {
+  Counterexample,
+  CounterexampleStep,
+} from '../../../analysis/experiments/broken/broken-story.ts';
 import { illegibleIn, sceneTexts, testViewport } from '../texts.testkit.ts';
 import { brokenPicture } from './broken-picture.ts';
 
-const line = (kind: StoryLine['kind'], side: StoryLine['side'], timeUs: number): StoryLine => ({
+const line = (
+  kind: CounterexampleStep['kind'],
+  side: CounterexampleStep['side'],
+  timeUs: number,
+): CounterexampleStep => ({
   kind,
   side,
   at: { timeUs, n: 0 },
@@ -20,7 +27,7 @@ const drawn = (acts: number, partedUs: number, widthPx: number) => {
     line('loss', 'broken', 1_000),
     line('kept', 'whole', 1_000),
   ];
-  const story = { lines, partedUs } as Partial<BrokenStory> as BrokenStory;
+  const story = { lines, partedUs } as Partial<Counterexample> as Counterexample;
   return brokenPicture(story, null, testViewport({ widthPx, heightPx: 380 }));
 };
 

@@ -1,5 +1,8 @@
 import { cumsum } from 'd3-array';
-import type { BrokenStory, StoryLine } from '../../../analysis/experiments/broken/broken-story.ts';
+import type {
+  Counterexample,
+  CounterexampleStep,
+} from '../../../analysis/experiments/broken/broken-story.ts';
 import type { Point } from '../drawing/display.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
 import { outlinePath } from '../drawing/hexagon.ts';
@@ -11,7 +14,7 @@ import { faces } from '../theme/fonts.ts';
 
 /** A place on one of the tracks, and the sentence it stands for. */
 export interface StepHitTarget extends HitTarget {
-  readonly line: StoryLine;
+  readonly line: CounterexampleStep;
   /** The run that it leads to. */
   readonly run: 'broken' | 'whole';
 }
@@ -27,7 +30,7 @@ const FORK = 0.7;
 const PIN_PX = 44;
 
 interface Stop {
-  readonly line: StoryLine;
+  readonly line: CounterexampleStep;
   readonly x: number;
 }
 
@@ -43,7 +46,7 @@ interface Track {
 
 /** One track that parts where the two runs do: above with the rule in place, below with it broken. */
 export function brokenPicture(
-  { lines, partedUs }: BrokenStory,
+  { lines, partedUs }: Counterexample,
   cursor: string | null,
   viewport: Viewport,
 ): BrokenPicture {
@@ -202,7 +205,7 @@ function drawEnd(pen: Pen, { line, x }: Stop, { run, y }: Track, r: number): Ste
 }
 
 function stepHitTarget(
-  line: StoryLine,
+  line: CounterexampleStep,
   { x, y }: Point,
   run: StepHitTarget['run'],
   r: number,

@@ -1,13 +1,13 @@
 import type {
   CurvePoint,
   CurvesReport,
-  PublishedFigure,
+  PublishedValue,
 } from '../../../analysis/experiments/curves/curves-report.ts';
 import { formatNumber } from '../../../text/format.ts';
 
 export const curveFigure = (value: number): string => formatNumber(Number(value.toPrecision(3)));
 
-export const publishedAs = ({ isDerived }: PublishedFigure): string =>
+export const publishedAs = ({ isDerived }: PublishedValue): string =>
   isDerived ? 'derived' : 'published';
 
 /** Tells a point from all others. */

@@ -1,6 +1,9 @@
 import { greatest, groups } from 'd3-array';
-import type { Dot } from '../../../analysis/experiments/rules/dots.ts';
-import type { Example, Standstill } from '../../../analysis/experiments/rules/rules-experiment.ts';
+import type { PercentileDot } from '../../../analysis/experiments/rules/dots.ts';
+import type {
+  SampledCommit,
+  WriteOutage,
+} from '../../../analysis/experiments/rules/rules-experiment.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { dotText, type Judged, standstillText } from './rules-words.ts';
 
@@ -9,9 +12,9 @@ export interface RuleRow extends Judged {
   readonly id: string;
   /** Places of a group that have a copy, by their letters; none for another system. */
   readonly slots: readonly string[];
-  readonly standstills: readonly Standstill[];
-  readonly dots: readonly Dot[];
-  readonly worst: Example | null;
+  readonly standstills: readonly WriteOutage[];
+  readonly dots: readonly PercentileDot[];
+  readonly worst: SampledCommit | null;
 }
 
 /** What hangs from the top: the time without writes in each run, or how long each of a hundred commits waited. */
@@ -30,17 +33,17 @@ export interface Icicle {
   readonly isCrossed: boolean;
   readonly description: string;
   /** Where its run is opened. */
-  readonly example: Pick<Example, 'seed' | 'queuedUs'>;
+  readonly example: Pick<SampledCommit, 'seed' | 'queuedUs'>;
 }
 
 /** The icicles of a rule in so many places at most: of runs that share one, the worst. */
 export function iciclesOf(row: RuleRow, hanging: Hanging, maxPositions: number) {
   const { name, figures, standstills, dots, worst } = row;
   if (hanging === 'waits') {
-    const all = worst ? [...dots, { ...worst, part: 100 }] : dots;
+    const all = worst ? [...dots, { ...worst, percentile: 100 }] : dots;
     const icicles = all.map(
       (dot): Icicle => ({
-        place: (dot.part + 0.5) / 101,
+        place: (dot.percentile + 0.5) / 101,
         lengthUs: dot.waitedUs,
         isCrossed: dot.waitedUs === null,
         description: dotText(name, dot),
@@ -56,7 +59,7 @@ export function iciclesOf(row: RuleRow, hanging: Hanging, maxPositions: number) 
   const icicles = shared.flatMap(([at, all]): readonly Icicle[] => {
     const run = greatest(
       all,
-      (a: Standstill, b: Standstill) =>
+      (a: WriteOutage, b: WriteOutage) =>
         Math.sign(a.lost) - Math.sign(b.lost) || a.lengthUs - b.lengthUs,
     );
     if (!run) return [];

@@ -1,5 +1,5 @@
 import { scaleLog } from 'd3-scale';
-import type { Loss } from '../../../analysis/experiments/quorum/group.ts';
+import type { LossKind } from '../../../analysis/experiments/quorum/group.ts';
 import type { Point } from '../drawing/display.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -37,7 +37,7 @@ interface Stairs extends Viewport {
 }
 
 interface RiskChartOptions {
-  readonly loss: Loss;
+  readonly loss: LossKind;
   /** The rule that keys have gone to. */
   readonly cursor: string | null;
 }
@@ -90,7 +90,7 @@ function drawYears(pen: Pen, { y, widthPx, xOf, isNarrow }: Stairs): void {
 const isAurora = ({ id }: RiskRow): boolean => id === '4/6';
 
 /** Its foot stands at the computed figure, in a bar for what the simulation leaves open. */
-function drawStem(pen: Pen, row: RiskRow, loss: Loss, at: Point, { y, r, xOf }: Stairs): void {
+function drawStem(pen: Pen, row: RiskRow, loss: LossKind, at: Point, { y, r, xOf }: Stairs): void {
   const { ackStroke, lineStrong, muted } = pen.colors;
   const { simulated } = row.risks[loss];
   const stroke = isAurora(row) ? ackStroke : lineStrong;
@@ -109,7 +109,7 @@ function drawStem(pen: Pen, row: RiskRow, loss: Loss, at: Point, { y, r, xOf }: 
 function drawRule(
   pen: Pen,
   row: RiskRow,
-  loss: Loss,
+  loss: LossKind,
   at: Point,
   { r, isLow, widthPx }: Stairs,
 ): void {

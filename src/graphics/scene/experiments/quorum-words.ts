@@ -1,6 +1,9 @@
-import type { Loss } from '../../../analysis/experiments/quorum/group.ts';
-import type { Interval } from '../../../analysis/experiments/quorum/interval.ts';
-import type { SettingName, Unit } from '../../../analysis/experiments/quorum/quorum-settings.ts';
+import type { LossKind } from '../../../analysis/experiments/quorum/group.ts';
+import type { ConfidenceInterval } from '../../../analysis/experiments/quorum/interval.ts';
+import type {
+  DurationUnit,
+  QuorumSettingName,
+} from '../../../analysis/experiments/quorum/quorum-settings.ts';
 import { formatCount, formatNumber, spellCount } from '../../../text/format.ts';
 
 /** How often a rule loses something in a fleet. */
@@ -10,7 +13,7 @@ export interface Risk {
   readonly timesPerYear: number;
   readonly chance: number;
   readonly lastsYears: number;
-  readonly simulated: Interval | null;
+  readonly simulated: ConfidenceInterval | null;
 }
 
 /** A rule, and what it risks. */
@@ -19,12 +22,12 @@ export interface RiskRow {
   readonly name: string;
   /** Places of a group that have a copy, by their letters; none for another system. */
   readonly slots: readonly string[];
-  readonly risks: Readonly<Record<Loss, Risk>>;
+  readonly risks: Readonly<Record<LossKind, Risk>>;
   /** How many nodes are enough to lose the read quorum while a zone is down. */
   readonly nodesBesideZone: number | null;
 }
 
-export const LOST: Readonly<Record<Loss, string>> = {
+export const LOST: Readonly<Record<LossKind, string>> = {
   writes: 'writes stop',
   reads: 'the read quorum is lost',
   data: 'data is lost',
@@ -84,7 +87,7 @@ export function timesText(value: number): string {
 }
 
 /** All about one mark of the picture. */
-export function riskText(name: string, loss: Loss, risk: Risk): string {
+export function riskText(name: string, loss: LossKind, risk: Risk): string {
   const { perYear, lastsYears, simulated } = risk;
   const lasts = loss === 'data' ? '' : `, for about ${lastingText(lastsYears)} each time`;
   const between = simulated
@@ -94,7 +97,7 @@ export function riskText(name: string, loss: Loss, risk: Risk): string {
 }
 
 /** How often a weaker rule comes to a loss, and how the first one fares. */
-export function summarizeRisks([first, ...others]: readonly RiskRow[], loss: Loss): string {
+export function summarizeRisks([first, ...others]: readonly RiskRow[], loss: LossKind): string {
   const weak = others.find(({ id }) => id === '2/3');
   if (!first || !weak || weak.nodesBesideZone === null) return '';
   const often = (row: RiskRow): string => oftenText(row.risks[loss].perYear);
@@ -105,7 +108,7 @@ export function summarizeRisks([first, ...others]: readonly RiskRow[], loss: Los
   return `With ${weak.name}, ${what} ${often(weak)}. With ${first.name}: ${often(first)}.`;
 }
 
-const UNITS: Readonly<Record<Unit, string>> = {
+const UNITS: Readonly<Record<DurationUnit, string>> = {
   s: 'second',
   min: 'minute',
   h: 'hour',
@@ -115,8 +118,8 @@ const UNITS: Readonly<Record<Unit, string>> = {
 
 /** The value of a setting, in words. */
 export function settingText(
-  name: SettingName,
-  { count, unit }: { readonly count: number; readonly unit: Unit },
+  name: QuorumSettingName,
+  { count, unit }: { readonly count: number; readonly unit: DurationUnit },
 ): string {
   const length = formatCount(count, UNITS[unit]);
   if (name !== 'node' && name !== 'zone') return length;

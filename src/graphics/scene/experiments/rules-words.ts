@@ -1,13 +1,16 @@
-import type { Dot } from '../../../analysis/experiments/rules/dots.ts';
-import type { Estimate, Figures } from '../../../analysis/experiments/rules/figures.ts';
-import type { Standstill } from '../../../analysis/experiments/rules/rules-experiment.ts';
+import type { PercentileDot } from '../../../analysis/experiments/rules/dots.ts';
+import type {
+  IntervalEstimate,
+  RuleStatistics,
+} from '../../../analysis/experiments/rules/figures.ts';
+import type { WriteOutage } from '../../../analysis/experiments/rules/rules-experiment.ts';
 import { formatCount, formatList, formatNumber } from '../../../text/format.ts';
 import { lengthText } from '../metrics/axis-words.ts';
 
 /** A rule by name, and what clients had under it. */
 export interface Judged {
   readonly name: string;
-  readonly figures: Figures;
+  readonly figures: RuleStatistics;
 }
 
 /** A part of all as a percentage, with more digits the nearer it is to all of it. */
@@ -19,7 +22,7 @@ function percentText(part: number): string {
 }
 
 /** A part that is not known exactly, to the digit that means something, and how far off it may be: `99.4 ± 0.3%`. */
-export function shareShort({ value, low, high }: Estimate, withRange = true): string {
+export function shareShort({ value, low, high }: IntervalEstimate, withRange = true): string {
   const off = Math.max((value ?? 0) - (low ?? 0), (high ?? 1) - (value ?? 0)) * 100;
   if (value === null || off === 0) return percentText(value ?? 0);
   // Nothing has gone wrong so far.
@@ -30,27 +33,27 @@ export function shareShort({ value, low, high }: Estimate, withRange = true): st
 }
 
 /** A length of waiting; where nobody waited to its end, what it is longer than. */
-export const waitShort = ({ value, low }: Estimate): string =>
+export const waitShort = ({ value, low }: IntervalEstimate): string =>
   value === null ? (low === null ? 'never' : `over ${lengthText(low)}`) : lengthText(value);
 
 const waitText = (us: number | null): string => (us === null ? 'never completed' : lengthText(us));
 
 /** `1.02 ms (1.01 ms to 1.03 ms)`. */
-export function waitEstimate({ value, low, high }: Estimate): string {
+export function waitEstimate({ value, low, high }: IntervalEstimate): string {
   if (value === null) return low === null ? 'never completed' : `over ${lengthText(low)}`;
   return `${lengthText(value)} (${lengthText(low ?? value)} to ${high === null ? 'unbounded' : lengthText(high)})`;
 }
 
-export const shareEstimate = ({ value, low, high }: Estimate): string =>
+export const shareEstimate = ({ value, low, high }: IntervalEstimate): string =>
   `${percentText(value ?? 0)} (${percentText(low ?? 0)} to ${percentText(high ?? 1)})`;
 
-const lossText = ({ lossyRuns, runs }: Figures): string =>
+const lossText = ({ lossyRuns, runs }: RuleStatistics): string =>
   `in ${formatNumber(lossyRuns)} of ${formatCount(runs, 'run')}`;
 
 const withoutWrites = ({ figures }: Judged): number => 1 - (figures.writable.value ?? 0);
 
 /** Two counts that so many runs would hardly give if the rules were alike. */
-const losesMore = (a: Figures, b: Figures): boolean =>
+const losesMore = (a: RuleStatistics, b: RuleStatistics): boolean =>
   a.lossyRuns - b.lossyRuns > 2 * Math.sqrt(a.lossyRuns + b.lossyRuns);
 
 const NOISE_CAVEAT = 'This could be noise.';
@@ -61,7 +64,7 @@ const NOISE_CAVEAT = 'This could be noise.';
  */
 export function verdictOf(
   judged: readonly Judged[],
-  isApart: (a: Figures, b: Figures) => boolean,
+  isApart: (a: RuleStatistics, b: RuleStatistics) => boolean,
 ): string {
   const [first] = judged;
   if (!first) return '';
@@ -97,9 +100,9 @@ function stopping(best: Judged, worst: Judged): string {
   return `${possible}; with ${worst.name}, ${shareShort(worst.figures.writable, false)}.`;
 }
 
-export const standstillText = (name: string, { seed, lengthUs, lost }: Standstill): string =>
+export const standstillText = (name: string, { seed, lengthUs, lost }: WriteOutage): string =>
   `${name}, seed ${formatNumber(seed)}: writes were unavailable for ${lengthText(lengthUs)}${lost > 0 ? `, ${formatCount(lost, 'acknowledged commit')} lost` : ''} (simulated).`;
 
 /** One commit of a hundred, for whoever points at it. */
-export const dotText = (name: string, { part, waitedUs, seed }: Dot): string =>
-  `${name}, seed ${formatNumber(seed)}: ${waitText(waitedUs)}, ${part === 100 ? 'the slowest commit' : `slower than ${part}% of commits`} (simulated).`;
+export const dotText = (name: string, { percentile, waitedUs, seed }: PercentileDot): string =>
+  `${name}, seed ${formatNumber(seed)}: ${waitText(waitedUs)}, ${percentile === 100 ? 'the slowest commit' : `slower than ${percentile}% of commits`} (simulated).`;

@@ -1,17 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import type { Estimate, Figures } from '../../../analysis/experiments/rules/figures.ts';
+import type {
+  IntervalEstimate,
+  RuleStatistics,
+} from '../../../analysis/experiments/rules/figures.ts';
 import { illegibleIn, SIZES, sceneTexts, testViewport } from '../texts.testkit.ts';
 import { hangingIn, iciclesOf, type RuleRow } from './icicles.ts';
 import { rulesPicture } from './rules-picture.ts';
 import { verdictOf } from './rules-words.ts';
 
-const about = (value: number, off: number): Estimate => ({
+const about = (value: number, off: number): IntervalEstimate => ({
   value,
   low: value - off,
   high: value + off,
 });
 
-const figures = (changes: Partial<Figures> = {}): Figures => ({
+const figures = (changes: Partial<RuleStatistics> = {}): RuleStatistics => ({
   runs: 300,
   commits: 20_000,
   p50Us: about(1_020, 10),
@@ -33,11 +36,11 @@ const rows = (changes: Partial<RuleRow> = {}): readonly RuleRow[] =>
     name,
     slots: i === 3 ? [] : ['a', 'c', 'e'],
     figures: figures({ lossyRuns: i }),
-    dots: Array.from({ length: 100 }, (_, part) => ({
-      part,
-      seed: part,
+    dots: Array.from({ length: 100 }, (_, percentile) => ({
+      percentile,
+      seed: percentile,
       queuedUs: 0,
-      waitedUs: part > 97 ? null : 900 + part * part,
+      waitedUs: percentile > 97 ? null : 900 + percentile * percentile,
     })),
     worst: { seed: 1, queuedUs: 0, waitedUs: null },
     standstills: [7, 8, 150].map((seed) => ({
@@ -96,7 +99,7 @@ describe('icicles', () => {
 });
 
 describe('the verdict', () => {
-  const judged = (...all: readonly Partial<Figures>[]) =>
+  const judged = (...all: readonly Partial<RuleStatistics>[]) =>
     all.map((changes, i) => ({ name: NAMES[i]!, figures: figures(changes) }));
   const always = { writable: { value: 1, low: 0.99, high: 1 } };
 

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import {
-  type Fleet,
-  liveFleet,
-  PLACE_CONDITIONS,
-  placeNumber,
+  fleetFromView,
+  SLOT_STATUSES,
+  type StorageFleet,
+  slotStatusCode,
 } from '../../../analysis/history/fleet/fleet.ts';
-import { fleetAtScale } from '../../../analysis/history/fleet/fleet-at-scale.ts';
-import { SCALES } from '../../../analysis/history/fleet/fleet-scales.ts';
-import { PageOwners } from '../../../analysis/history/fleet/page-owners.ts';
+import { extrapolateFleet } from '../../../analysis/history/fleet/fleet-at-scale.ts';
+import { VOLUME_SIZE_PRESETS } from '../../../analysis/history/fleet/fleet-scales.ts';
+import { PageOwnerIndex } from '../../../analysis/history/fleet/page-owners.ts';
 import { IDLE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
 import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
@@ -52,7 +52,7 @@ const lookAt = (more: Partial<FleetDisplayOptions> = {}): FleetDisplayOptions =>
 });
 
 const drawn = (
-  fleet: Fleet,
+  fleet: StorageFleet,
   more: Partial<FleetDisplayOptions> = {},
   size = room,
 ): readonly DisplayItem[] => {
@@ -80,8 +80,8 @@ function collisions(items: readonly DisplayItem[]): readonly string[] {
 }
 
 /** A camera that brings a group to the middle, so many times closer. */
-function closeTo(fleet: Fleet, group: number, k: number) {
-  const { x, y } = cellOf(fleetHexGrid(fleet.size, room), group);
+function closeTo(fleet: StorageFleet, group: number, k: number) {
+  const { x, y } = cellOf(fleetHexGrid(fleet.groupCount, room), group);
   return { k, x: room.widthPx / 2 - k * x, y: room.heightPx / 2 - k * y };
 }
 
@@ -115,15 +115,15 @@ describe('the honeycomb', () => {
       { op: 'lose', target: 'A1' },
     ];
     for (const groups of [1, 2, 4, 9, 16]) {
-      const fleet = liveFleet(seenAfter(acts, seconds(3), groups));
+      const fleet = fleetFromView(seenAfter(acts, seconds(3), groups));
       expect(collisions(drawn(fleet, {}, { widthPx, heightPx }))).toEqual([]);
     }
   });
 
-  it.each(SCALES.map(({ groups }) => groups))(
+  it.each(VOLUME_SIZE_PRESETS.map(({ groups }) => groups))(
     'writes no label on another at %i groups',
     (groups) => {
-      const fleet = fleetAtScale(seenAfter([{ op: 'crash', target: 'A1' }]), groups);
+      const fleet = extrapolateFleet(seenAfter([{ op: 'crash', target: 'A1' }]), groups);
       const max = maxFleetZoom(groups, room);
       for (const share of [0, 0.2, 0.4, 0.6, 0.8, 1]) {
         const camera = closeTo(fleet, groups - 2, 1 + (max - 1) * share);
@@ -134,7 +134,7 @@ describe('the honeycomb', () => {
 });
 
 describe('what a hexagon tells', () => {
-  const lost = liveFleet(
+  const lost = fleetFromView(
     seenAfter([
       { op: 'crash-zone', az: 'C' },
       { op: 'crash', target: 'A1' },
@@ -143,7 +143,9 @@ describe('what a hexagon tells', () => {
 
   it('hatches every copy that is down, and only those', () => {
     const hatched = named(drawn(lost), /hatch/);
-    const down = lost.states.filter((state) => state === placeNumber(PLACE_CONDITIONS.down)).length;
+    const down = lost.statusCodes.filter(
+      (state) => state === slotStatusCode(SLOT_STATUSES.down),
+    ).length;
     expect(hatched).toHaveLength(down);
     expect(hatched).toContain('PG 0.hatch a');
     expect(hatched).not.toContain('PG 0.hatch b');
@@ -154,12 +156,12 @@ describe('what a hexagon tells', () => {
     const waiting = [...lost.writesOk.keys()].filter((group) => lost.writesOk[group] === 0);
     expect(waiting.length).toBeGreaterThan(0);
     expect(named(items, /\.open$/)).toEqual(waiting.map((group) => `PG ${group}.open`));
-    expect(named(items, /\.seal$/)).toHaveLength(lost.size - waiting.length);
+    expect(named(items, /\.seal$/)).toHaveLength(lost.groupCount - waiting.length);
   });
 
   it('outlines exactly the sectors that a node carries', () => {
     const { scene } = fleetSketch(lost, lookAt({ hosts: new Set(['B1']) }), room, measure);
-    const groups = [...Array(lost.size).keys()].filter((group) =>
+    const groups = [...Array(lost.groupCount).keys()].filter((group) =>
       [0, 1, 2, 3, 4, 5].some((k) => lost.segmentAt(group, k)?.host.id === 'B1'),
     );
     expect(named(scene.front, /^carried/)).toEqual(groups.map((group) => `carried ${group}`));
@@ -182,16 +184,16 @@ describe('the stripes of a hexagon', () => {
   const pages = { pagesPerGroup: IDLE_CONFIG.pagesPerGroup };
   const start = bootstrapVolume(IDLE_CONFIG.volume, IDLE_CONFIG);
   /** A second database that has taken the root of a table in each group. */
-  const owners = new PageOwners(start, pages, []);
+  const owners = new PageOwnerIndex(start, pages, []);
   const table = (group: number) => [{ table: 'people', pages: [group * 16 + 14, group * 16 + 15] }];
   const crm = (group: number) => ({
     database: 'crm',
-    number: 1,
+    index: 1,
     count: 2,
     tables: table(group),
   });
-  const shared = liveFleet(seenAfter(), (group) => {
-    const own = owners.group(group);
+  const shared = fleetFromView(seenAfter(), (group) => {
+    const own = owners.groupPages(group);
     const taken = crm(group).tables.flatMap((each) => each.pages);
     const free = own.free.filter((page) => !taken.includes(page));
     return { ...own, databases: [...own.databases, crm(group)], free };
@@ -210,7 +212,7 @@ describe('the stripes of a hexagon', () => {
 
   it('has one for every page that is taken, each database with its own shape', () => {
     const items = drawn(shared, {}, size);
-    for (let group = 0; group < shared.size; group++) {
+    for (let group = 0; group < shared.groupCount; group++) {
       const own = shared.pages(group)!;
       const shop = stripesOf(items, `PG ${group}.pages of shop`);
       const others = stripesOf(items, `PG ${group}.pages of crm`);
@@ -227,15 +229,17 @@ describe('the stripes of a hexagon', () => {
   it.each([16, 31])('lie on no label and on no sector with %i pages a group', (pagesPerGroup) => {
     const groups = pagesPerGroup === 31 ? 2 : 4;
     const config = { ...IDLE_CONFIG, groups, pagesPerGroup };
-    const all = new PageOwners(bootstrapVolume(IDLE_CONFIG.volume, config), config, []);
-    const fleet = liveFleet(seenAfter([], millis(50), groups), (group) => all.group(group));
+    const all = new PageOwnerIndex(bootstrapVolume(IDLE_CONFIG.volume, config), config, []);
+    const fleet = fleetFromView(seenAfter([], millis(50), groups), (group) =>
+      all.groupPages(group),
+    );
     for (const heightPx of [398, 425, 460, 540]) {
       const room = { widthPx: 700, heightPx };
       const { grid } = fleetSketch(fleet, lookAt(), room, measure).plan;
       const items = drawn(fleet, {}, room);
       expect(collisions(items)).toEqual([]);
       const texts = items.filter((item): item is TextItem => item.kind === 'text').map(boxOf);
-      for (let group = 0; group < fleet.size; group++) {
+      for (let group = 0; group < fleet.groupCount; group++) {
         const { x, y } = cellOf(grid, group);
         const stripes = stripesOf(items, `PG ${group}.pages of shop`);
         expect(stripes.length).toBeGreaterThan(0);
@@ -261,7 +265,7 @@ describe('the stripes of a hexagon', () => {
     const items = drawn(shared, {}, room);
     expect(collisions(items)).toEqual([]);
     const texts = items.filter((item): item is TextItem => item.kind === 'text').map(boxOf);
-    for (let group = 0; group < shared.size; group++) {
+    for (let group = 0; group < shared.groupCount; group++) {
       const { x, y } = cellOf(grid, group);
       const stripes = ['shop', 'crm'].flatMap((name) =>
         stripesOf(items, `PG ${group}.pages of ${name}`),
@@ -278,7 +282,7 @@ describe('the stripes of a hexagon', () => {
   it('are left out where they would find no room, and where nobody knows', () => {
     const small = { widthPx: 366, heightPx: 200 };
     expect(named(drawn(shared, {}, small), /pages of/)).toEqual([]);
-    expect(named(drawn(liveFleet(seenAfter()), {}, size), /pages of/)).toEqual([]);
+    expect(named(drawn(fleetFromView(seenAfter()), {}, size), /pages of/)).toEqual([]);
   });
 
   it('are told in words', () => {
@@ -289,7 +293,7 @@ describe('the stripes of a hexagon', () => {
     expect(sketch.at?.(x, y)?.name).toContain(
       `Pages: ${shop} shop, 2 crm, 5 system (storage treats them all alike). PGCL`,
     );
-    const fifth = { ...crm(0), database: 'hr', number: 4 };
+    const fifth = { ...crm(0), database: 'hr', index: 4 };
     const many = { ...shared.pages(0)!, databases: [...databases, fifth] };
     expect(formatPageCounts(many)).toContain(
       '2 crm, 2 hr (database 5, same stripes as database 1), ',
@@ -301,14 +305,14 @@ describe('the stripes of a hexagon', () => {
 });
 
 describe('the number of items', () => {
-  it.each(SCALES.map(({ groups }) => groups))(
+  it.each(VOLUME_SIZE_PRESETS.map(({ groups }) => groups))(
     'stays small at %i groups, however close',
     (groups) => {
       const acts: readonly Act[] = [
         { op: 'crash-zone', az: 'C' },
         { op: 'crash', target: 'A1' },
       ];
-      const fleet = fleetAtScale(seenAfter(acts), groups);
+      const fleet = extrapolateFleet(seenAfter(acts), groups);
       const max = maxFleetZoom(groups, room);
       for (const share of [0, 0.05, 0.1, 0.2, 0.4, 0.7, 1]) {
         const camera = closeTo(fleet, Math.floor(groups / 2), 1 + (max - 1) * share);
@@ -321,7 +325,7 @@ describe('the number of items', () => {
 
 describe('the matrix', () => {
   it('has six places for each group, each on the row of its host', () => {
-    const fleet = fleetAtScale(seenAfter(), 64);
+    const fleet = extrapolateFleet(seenAfter(), 64);
     const items = drawn(fleet, { form: 'matrix' });
     expect(named(items, /^copy/)).toHaveLength(64 * 6);
     const sketch = fleetSketch(fleet, lookAt({ form: 'matrix' }), room, measure);

@@ -1,4 +1,4 @@
-import type { Fleet } from '../../../analysis/history/fleet/fleet.ts';
+import type { StorageFleet } from '../../../analysis/history/fleet/fleet.ts';
 import type { Measure } from '../drawing/display.ts';
 import { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, PictureSize } from '../drawing/picture.ts';
@@ -21,7 +21,7 @@ export interface FleetSketch extends Picture {
 
 /** The fleet as a honeycomb, as fine as the room allows, or as a matrix of nodes and groups. */
 export function fleetSketch(
-  fleet: Fleet,
+  fleet: StorageFleet,
   options: FleetDisplayOptions,
   size: PictureSize,
   measure: Measure,
@@ -95,8 +95,11 @@ export function cursorOf(id: string): FleetCursor {
 }
 
 /** What the run knows by that name; null for what is laid out by rule. */
-export function entityAtCursor(fleet: Fleet, { group, place }: FleetCursor): HitTarget['entity'] {
-  const live = fleet.detail(group);
+export function entityAtCursor(
+  fleet: StorageFleet,
+  { group, place }: FleetCursor,
+): HitTarget['entity'] {
+  const live = fleet.groupView(group);
   if (live === null) return null;
   const slot = place === null ? null : (fleet.segmentAt(group, place)?.slot ?? null);
   const held = live.places.find((each) => each.slot === slot);

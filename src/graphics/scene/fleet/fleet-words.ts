@@ -1,4 +1,4 @@
-import type { Fleet, FleetSegment } from '../../../analysis/history/fleet/fleet.ts';
+import type { FleetSegment, StorageFleet } from '../../../analysis/history/fleet/fleet.ts';
 import {
   capitalize,
   formatCount,
@@ -10,7 +10,7 @@ import {
 
 import { describePageOwners } from './owner-words.ts';
 
-/** Whether writes go on, in words, in the order of `HEALTHS`. */
+/** Whether writes go on, in words, in the order of `HEALTH_LEVELS`. */
 const HEALTH_LABELS = [
   'the read quorum is lost',
   'writes are blocked',
@@ -20,7 +20,7 @@ const HEALTH_LABELS = [
 ] as const;
 
 /** One group in a sentence: how it fares, whose its pages are, and how far it has come. */
-export function describeGroup(fleet: Fleet, group: number): string {
+export function describeGroup(fleet: StorageFleet, group: number): string {
   const pages = fleet.pages(group);
   const parts = [
     describeGroupHealth(fleet, group),
@@ -31,37 +31,37 @@ export function describeGroup(fleet: Fleet, group: number): string {
 }
 
 /** How many copies of a group answer and what follows from it. */
-function describeGroupHealth(fleet: Fleet, group: number): string {
-  const held = fleet.held[group] ?? 0;
+function describeGroupHealth(fleet: StorageFleet, group: number): string {
+  const held = fleet.healthyCounts[group] ?? 0;
   const health = HEALTH_LABELS[fleet.health[group] ?? 0];
   return `${held} of ${countedIn(fleet, group)} segments are available, so ${health}.`;
 }
 
-function describeGroupProgress(fleet: Fleet, group: number): string {
-  const live = fleet.detail(group);
+function describeGroupProgress(fleet: StorageFleet, group: number): string {
+  const live = fleet.groupView(group);
   return live
     ? `PGCL ${live.pgcl}, membership epoch ${live.membershipEpoch}.`
     : 'Extrapolated, not simulated.';
 }
 
-function countedIn(fleet: Fleet, group: number): number {
+function countedIn(fleet: StorageFleet, group: number): number {
   const segments = [0, 1, 2, 3, 4, 5].map((k) => fleet.segmentAt(group, k));
   return segments.filter((segment) => segment !== null && segment.status.name !== 'not counted')
     .length;
 }
 
 /** One copy of a group in a sentence. */
-export function describeSegment(fleet: Fleet, group: number, segment: FleetSegment): string {
+export function describeSegment(fleet: StorageFleet, group: number, segment: FleetSegment): string {
   return `PG ${group}, segment ${segment.slot} on ${segment.host.id}: ${describeSegmentState(fleet, group, segment)}. ${describeGroupHealth(fleet, group)} ${describeGroupProgress(fleet, group)}`;
 }
 
 /** The state of a copy, and who is on the way to take its place. */
 export function describeSegmentState(
-  fleet: Fleet,
+  fleet: StorageFleet,
   group: number,
   { slot, status, host }: FleetSegment,
 ): string {
-  const place = fleet.detail(group)?.places.find((each) => each.slot === slot);
+  const place = fleet.groupView(group)?.places.find((each) => each.slot === slot);
   const coming = place?.replacement;
   if (!coming) return status.label;
   const filled = coming.hydrated ? 'fully copied' : `${coming.percent}% copied`;
@@ -73,16 +73,19 @@ interface Left {
   readonly segments: number;
   readonly minCopies: number;
   /** How many groups have how many copies left. */
-  readonly tally: readonly number[];
+  readonly histogram: readonly number[];
   /** Why none of them answers already; null while one does. */
   readonly away: string | null;
 }
 
 /** What the loss of a node, or of several, would leave. */
-export function describeNodeLoss(name: string, { segments, minCopies, tally, away }: Left): string {
+export function describeNodeLoss(
+  name: string,
+  { segments, minCopies, histogram, away }: Left,
+): string {
   const held = formatCount(segments, 'segment');
-  const all = tally.reduce((sum, count) => sum + count, 0);
-  const few = tally[minCopies] ?? 0;
+  const all = histogram.reduce((sum, count) => sum + count, 0);
+  const few = histogram[minCopies] ?? 0;
   const them = few === all ? '' : ` (${formatCount(few, 'has', 'have')} exactly ${minCopies})`;
   const left = `every protection group has at least ${minCopies} of 6 segments${them}`;
   return away === null
@@ -91,10 +94,10 @@ export function describeNodeLoss(name: string, { segments, minCopies, tally, awa
 }
 
 const FULL_HEALTH = HEALTH_LABELS.length - 1;
-const descriptionCache = new WeakMap<Fleet, string>();
+const descriptionCache = new WeakMap<StorageFleet, string>();
 
 /** What the fleet says first: what is away, and how far harm or healing has come. */
-export function describeFleet(fleet: Fleet): string {
+export function describeFleet(fleet: StorageFleet): string {
   const text =
     descriptionCache.get(fleet) ??
     `${describeUnavailableNodes(fleet)}${describeAffectedGroups(fleet)}`;
@@ -102,10 +105,10 @@ export function describeFleet(fleet: Fleet): string {
   return text;
 }
 
-function describeUnavailableNodes({ hosts, extrapolated }: Fleet): string {
-  const away = hosts.filter((host) => host.away !== null);
+function describeUnavailableNodes({ hosts, extrapolated }: StorageFleet): string {
+  const away = hosts.filter((host) => host.downReason !== null);
   const zones = [...new Set(away.map(({ az }) => az))].filter((az) =>
-    hosts.every((host) => host.az !== az || host.away !== null),
+    hosts.every((host) => host.az !== az || host.downReason !== null),
   );
   const single = away.filter(({ az }) => !zones.includes(az)).map(({ id }) => id);
   const names = [
@@ -126,23 +129,23 @@ function describeUnavailableNodes({ hosts, extrapolated }: Fleet): string {
   return `${capitalize(formatList(names))} ${plural(zones.length + single.length, 'is', 'are')} ${isStarting ? 'restarting' : 'unavailable'}. `;
 }
 
-function describeAffectedGroups(fleet: Fleet): string {
-  const { size, writesOk, health } = fleet;
+function describeAffectedGroups(fleet: StorageFleet): string {
+  const { groupCount, writesOk, health } = fleet;
   const count = (is: (group: number) => boolean): number =>
     writesOk.reduce((sum, _, group) => sum + Number(is(group)), 0);
   const some = (part: number): string => {
-    if (size === 1) return 'The protection group';
-    return part === size
-      ? `All ${formatNumber(size)} protection groups`
-      : `${formatNumber(part)} of ${formatNumber(size)} protection groups`;
+    if (groupCount === 1) return 'The protection group';
+    return part === groupCount
+      ? `All ${formatNumber(groupCount)} protection groups`
+      : `${formatNumber(part)} of ${formatNumber(groupCount)} protection groups`;
   };
   const waiting = count((group) => writesOk[group] === 0);
   if (waiting > 0) return `${some(waiting)} cannot accept writes.`;
-  const healing = count((group) => fleet.healing[group] !== 0);
+  const healing = count((group) => fleet.repairingMasks[group] !== 0);
   if (healing > 0) return `${some(healing)} ${plural(healing, 'is', 'are')} being repaired.`;
   const harmed = count((group) => health[group] !== FULL_HEALTH);
-  if (harmed === 0) return `${some(size)} ${plural(size, 'is', 'are')} healthy.`;
-  if (harmed === size)
-    return `${some(size)} ${plural(size, 'keeps its', 'keep their')} write quorum.`;
+  if (harmed === 0) return `${some(groupCount)} ${plural(groupCount, 'is', 'are')} healthy.`;
+  if (harmed === groupCount)
+    return `${some(groupCount)} ${plural(groupCount, 'keeps its', 'keep their')} write quorum.`;
   return `${some(harmed)} ${plural(harmed, 'is', 'are')} degraded, but writes continue.`;
 }

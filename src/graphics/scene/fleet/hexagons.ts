@@ -1,5 +1,5 @@
 import type { FleetSegment, SlotStatus } from '../../../analysis/history/fleet/fleet.ts';
-import { isAway } from '../../../status/components/copies.ts';
+import { isDownOrPartitioned } from '../../../status/components/copies.ts';
 import type { PaintStyle } from '../drawing/display.ts';
 import { type HexagonShape, sectorCenter, sectorPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -32,7 +32,7 @@ export function drawHexagons(pen: Pen, plan: FleetPlan): void {
 function drawCounted(pen: Pen, plan: FleetPlan, cell: Cell): void {
   const { fleet, grid, tones } = plan;
   const health = fleet.health[cell.at] ?? 0;
-  const mask = fleet.answering[cell.at] ?? 0;
+  const mask = fleet.reachableMasks[cell.at] ?? 0;
   const at = [cell.x, cell.y, grid.r / UNIT] as const;
   const fill = tones.fill[health] ?? '';
   if (mask > 0) pen.path('up', 'sector', sectorsPath(mask, COUNTED), at, { fill });
@@ -54,7 +54,7 @@ function drawCounted(pen: Pen, plan: FleetPlan, cell: Cell): void {
 
 /** Copies that catch up, or are being filled. */
 function drawHealing(pen: Pen, { fleet, grid }: FleetPlan, { at, x, y }: Cell): void {
-  const mask = fleet.healing[at] ?? 0;
+  const mask = fleet.repairingMasks[at] ?? 0;
   if (mask > 0)
     pen.path('healing', 'sector', sectorsPath(mask, COUNTED), [x, y, grid.r / UNIT], {
       fill: pen.colors.page,
@@ -63,7 +63,7 @@ function drawHealing(pen: Pen, { fleet, grid }: FleetPlan, { at, x, y }: Cell): 
 
 function drawCount(pen: Pen, { fleet, grid, tones }: FleetPlan, { at, x, y }: Cell): void {
   const numbered = grid.r >= NUMBER_R;
-  pen.text('count', String(fleet.held[at] ?? 0), x, y + (numbered ? -1 : 4.5), {
+  pen.text('count', String(fleet.healthyCounts[at] ?? 0), x, y + (numbered ? -1 : 4.5), {
     face: grid.r >= 34 ? 'countSmall' : 'caption',
     fill: tones.text[fleet.health[at] ?? 0] ?? '',
     align: 'center',
@@ -85,7 +85,7 @@ function drawNamed(pen: Pen, plan: FleetPlan, cell: Cell): void {
     const segment = plan.fleet.segmentAt(cell.at, k);
     if (segment) drawMember(pen, plan, cell, segment);
   }
-  drawOutline(pen, plan, cell, plan.fleet.answering[cell.at] ?? 0);
+  drawOutline(pen, plan, cell, plan.fleet.reachableMasks[cell.at] ?? 0);
   drawMiddle(pen, plan, cell);
 }
 
@@ -100,7 +100,7 @@ function drawMember(pen: Pen, plan: FleetPlan, cell: Cell, segment: FleetSegment
     });
   const how = sectorStyle(pen.colors, plan.tones, status, plan.fleet.health[cell.at] ?? 0, scale);
   pen.path(`sector ${slot}`, 'sector', sectorPath(slot, NAMED), at, how);
-  if (isAway(status))
+  if (isDownOrPartitioned(status))
     pen.path(`hatch ${slot}`, 'state', hatchPath(slot, NAMED, Math.round(7 / scale)), at, {
       stroke: pen.colors.failStroke,
       width: 1,
@@ -109,8 +109,8 @@ function drawMember(pen: Pen, plan: FleetPlan, cell: Cell, segment: FleetSegment
 }
 
 /** What stands under a host's name in its sector; empty for a copy at rest. */
-function badgeOf({ name, sign, label }: SlotStatus, percent: number | null): string {
-  if (sign === null) return '';
+function badgeOf({ name, icon, label }: SlotStatus, percent: number | null): string {
+  if (icon === null) return '';
   return name === 'filling' && percent !== null ? `${percent}%` : label;
 }
 
@@ -127,7 +127,7 @@ function drawName(
   const label = grid.r >= FIGURES_R ? badgeOf(status, percent) : '';
   const badge = pen.measure(label, faces.micro.font) <= 0.6 * grid.r ? label : '';
   const [x, y] = [cell.x + middle.x, cell.y + middle.y + (badge ? -1 : 4.5)];
-  const isUnavailable = isAway(status);
+  const isUnavailable = isDownOrPartitioned(status);
   const background = sectorStyle(pen.colors, tones, status, fleet.health[cell.at] ?? 0, 1).fill;
   const fill = isUnavailable
     ? pen.colors.failText
@@ -160,7 +160,7 @@ const middleOf = (slot: string, shape: HexagonShape, scale: number) => {
 
 /** How much of the copy that is to take a place over has arrived. */
 function percentOf({ fleet }: FleetPlan, group: number, slot: string): number | null {
-  const place = fleet.detail(group)?.places.find((each) => each.slot === slot);
+  const place = fleet.groupView(group)?.places.find((each) => each.slot === slot);
   return place?.replacement?.percent ?? null;
 }
 
@@ -237,7 +237,7 @@ function middleFor(r: number, stripes: ReturnType<typeof stripesIn>): Middle {
 function drawMiddle(pen: Pen, plan: FleetPlan, cell: Cell): void {
   const { fleet, grid, tones } = plan;
   const { at, x } = cell;
-  const group = fleet.detail(at);
+  const group = fleet.groupView(at);
   const pages = fleet.pages(at);
   const stripes = pages && stripesIn(grid.r, pages.size);
   const middle = middleFor(grid.r, stripes);
@@ -256,7 +256,7 @@ function drawMiddle(pen: Pen, plan: FleetPlan, cell: Cell): void {
     ...centered,
     maxWidth: 0.8 * grid.r,
   });
-  pen.text('count', String(fleet.held[at] ?? 0), x, y + countY, {
+  pen.text('count', String(fleet.healthyCounts[at] ?? 0), x, y + countY, {
     face: countFace,
     fill,
     ...centered,

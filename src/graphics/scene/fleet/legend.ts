@@ -1,4 +1,8 @@
-import { isAway, SEGMENT_STATUSES, type SegmentStatus } from '../../../status/components/copies.ts';
+import {
+  isDownOrPartitioned,
+  SEGMENT_STATUSES,
+  type SegmentStatus,
+} from '../../../status/components/copies.ts';
 import { sectorPath } from '../drawing/hexagon.ts';
 import type { LegendEntry } from '../drawing/legend.ts';
 import { hatchPath } from '../drawing/sector-hatch.ts';
@@ -21,7 +25,7 @@ const sector =
     const at = [x + 16, y, SCALE] as const;
     const style = sectorStyle(pen.colors, tonesOf(pen.colors), status, HEALTHY, SCALE);
     pen.path('sector', 'sector', sectorPath(SLOT, NAMED), at, style);
-    if (isAway(status))
+    if (isDownOrPartitioned(status))
       pen.path('hatch', 'state', hatchPath(SLOT, NAMED, Math.round(5 / SCALE)), at, {
         stroke: pen.colors.failStroke,
         width: 1,

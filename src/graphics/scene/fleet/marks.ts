@@ -18,7 +18,7 @@ export function drawPointedAt(pen: Pen, plan: FleetPlan): void {
 function placeOf({ fleet }: FleetPlan, id: string): FleetCursor | null {
   const group = Number(id.slice(0, id.indexOf('/')));
   const place = fleet
-    .detail(group)
+    .groupView(group)
     ?.places.findIndex(({ segment, replacement }) => segment === id || replacement?.segment === id);
   return place === undefined || place < 0 ? null : { group, place };
 }
@@ -46,8 +46,8 @@ const WIDTHS = { names: 3, count: 2, texture: 1.25 } as const;
 function carried({ fleet, options }: FleetPlan): ReadonlyMap<number, number> {
   const isHighlighted = Uint8Array.from(fleet.hosts, ({ id }) => (options.hosts.has(id) ? 1 : 0));
   const found = new Map<number, number>();
-  for (let at = 0; at < fleet.seats.length; at++) {
-    if (fleet.states[at] === 0 || isHighlighted[fleet.seats[at] ?? 0] === 0) continue;
+  for (let at = 0; at < fleet.hostIndexes.length; at++) {
+    if (fleet.statusCodes[at] === 0 || isHighlighted[fleet.hostIndexes[at] ?? 0] === 0) continue;
     const group = Math.floor(at / 6);
     found.set(group, (found.get(group) ?? 0) | (1 << (at % 6)));
   }
@@ -64,7 +64,7 @@ function frame(
   { group, place }: FleetCursor,
 ): void {
   const { grid, detail, fleet } = plan;
-  if (group >= fleet.size) return;
+  if (group >= fleet.groupCount) return;
   const cell = cellOf(grid, group);
   const stroke = name === 'cursor' ? pen.colors.focus : pen.colors.selected;
   const at = [cell.x, cell.y, Math.max(grid.r, 6) / UNIT] as const;

@@ -17,7 +17,7 @@ function gridOf({ fleet, size }: FleetPlan): Grid {
   const across = size.widthPx - NAMES_PX - 16;
   const down = size.heightPx - HEAD_PX - 12;
   return {
-    columnPx: Math.min(110, across / fleet.size),
+    columnPx: Math.min(110, across / fleet.groupCount),
     rowPx: Math.min(34, down / fleet.hosts.length),
     left: NAMES_PX,
     top: HEAD_PX,
@@ -29,22 +29,22 @@ export function drawMatrix(pen: Pen, plan: FleetPlan): void {
   const { fleet, colors } = plan;
   const grid = gridOf(plan);
   const { columnPx, rowPx, left, top } = grid;
-  const w = columnPx * fleet.size;
+  const w = columnPx * fleet.groupCount;
   fleet.hosts.forEach((host, row) => {
     const y = top + row * rowPx;
     const marked = plan.options.hosts.has(host.id);
     const box = { x: left, y, w, h: rowPx };
     if (row % 2 === 0) pen.rect(`row ${host.id}`, 'band', box, 0, { fill: colors.band });
-    if (host.away) pen.hatch(`down ${host.id}`, box, 0, colors.fail, 0.35);
+    if (host.downReason) pen.hatch(`down ${host.id}`, box, 0, colors.fail, 0.35);
     pen.text(`name ${host.id}`, host.id, left - 10, y + rowPx / 2 + 4, {
       face: 'name',
-      fill: host.away ? colors.failText : marked ? colors.selected : colors.text,
+      fill: host.downReason ? colors.failText : marked ? colors.selected : colors.text,
       align: 'right',
     });
     if (marked) pen.rect(`marked ${host.id}`, 'frame', box, 3, { stroke: colors.text, width: 2 });
   });
   drawHeads(pen, plan, grid);
-  for (let group = 0; group < fleet.size; group++)
+  for (let group = 0; group < fleet.groupCount; group++)
     for (let k = 0; k < 6; k++) drawPlace(pen, plan, grid, group, k);
   drawMatrixCursor(pen, plan, grid);
 }
@@ -57,7 +57,7 @@ function drawHeads(pen: Pen, { fleet, colors }: FleetPlan, { columnPx, left, top
     fill: colors.muted,
     align: 'right',
   });
-  for (let group = 0; group < fleet.size; group += step)
+  for (let group = 0; group < fleet.groupCount; group += step)
     pen.text(`head ${group}`, String(group), left + (group + 0.5) * columnPx, top - 9, {
       face: 'figure',
       fill: colors.muted,
@@ -70,7 +70,7 @@ function drawPlace(pen: Pen, plan: FleetPlan, grid: Grid, group: number, k: numb
   const segment = fleet.segmentAt(group, k);
   if (segment === null) return;
   const { columnPx, rowPx, left, top } = grid;
-  const row = fleet.seats[group * 6 + k] ?? 0;
+  const row = fleet.hostIndexes[group * 6 + k] ?? 0;
   const gap = Math.min(3, columnPx * 0.15);
   const box = {
     x: left + group * columnPx + gap,
@@ -79,7 +79,7 @@ function drawPlace(pen: Pen, plan: FleetPlan, grid: Grid, group: number, k: numb
     h: rowPx - 2 * Math.min(4, gap + 1),
   };
   const health = fleet.health[group] ?? 0;
-  const well = (((fleet.answering[group] ?? 0) >> k) & 1) === 1;
+  const well = (((fleet.reachableMasks[group] ?? 0) >> k) & 1) === 1;
   const how = well
     ? { fill: tones.fill[health] ?? '', stroke: tones.outline[health] ?? '', width: 1 }
     : { fill: colors.stage, stroke: colors.failStroke, width: 1.25, dash: [3, 2] };
@@ -100,7 +100,7 @@ function drawPlace(pen: Pen, plan: FleetPlan, grid: Grid, group: number, k: numb
 
 function drawMatrixCursor(pen: Pen, { options, fleet, colors }: FleetPlan, grid: Grid): void {
   const { cursor } = options;
-  if (cursor === null || cursor.group >= fleet.size) return;
+  if (cursor === null || cursor.group >= fleet.groupCount) return;
   const x = grid.left + cursor.group * grid.columnPx;
   const columnBox = {
     x,
@@ -108,7 +108,7 @@ function drawMatrixCursor(pen: Pen, { options, fleet, colors }: FleetPlan, grid:
     w: grid.columnPx,
     h: grid.rowPx * fleet.hosts.length + 22,
   };
-  const row = fleet.seats[cursor.group * 6 + (cursor.place ?? 0)] ?? 0;
+  const row = fleet.hostIndexes[cursor.group * 6 + (cursor.place ?? 0)] ?? 0;
   const one = { x, y: grid.top + row * grid.rowPx, w: grid.columnPx, h: grid.rowPx };
   const box = cursor.place === null ? columnBox : one;
   pen.rect('cursor', 'frame', box, 3, { stroke: colors.focus, width: 2 });
@@ -120,7 +120,9 @@ export function matrixCursorAt(plan: FleetPlan, px: number, py: number): FleetCu
   const { columnPx, rowPx, left, top } = gridOf(plan);
   const group = Math.floor((px - left) / columnPx);
   const row = Math.floor((py - top) / rowPx);
-  if (group < 0 || group >= fleet.size || row >= fleet.hosts.length) return null;
-  const place = [0, 1, 2, 3, 4, 5].find((k) => fleet.seats[group * 6 + k] === row && row >= 0);
+  if (group < 0 || group >= fleet.groupCount || row >= fleet.hosts.length) return null;
+  const place = [0, 1, 2, 3, 4, 5].find(
+    (k) => fleet.hostIndexes[group * 6 + k] === row && row >= 0,
+  );
   return { group, place: place ?? null };
 }

@@ -3,7 +3,7 @@ import { SHAPE_COUNT } from './stripes.ts';
 
 const formatDatabasePageCounts = ({ databases }: GroupPages): string =>
   databases
-    .map(({ database, count, number }) => `${count} ${database}${sharedStripeNote(number)}`)
+    .map(({ database, count, index }) => `${count} ${database}${sharedStripeNote(index)}`)
     .join(', ') || '0 user';
 
 /** Which stripes are a database's, where another one has the same. */

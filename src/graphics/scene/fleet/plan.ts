@@ -1,4 +1,4 @@
-import type { Fleet } from '../../../analysis/history/fleet/fleet.ts';
+import type { StorageFleet } from '../../../analysis/history/fleet/fleet.ts';
 import { rect } from '../drawing/geometry.ts';
 import type { PictureSize } from '../drawing/picture.ts';
 import { mixed } from '../theme/colour.ts';
@@ -68,7 +68,7 @@ export const maxFleetZoom = (size: number, room: PictureSize): number =>
   Math.max(2, 110 / Math.max(1, fleetHexGrid(size, room).r));
 
 export interface FleetPlan {
-  readonly fleet: Fleet;
+  readonly fleet: StorageFleet;
   readonly options: FleetDisplayOptions;
   readonly size: PictureSize;
   readonly colors: Shades;
@@ -77,15 +77,19 @@ export interface FleetPlan {
   readonly tones: Tones;
 }
 
-export function planFor(fleet: Fleet, options: FleetDisplayOptions, size: PictureSize): FleetPlan {
+export function planFor(
+  fleet: StorageFleet,
+  options: FleetDisplayOptions,
+  size: PictureSize,
+): FleetPlan {
   const colors = shades(options.theme);
-  const grid = seenThrough(fleetHexGrid(fleet.size, size), options.camera);
+  const grid = seenThrough(fleetHexGrid(fleet.groupCount, size), options.camera);
   return { fleet, options, size, colors, grid, detail: detailFor(grid.r), tones: tonesOf(colors) };
 }
 
 /** Fills of sectors that answer, by the health of their group: pale at rest, ink where it lacks a copy, red where it waits. */
 export interface Tones {
-  /** In the order of `HEALTHS`, the worst first. */
+  /** In the order of `HEALTH_LEVELS`, the worst first. */
   readonly fill: readonly string[];
   /** The same with names upon them. */
   readonly tint: readonly string[];

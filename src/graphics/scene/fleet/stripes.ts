@@ -58,7 +58,7 @@ export function drawStripes(
   const place = (all: Pages): Pages => all.map((page) => page - pages.first);
   for (const each of pages.databases) {
     const of = each.tables.flatMap(({ pages: tablePages }) => place(tablePages));
-    drawKind(pen, `pages of ${each.database}`, of, row, shapeOf(each.number, pen.colors));
+    drawKind(pen, `pages of ${each.database}`, of, row, shapeOf(each.index, pen.colors));
   }
   const system = place([...pages.map, ...pages.undo, ...pages.catalogue]);
   drawKind(pen, 'pages of the system', system, row, { pieces: SYSTEM, fill: pen.colors.faint });

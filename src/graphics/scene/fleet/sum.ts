@@ -1,5 +1,5 @@
 import { min } from 'd3-array';
-import type { Fleet } from '../../../analysis/history/fleet/fleet.ts';
+import type { StorageFleet } from '../../../analysis/history/fleet/fleet.ts';
 import { sectorCenter, sectorPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { hatchPath } from '../drawing/sector-hatch.ts';
@@ -8,20 +8,20 @@ import type { FleetPlan } from './plan.ts';
 import { CLOSED, NAMED, UNIT } from './shapes.ts';
 
 /** For each of the six places: how many groups have one, in how many it answers, and in how many it heals. */
-function placesIn({ size, states, answering, healing }: Fleet) {
+function placesIn({ groupCount, statusCodes, reachableMasks, repairingMasks }: StorageFleet) {
   return [0, 1, 2, 3, 4, 5].map((k) => {
     const place = { all: 0, reachable: 0, heal: 0 };
-    for (let group = 0; group < size; group++) {
-      if (states[group * 6 + k] !== 0) place.all++;
-      place.reachable += ((answering[group] ?? 0) >> k) & 1;
-      place.heal += ((healing[group] ?? 0) >> k) & 1;
+    for (let group = 0; group < groupCount; group++) {
+      if (statusCodes[group * 6 + k] !== 0) place.all++;
+      place.reachable += ((reachableMasks[group] ?? 0) >> k) & 1;
+      place.heal += ((repairingMasks[group] ?? 0) >> k) & 1;
     }
     return place;
   });
 }
 
 /** A camera draws the same fleet many times. */
-const slotCountCache = new WeakMap<Fleet, ReturnType<typeof placesIn>>();
+const slotCountCache = new WeakMap<StorageFleet, ReturnType<typeof placesIn>>();
 
 /** All groups as one large hexagon: a sector is full where it answers everywhere, and dead where it does nowhere. */
 export function drawSum(pen: Pen, { fleet, grid, options }: FleetPlan): void {
@@ -67,8 +67,8 @@ export function drawSum(pen: Pen, { fleet, grid, options }: FleetPlan): void {
         how,
       );
   });
-  const minHealthy = min(fleet.held) ?? 0;
-  const isAlike = fleet.held.every((held) => held === minHealthy);
+  const minHealthy = min(fleet.healthyCounts) ?? 0;
+  const isAlike = fleet.healthyCounts.every((held) => held === minHealthy);
   const size = Math.round(r * 0.42);
   const centered = { fill: colors.text, align: 'center' } as const;
   pen.text('least', String(minHealthy), x, y + size * (r > 60 ? 0.1 : 0.36), {

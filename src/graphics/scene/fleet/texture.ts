@@ -47,8 +47,8 @@ const MAX_RINGS = 200;
 
 /** What a group looks like, as one number: its places that answer, and its tone. */
 const appearanceKey = ({ fleet }: FleetPlan, group: number): number =>
-  (fleet.answering[group] ?? 0) * 8 +
-  (fleet.healing[group] && fleet.writesOk[group] ? HEALING : (fleet.health[group] ?? 0));
+  (fleet.reachableMasks[group] ?? 0) * 8 +
+  (fleet.repairingMasks[group] && fleet.writesOk[group] ? HEALING : (fleet.health[group] ?? 0));
 
 /** The tone after those of health. */
 const HEALING = 5;
@@ -61,7 +61,7 @@ const toneOf = ({ tones, colors }: FleetPlan, appearance: number): string =>
 
 function mostCommonAppearance(plan: FleetPlan): number {
   const counts = new Uint32Array(64 * 8);
-  for (let group = 0; group < plan.fleet.size; group++) {
+  for (let group = 0; group < plan.fleet.groupCount; group++) {
     const appearance = appearanceKey(plan, group);
     counts[appearance] = (counts[appearance] ?? 0) + 1;
   }

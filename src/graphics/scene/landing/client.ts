@@ -14,8 +14,8 @@ function shortened(statement: string): string {
   return `${verb} ${table} …`;
 }
 
-const tookUs = ({ sinceUs, passed }: WriteLifecycle): number =>
-  (passed[4]?.timeUs ?? sinceUs) - sinceUs;
+const tookUs = ({ sinceUs, stages }: WriteLifecycle): number =>
+  (stages[4]?.timeUs ?? sinceUs) - sinceUs;
 
 const milliseconds = (us: number): string => `${(us / 1_000).toFixed(2)} ms`;
 
@@ -29,7 +29,7 @@ function drawNews(
   brief: boolean,
 ): void {
   const { colors } = pen;
-  const isCommitted = write.passed.length === 5;
+  const isCommitted = write.stages.length === 5;
   const face = brief ? 'dense' : 'client';
   if (isCommitted) {
     const label = brief ? 'committed' : `committed in ${milliseconds(tookUs(write))}`;
@@ -46,7 +46,7 @@ export function drawClient(pen: Pen, moment: LandingMoment, layout: LandingLayou
   const write = moment.page ? null : moment.write;
   const waits = write !== null && moment.waits;
   pen.lines('way', 'edge', [x, y + DOT_PX, x, writer.y], { stroke: colors.wire, width: 1.25 });
-  const isCommitted = write?.passed.length === 5;
+  const isCommitted = write?.stages.length === 5;
   pen.circle('client', 'port', x, y, DOT_PX, {
     fill: isCommitted ? colors.ack : waits ? colors.stage : colors.lineStrong,
     ...(waits ? { stroke: colors.redoStroke, width: 2.5 } : {}),

@@ -1,4 +1,4 @@
-import { hostIn, nodeStatus } from '../../../status/components/machines.ts';
+import { findHostView, nodeStatus } from '../../../status/components/machines.ts';
 import type { LandingMoment } from './simple-moment.ts';
 import { tallyOf } from './tally.ts';
 
@@ -6,7 +6,7 @@ import { tallyOf } from './tally.ts';
 export function described(moment: LandingMoment, hosts: readonly string[]): string {
   const { view, page } = moment;
   const nodes = hosts.flatMap((id) => {
-    const host = hostIn(view, id);
+    const host = findHostView(view, id);
     return host ? `${id} ${nodeStatus(host).label}` : [];
   });
   const { acked, needed, durable, countsNodes } = tallyOf(moment);

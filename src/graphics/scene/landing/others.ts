@@ -1,5 +1,5 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { isNodeReachable, isOff } from '../../../status/components/machines.ts';
+import { isDownOrDestroyed, isNodeReachable } from '../../../status/components/machines.ts';
 import type { Rect } from '../drawing/display.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { LandingLayout, ZoneName } from './layout.ts';
@@ -39,7 +39,7 @@ export const otherHosts = (
         return others.map((host, k) => ({
           id: host.id,
           away: !isNodeReachable(host),
-          off: isOff(host),
+          off: isDownOrDestroyed(host),
           box: boxOf(zone, k, others.length, narrow),
         }));
       });

@@ -73,12 +73,12 @@ export function rowRects(layout: LandingLayout, { x, y, w }: Rect, rows: number)
 const textOf = ({ key, values }: RebuildRow): string =>
   [key, ...values.filter((value) => value !== key)].map((value) => value ?? '·').join(' ');
 
-function drawPageFrame(pen: Pen, { page, passed }: PageReadLifecycle, { x, y, w, h }: Rect): void {
+function drawPageFrame(pen: Pen, { page, stages }: PageReadLifecycle, { x, y, w, h }: Rect): void {
   const { colors } = pen;
   const fold = x + w - FOLD_PX;
   const outline = [x, y, fold, y, x + w, y + FOLD_PX, x + w, y + h, x, y + h];
   const stroke = { stroke: colors.pageStroke, width: 2.5 };
-  const dash = passed.length > 1 ? {} : { dash: [5, 4] };
+  const dash = stages.length > 1 ? {} : { dash: [5, 4] };
   pen.poly('sheet', 'drama', outline, { fill: colors.surface, ...stroke, ...dash }, true);
   pen.poly('fold', 'drama', [fold, y, fold, y + FOLD_PX, x + w, y + FOLD_PX], stroke);
   pen.text('title', `page ${page}`, x + 12, y + 19, { face: 'name', fill: colors.pageText });
@@ -93,14 +93,14 @@ export function drawPage(
   selectedLsn: Lsn | null,
 ): void {
   const { colors } = pen;
-  const { rows, wroteBy } = lifecycle;
+  const { rows, lsnByKey } = lifecycle;
   const box = pageRect(layout, card, rows.length);
   drawPageFrame(pen, lifecycle, box);
   const places = rowRects(layout, box, rows.length);
   rows.forEach((row, k) => {
     const place = places[k];
     if (!place) return;
-    const lsn = wroteBy.get(row.key);
+    const lsn = lsnByKey.get(row.key);
     const isWritten = lsn !== undefined;
     if (isWritten) pen.rect(`row-${k}-lit`, 'drama', place, 3, { fill: colors.redo }, 0.28);
     if (isWritten && lsn === selectedLsn) {

@@ -57,7 +57,7 @@ function drawState(pen: Pen, { away }: NodeCard, box: Rect, pad: number): void {
   const small = box.w < 110;
   const y = box.y + pad + (small ? 7 : 8);
   const x = right(box) - pad - (small ? 6 : 8);
-  const icon = away?.sign ?? 'power';
+  const icon = away?.icon ?? 'power';
   // The name needs the rest of the line.
   const fits = away && pen.measure(away.label, faces.name.font) <= box.w - 2 * pad - 46;
   if (!fits || small) {

@@ -1,5 +1,10 @@
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
-import { hostIn, isNodeReachable, isOff, nodeStatus } from '../../../status/components/machines.ts';
+import {
+  findHostView,
+  isDownOrDestroyed,
+  isNodeReachable,
+  nodeStatus,
+} from '../../../status/components/machines.ts';
 import type { DisplayItem, Measure, Rect, Scene } from '../drawing/display.ts';
 import { Pen } from '../drawing/pen.ts';
 import type { Lsn } from '../drawing/view-types.ts';
@@ -58,7 +63,7 @@ function labelsOf(moment: LandingMoment): ReadonlyMap<string | undefined, NodeCa
   labels.set(example?.host, { kind: 'name', wordings: ['storage node'] });
   if (first && write) {
     const range = lsnRange(write);
-    const wordings = write.passed.length === 3 ? [`SCL ${first.scl}`] : [`LSN ${range}`, range];
+    const wordings = write.stages.length === 3 ? [`SCL ${first.scl}`] : [`LSN ${range}`, range];
     labels.set(first.host, { kind: 'lsn', wordings });
   }
   return labels;
@@ -71,10 +76,10 @@ function buildNodeCards(moment: LandingMoment, { slots }: Tally): readonly NodeC
   const places = newest(segments);
   const fresh = (!page && write?.records) || [];
   return segments.map((segment) => {
-    const host = hostIn(view, segment.host);
+    const host = findHostView(view, segment.host);
     const seat = slots.find(({ host }) => host === segment.host);
     const away = host && !isNodeReachable(host) ? nodeStatus(host) : null;
-    const off = host !== undefined && isOff(host);
+    const off = host !== undefined && isDownOrDestroyed(host);
     const acked = seat?.state === 'acked';
     const label = labels.get(segment.host);
     return { name: segment.host, away, off, segment, places, fresh, acked, selectedLsn, label };

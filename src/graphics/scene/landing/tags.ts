@@ -13,8 +13,8 @@ const GAP_PX = 15;
 const DIRECTIONS = 24;
 
 /** `1007–1009`, or `1007` for a single record. */
-export const lsnRange = ({ records, commit }: WriteLifecycle): string =>
-  [...new Set([records[0] ?? commit, commit])].join('–');
+export const lsnRange = ({ records, commitLsn }: WriteLifecycle): string =>
+  [...new Set([records[0] ?? commitLsn, commitLsn])].join('–');
 
 function isFree(box: Rect, layout: LandingLayout, taken: readonly Rect[]): boolean {
   const { center, r, widthPx } = layout;
@@ -55,7 +55,7 @@ export function drawTags(
   const { cards, writer, zones, client, widthPx } = layout;
   const clientRow = { x: 0, y: 0, w: widthPx, h: client.y + 12 };
   const taken = [...obstacles, ...cards, writer, clientRow, ...zones.map(({ box }) => box)];
-  const redo = stepping && write?.passed.length === 2 ? `LSN ${lsnRange(write)}` : 'redo record';
+  const redo = stepping && write?.stages.length === 2 ? `LSN ${lsnRange(write)}` : 'redo record';
   const tags = [
     ['redo', redo, colors.redo, colors.redoText],
     ['ack', 'ack', colors.ack, colors.ackText],

@@ -1,5 +1,5 @@
 import type { QuorumMeterView } from '../../../sim/aurora/view/view.ts';
-import { hostIn, isNodeReachable } from '../../../status/components/machines.ts';
+import { findHostView, isNodeReachable } from '../../../status/components/machines.ts';
 import type { LandingMoment } from './simple-moment.ts';
 
 /** The acks that the hexagon shows. Captions and the screen-reader description use the same count. */
@@ -10,7 +10,7 @@ export type Tally = Omit<QuorumMeterView, 'lsn'> & {
 
 /** The meter follows the last record sent, so it still shows the previous write until a new one leaves the writer. */
 const isStale = ({ lsn, durable }: QuorumMeterView, { write, stepping }: LandingMoment): boolean =>
-  write?.passed.length === 1 &&
+  write?.stages.length === 1 &&
   lsn < (write.records[0] ?? Infinity) &&
   (durable || stepping === true);
 
@@ -23,7 +23,7 @@ export function tallyOf(moment: LandingMoment): Tally {
   if (writesOk) return { ...meter, acked: Math.min(meter.acked, healthy) };
   if (meter.durable) return { ...meter, acked: healthy, durable: false, countsNodes: true };
   const slots = meter.slots.filter(({ host }) => {
-    const node = hostIn(view, host);
+    const node = findHostView(view, host);
     return node && isNodeReachable(node);
   });
   const acked = Math.min(healthy, slots.filter(({ state }) => state === 'acked').length);

@@ -139,7 +139,7 @@ export function drawTravellers(
 /** When the newest write became durable; null while it has not. */
 function durableUs({ write, page, group, stepping }: LandingMoment): Micros | null {
   // A step pauses time, which would freeze the wave across the picture.
-  return page || stepping || !group.writesOk ? null : (write?.passed[3]?.timeUs ?? null);
+  return page || stepping || !group.writesOk ? null : (write?.stages[3]?.timeUs ?? null);
 }
 
 /** The fourth answer is told to the last row of the room: an outline that grows and fades. */

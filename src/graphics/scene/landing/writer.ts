@@ -1,9 +1,9 @@
 import {
-  instanceIn,
+  currentWriter,
+  findInstanceView,
+  findRecoveringInstance,
   isNodeReachable,
   nodeStatus,
-  recoveringIn,
-  writerOf,
 } from '../../../status/components/machines.ts';
 import type { Measure, Rect } from '../drawing/display.ts';
 import { bottom } from '../drawing/geometry.ts';
@@ -38,13 +38,15 @@ export function leadOf(
   { writer: box }: LandingLayout,
   measure: Measure,
 ): Lead | null {
-  const lead = page ? instanceIn(view, page.instance) : (recoveringIn(view) ?? writerOf(view));
+  const lead = page
+    ? findInstanceView(view, page.instance)
+    : (findRecoveringInstance(view) ?? currentWriter(view));
   if (!lead) return null;
   const { id } = lead;
   const away = !isNodeReachable(lead);
   const isWriter = lead.role !== 'replica';
   const name = !isWriter ? id : id === 'W' ? 'Writer' : `Writer ${id}`;
-  const vdl = stepping && write && write.passed.length > 3 ? `VDL ${view.volume.vdl}` : '';
+  const vdl = stepping && write && write.stages.length > 3 ? `VDL ${view.volume.vdl}` : '';
   const detail = away ? nodeStatus(lead).label : isWriter ? vdl : 'read replica';
   const [nameW, detailW] = [measure(name, nameFace(box).font), measure(detail, DETAIL.font)];
   const textW = box.h < TWO_LINES_PX ? nameW + detailW + 6 : Math.max(nameW, detailW);

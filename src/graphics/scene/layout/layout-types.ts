@@ -1,6 +1,6 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Az, HostId, SegmentId, Slot } from '../../../sim/aurora/volume/topology.ts';
-import { recoveringIn, writerOf } from '../../../status/components/machines.ts';
+import { currentWriter, findRecoveringInstance } from '../../../status/components/machines.ts';
 import type { Point, Rect } from '../drawing/display.ts';
 import type { EntityRef, HitTarget } from '../drawing/picture.ts';
 import { servicesWithNews } from './service-news.ts';
@@ -153,7 +153,7 @@ export function topologyOf(view: ClusterView): Topology {
     segments.flatMap(({ id, member, slot }) => (member === slot ? [] : [[id, slot] as const])),
   );
   return {
-    lead: (recoveringIn(view) ?? writerOf(view))?.id ?? null,
+    lead: (findRecoveringInstance(view) ?? currentWriter(view))?.id ?? null,
     services: ids.map((id) => ({ id, hasStatus: news.includes(id) })),
     zones: view.zones.map(({ az }) => az),
     instances: view.instances.map(({ id, az }) => ({ id, az })),

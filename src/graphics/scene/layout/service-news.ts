@@ -1,6 +1,6 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { FailoverPhase } from '../../../sim/aurora/volume/view-change.ts';
-import { isControlUp, serviceStatus } from '../../../status/components/services.ts';
+import { isControlPlaneUp, serviceStatus } from '../../../status/components/services.ts';
 import { durationText } from '../drawing/amount-words.ts';
 
 /** What a service has to tell: longest first, the first that fits is written. */
@@ -37,7 +37,7 @@ function changeOf({ control, groups }: ClusterView): readonly string[] | null {
 }
 
 function controlNews(view: ClusterView): ServiceNews | null {
-  if (!isControlUp(view))
+  if (!isControlPlaneUp(view))
     return { variants: ['control plane down', 'control down', 'down'], tone: 'fail' };
   const variants = changeOf(view);
   return variants && { variants, tone: 'busy' };

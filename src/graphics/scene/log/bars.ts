@@ -1,4 +1,4 @@
-import type { LogEntry } from '../../../analysis/history/log-history.ts';
+import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { Rect } from '../drawing/display.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -17,7 +17,7 @@ export type RecordBarStyle =
 /** `isEverywhere`: every copy of its group has answered for it. */
 export function recordBarStyle(
   segment: SegmentView,
-  entry: LogEntry,
+  entry: RedoRecordHistory,
   isEverywhere: boolean,
 ): RecordBarStyle {
   const state = cellStateOf(segment, entry);

@@ -1,11 +1,11 @@
-import type { LogEntry } from '../../../analysis/history/log-history.ts';
+import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 
-type Lsn = LogEntry['lsn'];
+type Lsn = RedoRecordHistory['lsn'];
 
 /** What stands in one column of the log. */
 export type LogColumn =
-  | { readonly kind: 'record'; readonly entry: LogEntry }
+  | { readonly kind: 'record'; readonly entry: RedoRecordHistory }
   /** Records of other groups, folded into one column. */
   | {
       readonly kind: 'others';
@@ -22,7 +22,7 @@ export type LogColumn =
  * them: its bounds stand in one column.
  */
 export function columnsOf(
-  entries: readonly LogEntry[],
+  entries: readonly RedoRecordHistory[],
   group: number | 'all',
   { volume }: Pick<ClusterView, 'volume'>,
 ): readonly LogColumn[] {
@@ -45,7 +45,7 @@ export function columnsOf(
   return columns;
 }
 
-function fold(columns: LogColumn[], { lsn, group }: LogEntry): void {
+function fold(columns: LogColumn[], { lsn, group }: RedoRecordHistory): void {
   const last = columns.at(-1);
   if (last?.kind !== 'others') {
     columns.push({ kind: 'others', count: 1, first: lsn, last: lsn, groups: [group] });

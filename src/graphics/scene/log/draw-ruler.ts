@@ -1,7 +1,7 @@
-import type { LogEntry } from '../../../analysis/history/log-history.ts';
+import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
-import { isAway, segmentStatus } from '../../../status/components/copies.ts';
-import { isOff } from '../../../status/components/machines.ts';
+import { isDownOrPartitioned, segmentStatus } from '../../../status/components/copies.ts';
+import { isDownOrDestroyed } from '../../../status/components/machines.ts';
 import type { Point, Rect } from '../drawing/display.ts';
 import { clamp } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -56,7 +56,8 @@ export function drawLogRuler(
   const { left, right, narrow, rowPx, view } = plan;
   const y = lineY(plan, row);
   const { gaps, endX } = drawRecords(pen, plan, ruler, y, everywhere);
-  const isUnavailable = ruler.segment !== null && isAway(segmentStatus(view, ruler.segment));
+  const isUnavailable =
+    ruler.segment !== null && isDownOrPartitioned(segmentStatus(view, ruler.segment));
   const ends = [
     left,
     ...gaps.flatMap(({ fromX, toX }) => [fromX, toX]),
@@ -81,7 +82,7 @@ export function drawLogRuler(
   for (const gap of gaps) drawMissing(pen, gap, y, labelY);
   if (!ruler.segment) return;
   drawSegmentStatus(pen, plan, ruler.segment, { x: endX + 12, y: labelY });
-  if (isOff(ruler.segment)) drawPower(pen, powerAt(plan, row), 18, true);
+  if (isDownOrDestroyed(ruler.segment)) drawPower(pen, powerAt(plan, row), 18, true);
 }
 
 function drawMissing(pen: Pen, gap: Gap, y: number, labelY: number): void {
@@ -104,8 +105,8 @@ function drawSegmentStatus(pen: Pen, plan: LogPlan, segment: SegmentView, { x, y
   // The label steps past the VDL line rather than lying across it.
   const vdlX = plan.safe && edgeOf(plan, plan.safe.lsn);
   const left = vdlX !== null && vdlX > x && vdlX < x + w + 6 ? vdlX + 12 : x;
-  if (status.sign === null || left + w > plan.right - 28) return;
-  const fill = isAway(status) ? pen.colors.failText : pen.colors.muted;
+  if (status.icon === null || left + w > plan.right - 28) return;
+  const fill = isDownOrPartitioned(status) ? pen.colors.failText : pen.colors.muted;
   pen.text('condition', status.label, left, y, { face, fill });
 }
 
@@ -143,12 +144,12 @@ function drawRecords(
 
 function drawOrigin(
   pen: Pen,
-  entry: LogEntry,
+  entry: RedoRecordHistory,
   { id }: SegmentView,
   style: RecordBarStyle,
   box: Rect,
 ): void {
-  if (entry.stored.get(id)?.how !== 'gossip') return;
+  if (entry.stored.get(id)?.via !== 'gossip') return;
   const top = style === 'everywhere' ? box.y + box.h / 2 : box.y;
   drawGossiped(pen, `gossip ${entry.lsn}`, box.x + box.w / 2, top - 6);
 }

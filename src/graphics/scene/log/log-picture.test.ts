@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { LogHistory } from '../../../analysis/history/log-history.ts';
-import { act, played } from '../../../analysis/history/messages/played.testkit.ts';
+import { interventionAt, recordRun } from '../../../analysis/history/messages/played.testkit.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { hitTargetAt, type PictureSize } from '../drawing/picture.ts';
 import { illegibleIn, itemsIn, SIZES, sceneTexts, testViewport } from '../texts.testkit.ts';
@@ -23,7 +23,7 @@ function logAt(
   interventions: readonly Intervention[] = [],
   size?: PictureSize,
 ) {
-  const { happenings: events, view } = played(untilMs, interventions);
+  const { events, view } = recordRun(untilMs, interventions);
   const history = new LogHistory();
   for (const event of events) history.read(event);
   return logPicture(view, history.entries, { ...LOOK, ...look }, testViewport(size));
@@ -32,7 +32,10 @@ function logAt(
 const named = ({ scene }: ReturnType<typeof logAt>, name: RegExp) =>
   itemsIn(scene).filter(({ id }) => name.test(id));
 
-const RECOVERED = [act(20, { op: 'crash', target: 'W' }), act(40, { op: 'restore', target: 'W' })];
+const RECOVERED = [
+  interventionAt(20, { op: 'crash', target: 'W' }),
+  interventionAt(40, { op: 'restore', target: 'W' }),
+];
 
 describe('the log as rulers', () => {
   it('has one column a record of the group and folds those of others', () => {
@@ -69,7 +72,7 @@ describe('the log as rulers', () => {
   });
 
   it.each(SIZES)('can be read in $widthPx × $heightPx', (size) => {
-    const down = [act(100, { op: 'crash', target: 'A1' })];
+    const down = [interventionAt(100, { op: 'crash', target: 'A1' })];
     for (const group of [0, 'all'] as const) {
       expect(illegibleIn(logAt(160, { group }, down, size).scene)).toEqual([]);
       expect(illegibleIn(logAt(200, { group }, RECOVERED, size).scene)).toEqual([]);
@@ -77,7 +80,7 @@ describe('the log as rulers', () => {
   });
 
   it('marks a record that a copy misses, and later that gossip brought it', () => {
-    const dropped = [act(5, { op: 'drop-next', target: '0/e' })];
+    const dropped = [interventionAt(5, { op: 'drop-next', target: '0/e' })];
     expect(named(logAt(40, { group: 0 }, dropped), /^0\/e\.missing/)).toHaveLength(1);
     const mended = logAt(300, { group: 0, columnPx: 6 }, dropped);
     expect(named(mended, /^0\/e\.missing/)).toEqual([]);
@@ -98,7 +101,9 @@ describe('the log as rulers', () => {
   });
 
   it('brings a dead node back by its sign of power', () => {
-    const { hitTargets } = logAt(20, { group: 0 }, [act(5, { op: 'crash', target: 'B1' })]);
+    const { hitTargets } = logAt(20, { group: 0 }, [
+      interventionAt(5, { op: 'crash', target: 'B1' }),
+    ]);
     const { action } = hitTargets.find(({ name }) => name === 'Restart B1')!;
     expect(action?.act).toEqual({ op: 'restore', target: 'B1' });
   });

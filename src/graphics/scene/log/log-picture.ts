@@ -1,7 +1,7 @@
 import { groups as groupedBy } from 'd3-array';
-import type { LogEntry } from '../../../analysis/history/log-history.ts';
+import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { isOff } from '../../../status/components/machines.ts';
+import { isDownOrDestroyed } from '../../../status/components/machines.ts';
 import { overlaps, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
@@ -21,7 +21,7 @@ export interface LogPicture extends Picture {
 /** What is safe, as a line across the rulers of all copies. */
 export function logPicture(
   view: ClusterView,
-  entries: readonly LogEntry[],
+  entries: readonly RedoRecordHistory[],
   options: LogDisplayOptions,
   viewport: Viewport,
 ): LogPicture {
@@ -144,7 +144,7 @@ const trackTargets = (plan: LogPlan): readonly HitTarget[] =>
     const name = `Segment ${member} on ${host} is complete up to LSN ${scl} (its SCL).`;
     const box = rect(0, plan.yOf(row), plan.left, plan.rowPx);
     const ruler: HitTarget = { id, name, entity: { kind: 'segment', id }, ...box };
-    if (!isOff(segment)) return [ruler];
+    if (!isDownOrDestroyed(segment)) return [ruler];
     const { x, y } = powerAt(plan, row);
     const h = Math.min(FINGER_PX, plan.rowPx);
     const power: HitTarget = {

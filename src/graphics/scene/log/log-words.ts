@@ -1,6 +1,6 @@
 import { min } from 'd3-array';
-import type { LogEntry } from '../../../analysis/history/log-history.ts';
-import { recoveringIn } from '../../../status/components/machines.ts';
+import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
+import { findRecoveringInstance } from '../../../status/components/machines.ts';
 import { capitalize, formatCount, plural, spellCount } from '../../../text/format.ts';
 
 import { rangeText } from '../drawing/amount-words.ts';
@@ -11,7 +11,7 @@ import { cellStateOf, describeRecordOnSegment } from './rows.ts';
 export function describeDurableLsn({ safe, groups, view, options }: LogPlan): string {
   if (groups.length === 0) return `PG ${options.group} does not exist yet.`;
   if (safe === null) {
-    const id = recoveringIn(view)?.id;
+    const id = findRecoveringInstance(view)?.id;
     return `${id === 'W' ? 'The writer' : id} is asking the segments for their SCLs to find the VDL.`;
   }
   const count = min(safe.completeSegments, ({ length }) => length) ?? 0;
@@ -23,8 +23,8 @@ export function describeDurableLsn({ safe, groups, view, options }: LogPlan): st
 }
 
 /** A record and who has it, in a sentence. */
-export function describeRecord(entry: LogEntry, { view }: LogPlan): string {
-  const { lsn, group, page, cpl, volumeUs, durableUs, annulled } = entry;
+export function describeRecord(entry: RedoRecordHistory, { view }: LogPlan): string {
+  const { lsn, group, page, cpl, volumeDurableUs, durableUs, annulled } = entry;
   const of = `Redo record ${lsn}, PG ${group}, page ${page}${cpl ? ', end of its mini-transaction' : ''}`;
   if (annulled) return `${of}: truncated by crash recovery.`;
   const segments = view.groups[group]?.segments ?? [];
@@ -32,7 +32,7 @@ export function describeRecord(entry: LogEntry, { view }: LogPlan): string {
     ['stored', 'acknowledged'].includes(cellStateOf(segment, entry)),
   );
   const durable =
-    volumeUs !== null
+    volumeDurableUs !== null
       ? 'durable'
       : durableUs !== null
         ? 'waiting for earlier records to become durable'

@@ -1,6 +1,6 @@
-import type { LogEntry } from '../../../analysis/history/log-history.ts';
+import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
 import type { ClusterView, GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
-import { recoveringIn } from '../../../status/components/machines.ts';
+import { findRecoveringInstance } from '../../../status/components/machines.ts';
 import { clamp } from '../drawing/geometry.ts';
 import type { PictureSize } from '../drawing/picture.ts';
 import { NARROW_PX } from '../drawing/sheets.ts';
@@ -60,7 +60,7 @@ export interface LogPlan extends PictureSize {
 
 export function logPlan(
   view: ClusterView,
-  entries: readonly LogEntry[],
+  entries: readonly RedoRecordHistory[],
   options: LogDisplayOptions,
   { widthPx, heightPx }: PictureSize,
 ): LogPlan {
@@ -78,7 +78,7 @@ export function logPlan(
   const bottom = heightPx - (heightPx < LOW_PX ? 26 : 42);
   const zones = [...new Set(rulers.map(({ az }) => az))];
   const rowPx = Math.max(4, (bottom - top - (zones.length - 1) * ZONES_APART_PX) / rulers.length);
-  const recovery = recoveringIn(view)?.recovery;
+  const recovery = findRecoveringInstance(view)?.recovery;
   const lsn = recovery ? recovery.vdl : view.volume.vdl;
   return {
     ...{ view, options, groups, rulers, columns, from, to, columnPx, narrow },

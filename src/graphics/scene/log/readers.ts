@@ -1,5 +1,5 @@
 import { groups as groupedBy } from 'd3-array';
-import { isWriting, openReplicas } from '../../../status/components/machines.ts';
+import { isActiveWriter, runningReplicas } from '../../../status/components/machines.ts';
 import { formatList, plural } from '../../../text/format.ts';
 import type { Rect } from '../drawing/display.ts';
 import { rect } from '../drawing/geometry.ts';
@@ -23,7 +23,7 @@ const faceOf = ({ narrow, top }: LogPlan) => (narrow || top < 56 ? faces.name : 
 /** From right to left, each as near to its place as the one before allows; what finds no room is left out. */
 export function capsulesOf(plan: LogPlan, { measure }: Pen): readonly Capsule[] {
   const { view, top, widthPx } = plan;
-  const readers = groupedBy(openReplicas(view), ({ readPoint }) => edgeOf(plan, readPoint)).map(
+  const readers = groupedBy(runningReplicas(view), ({ readPoint }) => edgeOf(plan, readPoint)).map(
     ([atX, all]) => {
       const ids = all.map(({ id }) => id);
       return {
@@ -35,7 +35,7 @@ export function capsulesOf(plan: LogPlan, { measure }: Pen): readonly Capsule[] 
     },
   );
   const writers = view.instances
-    .filter(isWriting)
+    .filter(isActiveWriter)
     .slice(0, 1)
     .map(({ id }) => {
       const atX = edgeOf(plan, Math.max(view.volume.allocated, view.volume.vdl));

@@ -1,4 +1,4 @@
-import type { LogEntry } from '../../../analysis/history/log-history.ts';
+import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
 import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts';
 
 /** What the table of the log tells of each record. */
@@ -30,7 +30,7 @@ export type CellState =
   | 'sent'
   | 'waits';
 
-export function cellStateOf(segment: SegmentView, entry: LogEntry): CellState {
+export function cellStateOf(segment: SegmentView, entry: RedoRecordHistory): CellState {
   if (entry.group !== segment.group) return 'elsewhere';
   if (entry.annulled) return 'annulled';
   const { lsn } = entry;
@@ -52,8 +52,8 @@ const CELL_STATE_LABELS: Readonly<Record<CellState, string>> = {
 };
 
 /** How a record stands at a copy, in words. */
-export function describeRecordOnSegment(segment: SegmentView, entry: LogEntry): string {
-  const how = entry.stored.get(segment.id)?.how;
+export function describeRecordOnSegment(segment: SegmentView, entry: RedoRecordHistory): string {
+  const how = entry.stored.get(segment.id)?.via;
   const by =
     how === 'gossip'
       ? ', received by gossip'
@@ -64,7 +64,7 @@ export function describeRecordOnSegment(segment: SegmentView, entry: LogEntry): 
 }
 
 /** One cell in words. */
-export function describeLogCell(row: LogRow, entry: LogEntry): string {
+export function describeLogCell(row: LogRow, entry: RedoRecordHistory): string {
   if (row.kind === 'copy') return describeRecordOnSegment(row.segment, entry);
   return entry.sentUs === null ? 'waiting in a batch' : 'sent';
 }

@@ -1,4 +1,4 @@
-import type { LogEntry } from '../../../analysis/history/log-history.ts';
+import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
 import type { GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../drawing/view-types.ts';
 
@@ -36,7 +36,7 @@ export function rulersOf(groups: readonly GroupView[]): readonly Ruler[] {
 export function completeTo(
   lsn: Lsn,
   groups: readonly GroupView[],
-  entries: readonly LogEntry[],
+  entries: readonly RedoRecordHistory[],
 ): readonly (readonly SegmentView[])[] {
   const last = new Map<number, Lsn>();
   for (let i = entries.length - 1; i >= 0 && last.size < groups.length; i--) {

@@ -1,6 +1,6 @@
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { RecoveryPhase } from '../../../sim/aurora/volume/view-change.ts';
-import { isOff, isUp, nodeStatus } from '../../../status/components/machines.ts';
+import { isDownOrDestroyed, isUp, nodeStatus } from '../../../status/components/machines.ts';
 import { formatCount } from '../../../text/format.ts';
 import { durationText } from '../drawing/amount-words.ts';
 import { center, clamp, rect, right } from '../drawing/geometry.ts';
@@ -56,8 +56,8 @@ function lineOf(instance: InstanceView, narrow: boolean): Line | null {
   const status = nodeStatus(instance);
   // Without power is what it looks like.
   if (status.name === 'down') return null;
-  if (status.sign) {
-    const { sign: icon, label, tone } = status;
+  if (status.icon) {
+    const { icon, label, tone } = status;
     const more = [
       ...(refusedBy === null ? [] : [`${label}: epoch ${epoch} is stale`]),
       ...(recovery ? [`${label}: ${RECOVERY[recovery.phase]}`, RECOVERY[recovery.phase]] : []),
@@ -124,7 +124,7 @@ export function drawCapsule(
 ): void {
   pen.for(place.id, 1, () => {
     const { rect: box, power, leads } = place;
-    const dead = isOff(instance);
+    const dead = isDownOrDestroyed(instance);
     const { name, letterPx } = lettering(pen, place, instance);
     drawInstance(pen, box, {
       name,

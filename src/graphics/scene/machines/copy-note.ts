@@ -1,5 +1,5 @@
 import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts';
-import { isAway, segmentStatus } from '../../../status/components/copies.ts';
+import { isDownOrPartitioned, segmentStatus } from '../../../status/components/copies.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { faces } from '../theme/fonts.ts';
@@ -27,17 +27,17 @@ export function drawNote(
 ): number {
   const { colors } = pen;
   const status = segmentStatus(view, segment);
-  const { sign, tone } = status;
+  const { icon, tone } = status;
   let x = end;
   if (view.volume.model === 'full-tail') {
     const kind = segment.kind === 'full' ? 'F' : 'T';
     x -= pen.text('kind', kind, x, y, { face: 'dense', fill: colors.pageText, align: 'right' }) + 5;
   }
-  if (sign === null || isAway(status) || status.name === 'catching up') return end - x;
+  if (icon === null || isDownOrPartitioned(status) || status.name === 'catching up') return end - x;
   const fill = { warn: colors.warnText, fail: colors.failText, well: colors.muted }[tone];
   const text = badgeText(segment);
   if (text && pen.measure(text, faces.dense.font) + ICON_PX + 4 <= availablePx / 2)
     x -= pen.text('state', text, x, y, { face: 'dense', fill, align: 'right' }) + 3;
-  drawIcon(pen, sign, x - ICON_PX / 2, y - 4.5, ICON_PX, fill);
+  drawIcon(pen, icon, x - ICON_PX / 2, y - 4.5, ICON_PX, fill);
   return end - x + ICON_PX + 5;
 }

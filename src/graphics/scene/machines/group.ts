@@ -1,6 +1,6 @@
 import type { ClusterView, GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { RecoveryView } from '../../../sim/aurora/volume/view-change.ts';
-import { recoveringIn } from '../../../status/components/machines.ts';
+import { findRecoveringInstance } from '../../../status/components/machines.ts';
 import { plural } from '../../../text/format.ts';
 import { outlinePath, sectorPath, sideOf } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -136,7 +136,7 @@ export function drawGroup(
   place: HexagonPlace,
 ): void {
   const isSmall = place.r < WORDED_PX;
-  const recovery = recoveringIn(view)?.recovery ?? null;
+  const recovery = findRecoveringInstance(view)?.recovery ?? null;
   const readings = displayedQuorumSets(group, recovery);
   const [only, second] = readings;
   if (!only) {

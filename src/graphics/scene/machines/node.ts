@@ -4,13 +4,13 @@ import type {
   HostView,
   SegmentView,
 } from '../../../sim/aurora/view/view.ts';
-import { isBehind } from '../../../status/components/behind.ts';
+import { isSegmentBehind } from '../../../status/components/behind.ts';
 import {
-  isOff,
+  currentWriter,
+  isDownOrDestroyed,
   isUp,
   type NodeStatus,
   nodeStatus,
-  writerOf,
 } from '../../../status/components/machines.ts';
 import { bottom, center, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
@@ -47,7 +47,7 @@ interface GroupLogs {
 }
 
 const isWritten = (view: ClusterView): boolean => {
-  const writer = writerOf(view);
+  const writer = currentWriter(view);
   return writer !== undefined && isUp(writer);
 };
 
@@ -78,17 +78,17 @@ const inFocus = (focus: DisplayOptions['focusGroup'], group: number): boolean =>
 /** How a node stands, where that needs more than its look: in words, or by its sign where they find no room. */
 function drawState(
   pen: Pen,
-  { name, sign, tone, label }: NodeStatus,
+  { name, icon, tone, label }: NodeStatus,
   { x, y, maxWidth }: { readonly x: number; readonly y: number; readonly maxWidth: number },
 ): void {
-  if (sign === null || name === 'down') return;
+  if (icon === null || name === 'down') return;
   const fill = tone === 'fail' ? pen.colors.failText : pen.colors.warnText;
   const w = pen.measure(label, faces.dense.font);
   if (w + SIGN_PX + 3 <= maxWidth) {
-    drawIcon(pen, sign, x + SIGN_PX / 2, y - 4.5, SIGN_PX, fill);
+    drawIcon(pen, icon, x + SIGN_PX / 2, y - 4.5, SIGN_PX, fill);
     pen.text('badge', label, x + SIGN_PX + 3, y, { face: 'dense', fill });
   } else if (w <= maxWidth) pen.text('badge', label, x, y, { face: 'dense', fill });
-  else drawIcon(pen, sign, x + SIGN_PX / 2, y - 4.5, SIGN_PX, fill);
+  else drawIcon(pen, icon, x + SIGN_PX / 2, y - 4.5, SIGN_PX, fill);
 }
 
 function drawSegment(
@@ -136,7 +136,7 @@ function drawName(pen: Pen, place: HostPlace, displayState: NodeDisplayState): v
   const x = box.x + pad + (isBelow ? 0 : took + 7);
   const end = power && !isBelow && !isSmall ? power.x + 10 : right(box) - 4;
   drawState(pen, displayState.status, { x, y: isBelow ? y + 18 : y - 1, maxWidth: end - x });
-  if (more === 0 || displayState.status.sign !== null) return;
+  if (more === 0 || displayState.status.icon !== null) return;
   const textStyle = {
     face: 'dense',
     fill: pen.colors.faint,
@@ -153,8 +153,8 @@ export function drawNode(pen: Pen, place: HostPlace, host: HostView, scene: Node
   const { power, visibleSegments } = place;
   const mine = host.segments.flatMap((id) => scene.segments.get(id) ?? []);
   const displayState = {
-    status: nodeStatus(host, mine.some(isBehind)),
-    off: isOff(host),
+    status: nodeStatus(host, mine.some(isSegmentBehind)),
+    off: isDownOrDestroyed(host),
     isNear: mine.some(({ group }) => inFocus(scene.options.focusGroup, group)),
   };
   const { off, isNear } = displayState;

@@ -1,6 +1,6 @@
 import type { ClusterView, GroupView, QuorumMeterView } from '../../../sim/aurora/view/view.ts';
 import type { RecoveryView } from '../../../sim/aurora/volume/view-change.ts';
-import { isOff } from '../../../status/components/machines.ts';
+import { isDownOrDestroyed } from '../../../status/components/machines.ts';
 
 type MeterState = QuorumMeterView['slots'][number]['state'];
 
@@ -60,7 +60,7 @@ type MemberAckState = Omit<QuorumMeterView['slots'][number], 'host'>;
 function readings(group: GroupView, quorum: Expression, all: readonly MemberAckState[]) {
   const has = new Set(all.filter(({ state }) => state === 'acked').map(({ member }) => member));
   // Who had answered and has no power any more: what it made safe stays so, but it counts no longer.
-  const left = new Set(group.segments.filter(isOff).map(({ member }) => member));
+  const left = new Set(group.segments.filter(isDownOrDestroyed).map(({ member }) => member));
   const stateNow = ({ member, state }: MemberAckState): MeterState =>
     state === 'acked' && left.has(member) ? 'down' : state;
   return partsOf(quorum).map(([joiner, part]): QuorumReading => {
@@ -111,7 +111,11 @@ export function recoveryQuorumSets(
   const ackStates = group.segments.map((segment): MemberAckState => {
     const { id, slot, member } = segment;
     const hasResponded = groupRecovery?.answered.includes(id) ?? false;
-    return { slot, member, state: hasResponded ? 'acked' : isOff(segment) ? 'down' : 'sent' };
+    return {
+      slot,
+      member,
+      state: hasResponded ? 'acked' : isDownOrDestroyed(segment) ? 'down' : 'sent',
+    };
   });
   return readings(group, recovery.phase === 'polling' ? group.read : group.write, ackStates);
 }

@@ -1,6 +1,6 @@
 import type { ClusterView, GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { TruncationRangeView } from '../../../sim/aurora/volume/view-change.ts';
-import { hostIn, isNodeReachable } from '../../../status/components/machines.ts';
+import { findHostView, isNodeReachable } from '../../../status/components/machines.ts';
 import type { Rect } from '../drawing/display.ts';
 import { bottom, clamp, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -34,7 +34,7 @@ function knownLsns(group: GroupView): readonly Lsn[] {
 /** Up to here a group is at rest: a quorum has said so, and every copy that answers has it. */
 export function settledIn(view: ClusterView, { pgcl, segments }: GroupView): Lsn {
   const reachable = segments.filter(({ state, host }) => {
-    const node = hostIn(view, host);
+    const node = findHostView(view, host);
     return state === 'complete' && node !== undefined && isNodeReachable(node);
   });
   return Math.min(pgcl, ...reachable.map(({ scl }) => scl));

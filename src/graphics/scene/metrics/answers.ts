@@ -1,7 +1,7 @@
 import { groups, max, median } from 'd3-array';
-import type { CommitMetric } from '../../../analysis/history/commits/answered-commits.ts';
+import type { AckedCommit } from '../../../analysis/history/commits/answered-commits.ts';
 import type { CommitAck } from '../../../analysis/history/commits/commits.ts';
-import type { Metrics } from '../../../analysis/history/metrics/metrics-history.ts';
+import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import { formatCount, formatNumber, plural, spellNumber } from '../../../text/format.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { axisFromZero, lengthText, msOf } from './axis-words.ts';
@@ -23,14 +23,14 @@ const MAX_STALLS = 12;
 
 const tookUs = ({ atUs, queuedUs }: Late): Micros => atUs - queuedUs;
 
-const lateOf = ({ acks, returned, queuedUs }: CommitMetric): readonly Late[] =>
+const lateOf = ({ acks, returned, queuedUs }: AckedCommit): readonly Late[] =>
   acks
     .filter(({ atUs }) => atUs > returned.timeUs)
     .map(({ host, atUs }) => ({ host, atUs, queuedUs }));
 
 /** Commits below, and on the same scale above them the answers that they did not wait for. */
 export function lateAcksPlot(
-  metrics: Metrics,
+  metrics: RunMetrics,
   range: TimeRange,
   nowUs: Micros,
   waiting: readonly UnansweredCommit[],
@@ -113,7 +113,7 @@ function stallsIn(late: readonly Late[], longUs: Micros): readonly Late[] {
 }
 
 function findingOf(
-  commits: readonly CommitMetric[],
+  commits: readonly AckedCommit[],
   nowUs: Micros,
   longUs: Micros,
   waiting: readonly UnansweredCommit[],

@@ -1,5 +1,5 @@
 import type { SegmentHealthSample } from '../../../analysis/history/metrics/copies-history.ts';
-import type { Metrics } from '../../../analysis/history/metrics/metrics-history.ts';
+import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import type { Mark2, Plot } from './plot.ts';
 import { samplesIn, type TimeRange } from './range.ts';
 
@@ -11,7 +11,7 @@ export interface Needs {
 
 /** How many copies of the group that is worst off are well. */
 export function segmentHealthPlot(
-  metrics: Metrics,
+  metrics: RunMetrics,
   range: TimeRange,
   nowUs: number,
   { write, read }: Needs,

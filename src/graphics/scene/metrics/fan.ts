@@ -1,19 +1,19 @@
 import { median, pairs, quantile } from 'd3-array';
-import type { CommitMetric } from '../../../analysis/history/commits/answered-commits.ts';
+import type { AckedCommit } from '../../../analysis/history/commits/answered-commits.ts';
 import type { CommitAck } from '../../../analysis/history/commits/commits.ts';
-import type { Metrics } from '../../../analysis/history/metrics/metrics-history.ts';
+import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { axisFromZero, figure, lengthText, msOf } from './axis-words.ts';
 import type { Mark3, Plot } from './plot.ts';
 import { commitsIn, type TimeRange, thinned } from './range.ts';
 
 /** A commit whose record has its write quorum. */
-type Sealed = CommitMetric & { readonly quorumUs: number };
+type Sealed = AckedCommit & { readonly quorumUs: number };
 
-const isSealed = (commit: CommitMetric): commit is Sealed => commit.quorumUs !== null;
+const isSealed = (commit: AckedCommit): commit is Sealed => commit.quorumUs !== null;
 
 /** How long every copy took for each commit: those up to the write quorum decide, the rest only follow. */
-export function fanPlot(metrics: Metrics, range: TimeRange, nowUs: number): Plot {
+export function fanPlot(metrics: RunMetrics, range: TimeRange, nowUs: number): Plot {
   const shown = commitsIn(metrics.commits, range)
     .filter(isSealed)
     .filter(({ queuedUs }) => queuedUs >= range.fromUs);
@@ -85,7 +85,7 @@ const isCounted =
     atUs <= quorumUs;
 
 /** How long after it began to wait, in milliseconds. */
-const msAfter = ({ queuedUs }: CommitMetric, atUs: Micros): number => msOf(atUs - queuedUs);
+const msAfter = ({ queuedUs }: AckedCommit, atUs: Micros): number => msOf(atUs - queuedUs);
 
 const sealMs = (commit: Sealed): number => msAfter(commit, commit.quorumUs);
 

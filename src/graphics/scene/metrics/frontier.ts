@@ -1,14 +1,14 @@
 import { max, min, range } from 'd3-array';
-import type { FrontierSample } from '../../../analysis/history/metrics/frontier-history.ts';
-import type { Metrics } from '../../../analysis/history/metrics/metrics-history.ts';
+import type { LsnProgressSample } from '../../../analysis/history/metrics/frontier-history.ts';
+import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import { axisFromZero, roundStep } from './axis-words.ts';
 import type { Mark2, Mark3, Panel, Plot, PlotMark, PlotSeriesKind } from './plot.ts';
 import { samplesIn, type TimeRange, thinned } from './range.ts';
 
 /** What was given out, what of it is durable, and where replicas read. */
-export function frontierPlot(metrics: Metrics, stretch: TimeRange, nowUs: number): Plot {
-  const shown = samplesIn(metrics.frontier, stretch);
+export function frontierPlot(metrics: RunMetrics, stretch: TimeRange, nowUs: number): Plot {
+  const shown = samplesIn(metrics.lsnProgress, stretch);
   const drawn = thinned(shown, openOf);
   const last = shown.at(-1);
   const held = last ? [...drawn, { ...last, at: { timeUs: stretch.dataEndUs, n: 0 } }] : drawn;
@@ -38,9 +38,14 @@ export function frontierPlot(metrics: Metrics, stretch: TimeRange, nowUs: number
 }
 
 /** How far allocated, VCL, VDL and every read point have come. */
-function frontierPanel(samples: readonly FrontierSample[], stretch: TimeRange): Panel {
+function frontierPanel(samples: readonly LsnProgressSample[], stretch: TimeRange): Panel {
   const lowest = min(
-    samples.flatMap(({ allocated, vcl, vdl, reads }) => [allocated, vcl, vdl, ...reads.values()]),
+    samples.flatMap(({ allocated, vcl, vdl, readPoints }) => [
+      allocated,
+      vcl,
+      vdl,
+      ...readPoints.values(),
+    ]),
     (lsn) => lsn || undefined,
   );
   const highest = max(samples, ({ allocated }) => allocated) ?? 1;
@@ -49,7 +54,7 @@ function frontierPanel(samples: readonly FrontierSample[], stretch: TimeRange): 
   const line = (
     series: PlotSeriesKind,
     label: string | null,
-    pointOf: (sample: FrontierSample) => number | undefined,
+    pointOf: (sample: LsnProgressSample) => number | undefined,
   ): PlotMark => ({
     kind: 'line',
     series,
@@ -77,15 +82,15 @@ function frontierPanel(samples: readonly FrontierSample[], stretch: TimeRange): 
       line('allocated', 'latest', ({ allocated }) => allocated || undefined),
       line('complete', isOne ? null : 'VCL', ({ vcl }) => vcl || undefined),
       line('durable', isOne ? 'VCL = VDL' : 'VDL', ({ vdl }) => vdl || undefined),
-      ...[...(last?.reads.keys() ?? [])]
+      ...[...(last?.readPoints.keys() ?? [])]
         .toSorted()
-        .map((id) => line('read point', id, ({ reads }) => reads.get(id))),
+        .map((id) => line('read point', id, ({ readPoints }) => readPoints.get(id))),
     ],
   };
 }
 
 /** The same difference by itself: beside a thousand LSNs, three in flight cannot be seen. */
-function flightPanel(samples: readonly FrontierSample[], stretch: TimeRange): Panel {
+function flightPanel(samples: readonly LsnProgressSample[], stretch: TimeRange): Panel {
   return {
     unit: '',
     ...axisFromZero(samples.map(openOf), 4, 2),
@@ -102,14 +107,14 @@ function flightPanel(samples: readonly FrontierSample[], stretch: TimeRange): Pa
   };
 }
 
-const openOf = ({ allocated, vdl }: FrontierSample): number =>
+const openOf = ({ allocated, vdl }: LsnProgressSample): number =>
   allocated > 0 && vdl > 0 ? Math.max(0, allocated - vdl) : 0;
 
 /** Values as they hold from the range's beginning to its last sample. */
 function lineOf(
-  samples: readonly FrontierSample[],
+  samples: readonly LsnProgressSample[],
   { fromUs }: TimeRange,
-  pointOf: (sample: FrontierSample) => number | undefined,
+  pointOf: (sample: LsnProgressSample) => number | undefined,
 ): readonly Mark2[] {
   return samples.flatMap((sample): readonly Mark2[] => {
     const value = pointOf(sample);
@@ -119,10 +124,10 @@ function lineOf(
 
 /** What lies between two values, once both are known. */
 const betweenOf = (
-  samples: readonly FrontierSample[],
+  samples: readonly LsnProgressSample[],
   { fromUs }: TimeRange,
-  lowOf: (sample: FrontierSample) => number,
-  highOf: (sample: FrontierSample) => number,
+  lowOf: (sample: LsnProgressSample) => number,
+  highOf: (sample: LsnProgressSample) => number,
 ): readonly Mark3[] =>
   samples
     .filter(({ allocated, vdl }) => allocated > 0 && vdl > 0)
@@ -136,7 +141,7 @@ function lsnAxis(from: number, to: number) {
   return { domain: [from, to + Math.max(1, (to - from) * 0.06)] as const, ticks };
 }
 
-function findingOf(samples: readonly FrontierSample[]): string {
+function findingOf(samples: readonly LsnProgressSample[]): string {
   const last = samples.at(-1);
   if (!last) return 'No writes in this time range';
   const maxInFlight = max(samples, openOf) ?? 0;
@@ -146,9 +151,9 @@ function findingOf(samples: readonly FrontierSample[]): string {
     : `${formatCount(now, 'redo record is', 'redo records are')} in flight. The maximum was ${formatNumber(maxInFlight)}`;
 }
 
-function describeSample(sample: FrontierSample): string {
-  const { allocated, vcl, vdl, reads } = sample;
-  const read = [...reads].toSorted().map(([id, lsn]) => `${id} read point ${lsn}`);
+function describeSample(sample: LsnProgressSample): string {
+  const { allocated, vcl, vdl, readPoints } = sample;
+  const read = [...readPoints].toSorted().map(([id, lsn]) => `${id} read point ${lsn}`);
   return [
     `Latest LSN ${allocated || 'unchanged'}, VCL ${vcl || 'unchanged'}, VDL ${vdl || 'unchanged'}`,
     formatCount(openOf(sample), 'record').concat(' in flight'),

@@ -1,6 +1,6 @@
 import { max, median } from 'd3-array';
-import type { LagSample } from '../../../analysis/history/metrics/frontier-history.ts';
-import type { Metrics } from '../../../analysis/history/metrics/metrics-history.ts';
+import type { ReplicaLagSample } from '../../../analysis/history/metrics/frontier-history.ts';
+import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import { axisFromZero, lengthText, msOf } from './axis-words.ts';
 import type { Plot, PlotMark } from './plot.ts';
 import { samplesIn, type TimeRange, thinned } from './range.ts';
@@ -9,7 +9,7 @@ import { samplesIn, type TimeRange, thinned } from './range.ts';
 const GUIDE_MS = 100;
 
 /** How late each replica shows what is durable. */
-export function lagPlot(metrics: Metrics, range: TimeRange, nowUs: number): Plot {
+export function lagPlot(metrics: RunMetrics, range: TimeRange, nowUs: number): Plot {
   const shown = samplesIn(metrics.lags, range).filter(({ at }) => at.timeUs >= range.fromUs);
   const replicas = [...new Set(shown.map(({ replica }) => replica))].toSorted();
   const drawn = thinned(shown, ({ lagUs }) => lagUs);
@@ -51,7 +51,11 @@ export function lagPlot(metrics: Metrics, range: TimeRange, nowUs: number): Plot
   };
 }
 
-function marksOf(id: string, index: number, samples: readonly LagSample[]): readonly PlotMark[] {
+function marksOf(
+  id: string,
+  index: number,
+  samples: readonly ReplicaLagSample[],
+): readonly PlotMark[] {
   const series = index % 2 === 0 ? 'replica' : 'other replica';
   const points = samples
     .filter(({ replica }) => replica === id)
@@ -62,7 +66,7 @@ function marksOf(id: string, index: number, samples: readonly LagSample[]): read
   ];
 }
 
-function findingOf(samples: readonly LagSample[]): string {
+function findingOf(samples: readonly ReplicaLagSample[]): string {
   if (samples.length === 0) return 'No replica lag was measured in this time range';
   const half = median(samples, ({ lagUs }) => lagUs) ?? 0;
   const maxUs = max(samples, ({ lagUs }) => lagUs) ?? 0;

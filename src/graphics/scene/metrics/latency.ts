@@ -1,6 +1,6 @@
 import { quantileSorted } from 'd3-array';
-import type { CommitMetric } from '../../../analysis/history/commits/answered-commits.ts';
-import type { Metrics } from '../../../analysis/history/metrics/metrics-history.ts';
+import type { AckedCommit } from '../../../analysis/history/commits/answered-commits.ts';
+import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import { formatCount } from '../../../text/format.ts';
 import { axisFromZero, figure, lengthText, msOf } from './axis-words.ts';
 import type { Mark2, Plot, PlotSeriesKind } from './plot.ts';
@@ -29,7 +29,7 @@ export interface UnansweredCommit {
 
 /** How long each commit waited, and how long most of the last hundred did. */
 export function latencyPlot(
-  metrics: Metrics,
+  metrics: RunMetrics,
   range: TimeRange,
   nowUs: number,
   waiting: readonly UnansweredCommit[],
@@ -91,12 +91,12 @@ export function latencyPlot(
   };
 }
 
-const whenOf = ({ returned }: CommitMetric): number => returned.timeUs;
+const whenOf = ({ returned }: AckedCommit): number => returned.timeUs;
 
-const sortedWaits = (commits: readonly CommitMetric[]): number[] =>
+const sortedWaits = (commits: readonly AckedCommit[]): number[] =>
   commits.map(({ waitedUs }) => waitedUs).toSorted((a, b) => a - b);
 
-const quantiles = (commits: readonly CommitMetric[]): readonly number[] => {
+const quantiles = (commits: readonly AckedCommit[]): readonly number[] => {
   const waits = sortedWaits(commits);
   return LINES.map(({ part }) => msOf(quantileSorted(waits, part) ?? 0));
 };
@@ -104,7 +104,7 @@ const quantiles = (commits: readonly CommitMetric[]): readonly number[] => {
 /** Waiting is worth telling once it takes longer than it ever should. */
 const LONG = 3;
 
-function findingOf(commits: readonly CommitMetric[], open: readonly Mark2[]): string {
+function findingOf(commits: readonly AckedCommit[], open: readonly Mark2[]): string {
   const [half = 0, , p99Ms = 0] = quantiles(commits);
   const longest = Math.max(0, ...open.map(([, ms]) => ms));
   if (longest > Math.max(1, LONG * p99Ms)) {
@@ -117,7 +117,7 @@ function findingOf(commits: readonly CommitMetric[], open: readonly Mark2[]): st
 }
 
 /** The three figures at moments spread over what is shown, each over the commits before it. */
-function trailing(all: readonly CommitMetric[], shown: readonly CommitMetric[]) {
+function trailing(all: readonly AckedCommit[], shown: readonly AckedCommit[]) {
   const first = shown[0] ? all.indexOf(shown[0]) : 0;
   const stride = Math.max(1, Math.ceil(shown.length / MAX_LINE_POINTS));
   const last = shown.length - 1;

@@ -1,7 +1,7 @@
-import type { FrontierSample } from '../../../analysis/history/metrics/frontier-history.ts';
+import type { LsnProgressSample } from '../../../analysis/history/metrics/frontier-history.ts';
 
 /** A place in the run that a point of a chart stands for. */
-type PlotMoment = FrontierSample['at'];
+type PlotMoment = LsnProgressSample['at'];
 
 /** Time in microseconds, and a value in the unit of the panel. */
 export type Mark2 = readonly [timeUs: number, value: number];

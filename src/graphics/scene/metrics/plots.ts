@@ -1,4 +1,4 @@
-import type { Metrics } from '../../../analysis/history/metrics/metrics-history.ts';
+import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import { lateAcksPlot } from './answers.ts';
 import { type Needs, segmentHealthPlot } from './copies.ts';
 import { fanPlot } from './fan.ts';
@@ -18,7 +18,7 @@ export interface ChartedMoment {
 
 /** The charts of a stretch of time, in reading order. What they find is true of the present moment. */
 export const plotsOf = (
-  metrics: Metrics,
+  metrics: RunMetrics,
   range: TimeRange,
   { nowUs, needs, waiting }: ChartedMoment,
 ): readonly Plot[] => [

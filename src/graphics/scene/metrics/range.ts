@@ -1,5 +1,5 @@
 import { bisector } from 'd3-array';
-import type { Metrics } from '../../../analysis/history/metrics/metrics-history.ts';
+import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
 
 /** The stretch of time that all charts show. */
 export interface TimeRange {
@@ -30,7 +30,7 @@ interface Times {
 }
 
 /** The range that ends at the edge, or that has the present moment in its middle when that lies further back. */
-export function timeRange(metrics: Metrics, times: Times, span: RangeLength): TimeRange {
+export function timeRange(metrics: RunMetrics, times: Times, span: RangeLength): TimeRange {
   const lengthUs = span === 'auto' ? autoUs(metrics, times) : span;
   const { nowUs, edgeUs } = times;
   const { fromUs } = metrics;
@@ -45,7 +45,7 @@ export function timeRange(metrics: Metrics, times: Times, span: RangeLength): Ti
 }
 
 /** The shortest span with enough commits before the present moment; all there is when none has. */
-function autoUs({ commits, fromUs }: Metrics, { nowUs, edgeUs }: Times): number | 'all' {
+function autoUs({ commits, fromUs }: RunMetrics, { nowUs, edgeUs }: Times): number | 'all' {
   const upTo = countUpTo(commits, nowUs);
   const first = commits[upTo - ENOUGH];
   const sinceUs = first ? nowUs - first.queuedUs : nowUs - fromUs;
@@ -53,17 +53,20 @@ function autoUs({ commits, fromUs }: Metrics, { nowUs, edgeUs }: Times): number 
   return found ?? (edgeUs - fromUs > 0 ? 'all' : MIN_RANGE_US);
 }
 
-const byReturn = bisector((commit: Metrics['commits'][number]) => commit.returned.timeUs);
+const byReturn = bisector((commit: RunMetrics['commits'][number]) => commit.returned.timeUs);
 const byMoment = bisector(
   (sample: { readonly at: { readonly timeUs: number } }) => sample.at.timeUs,
 );
 
 /** How many commits had been answered at a moment. */
-const countUpTo = (commits: Metrics['commits'], timeUs: number): number =>
+const countUpTo = (commits: RunMetrics['commits'], timeUs: number): number =>
   byReturn.right(commits, timeUs);
 
 /** Commits answered within a range. */
-export const commitsIn = (commits: Metrics['commits'], range: TimeRange): Metrics['commits'] =>
+export const commitsIn = (
+  commits: RunMetrics['commits'],
+  range: TimeRange,
+): RunMetrics['commits'] =>
   commits.slice(byReturn.left(commits, range.fromUs), byReturn.right(commits, range.toUs));
 
 /** Samples within a range, and the one before: what held when the range began. */

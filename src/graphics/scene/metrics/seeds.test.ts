@@ -1,9 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { Band, SeedSummary } from '../../../analysis/history/metrics/seed-summary.ts';
+import type {
+  LatencySummary,
+  PercentileBand,
+} from '../../../analysis/history/metrics/seed-summary.ts';
 import type { Plot } from './plot.ts';
 import { seedRows, withSeeds } from './seeds.ts';
 
-const band = (fromUs: number, p50Us: number): Band => ({
+const band = (fromUs: number, p50Us: number): PercentileBand => ({
   fromUs,
   toUs: fromUs + 10,
   count: 50,
@@ -13,9 +16,9 @@ const band = (fromUs: number, p50Us: number): Band => ({
   p99Us: p50Us * 3,
 });
 
-const measure = (...bands: readonly Band[]) => ({ bands, all: bands[0] ?? null });
+const measure = (...bands: readonly PercentileBand[]) => ({ bands, all: bands[0] ?? null });
 
-const summary: SeedSummary = {
+const summary: LatencySummary = {
   // Nothing was answered between 20 and 40.
   waits: measure(band(0, 1_000), band(10, 1_100), band(40, 9_000)),
   quorums: measure(band(0, 900)),

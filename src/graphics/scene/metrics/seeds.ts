@@ -1,7 +1,7 @@
 import type {
-  Band,
-  Percentiles,
-  SeedSummary,
+  LatencyPercentiles,
+  LatencySummary,
+  PercentileBand,
 } from '../../../analysis/history/metrics/seed-summary.ts';
 import { formatCount } from '../../../text/format.ts';
 import { axisFromZero, figure, lengthText, msOf } from './axis-words.ts';
@@ -9,7 +9,7 @@ import type { Mark2, Mark3, Panel, Plot, PlotMark } from './plot.ts';
 
 /** What other seeds of the same run did. */
 export interface Seeds {
-  readonly summary: SeedSummary;
+  readonly summary: LatencySummary;
   /** How many. */
   readonly count: number;
 }
@@ -33,13 +33,16 @@ export const withSeeds = (plots: readonly Plot[], seeds: Seeds): readonly Plot[]
     };
   });
 
-function bandsOf(id: Plot['id'], { waits, quorums, lags }: SeedSummary): readonly Band[] {
+function bandsOf(
+  id: Plot['id'],
+  { waits, quorums, lags }: LatencySummary,
+): readonly PercentileBand[] {
   if (id === 'answers' || id === 'latency') return waits.bands;
   if (id === 'lag') return lags.bands;
   return id === 'fan' ? quorums.bands : [];
 }
 
-function overlaid(panel: Panel, bands: readonly Band[]): Panel {
+function overlaid(panel: Panel, bands: readonly PercentileBand[]): Panel {
   const [, top] = panel.domain;
   const highest = Math.max(0, ...bands.map(({ p95Us }) => msOf(p95Us)));
   const axis =
@@ -50,13 +53,13 @@ function overlaid(panel: Panel, bands: readonly Band[]): Panel {
 }
 
 /** Slices that follow upon each other; where there was too little to show, nothing is drawn. */
-function unbroken(bands: readonly Band[]): readonly (readonly Band[])[] {
+function unbroken(bands: readonly PercentileBand[]): readonly (readonly PercentileBand[])[] {
   const begins = bands.flatMap(({ fromUs }, i) => (fromUs === bands[i - 1]?.toUs ? [] : [i]));
   return begins.map((from, i) => bands.slice(from, begins[i + 1]));
 }
 
 /** Each slice is a step as wide as itself. */
-const shadeOf = (bands: readonly Band[]): PlotMark => ({
+const shadeOf = (bands: readonly PercentileBand[]): PlotMark => ({
   kind: 'area',
   series: 'seeds',
   label: null,
@@ -67,7 +70,7 @@ const shadeOf = (bands: readonly Band[]): PlotMark => ({
   ]),
 });
 
-const lineOf = (bands: readonly Band[], label: string | null): PlotMark => ({
+const lineOf = (bands: readonly PercentileBand[], label: string | null): PlotMark => ({
   kind: 'line',
   series: 'seeds median',
   label,
@@ -111,7 +114,7 @@ export function seedRows({ summary }: Seeds): readonly Row[] {
   ];
 }
 
-function rowOf(name: string, found: Percentiles | null): readonly Row[] {
+function rowOf(name: string, found: LatencyPercentiles | null): readonly Row[] {
   if (found === null) return [];
   const { p5Us, p50Us, p95Us, p99Us, count } = found;
   return [[name, ...[p5Us, p50Us, p95Us, p99Us].map((us) => figure(msOf(us))), count]];

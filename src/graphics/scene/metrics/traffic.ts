@@ -1,5 +1,8 @@
-import type { CommitMetric, Traffic } from '../../../analysis/history/commits/answered-commits.ts';
-import type { Metrics } from '../../../analysis/history/metrics/metrics-history.ts';
+import type {
+  AckedCommit,
+  MessageTraffic,
+} from '../../../analysis/history/commits/answered-commits.ts';
+import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import { axisFromZero, bytesText, figure } from './axis-words.ts';
 import type { Mark3, Plot } from './plot.ts';
 import { commitsIn, type TimeRange, thinned } from './range.ts';
@@ -8,12 +11,12 @@ import { commitsIn, type TimeRange, thinned } from './range.ts';
 const WINDOW = 20;
 
 /** What one commit cost, on the average of the last few. */
-export interface CommitCost extends Traffic {
-  readonly commit: CommitMetric;
+export interface CommitCost extends MessageTraffic {
+  readonly commit: AckedCommit;
 }
 
 /** What was sent for each of some commits: writes, answers and the stream, and the redo in them. */
-export function trafficPlot(metrics: Metrics, range: TimeRange, nowUs: number): Plot {
+export function trafficPlot(metrics: RunMetrics, range: TimeRange, nowUs: number): Plot {
   const { commits } = metrics;
   const costs = thinned(costsOf(commits, commitsIn(commits, range)), messageCount);
   const upToNow = costs.filter(({ commit }) => whenOf(commit) <= nowUs);
@@ -77,21 +80,23 @@ const area = (series: 'redo' | 'ack' | 'stream', label: string, points: readonly
   stepped: false,
 });
 
-const whenOf = ({ returned }: CommitMetric): number => returned.timeUs;
+const whenOf = ({ returned }: AckedCommit): number => returned.timeUs;
 
-export const messageCount = ({ writes, acks, streams }: Traffic): number => writes + acks + streams;
+export const messageCount = ({ writes, acks, streams }: MessageTraffic): number =>
+  writes + acks + streams;
 
 /** What each commit cost, averaged over it and those before it. */
 export function costsOf(
-  all: readonly CommitMetric[],
-  shown: readonly CommitMetric[],
+  all: readonly AckedCommit[],
+  shown: readonly AckedCommit[],
 ): readonly CommitCost[] {
   const first = shown[0] ? all.indexOf(shown[0]) : 0;
   return shown.map((commit, i) => {
     const since = Math.max(0, first + i - WINDOW);
     const before = first + i === 0 ? NOTHING : (all[since]?.sent ?? NOTHING);
     const count = Math.max(1, first + i - since);
-    const share = (part: keyof Traffic): number => (commit.sent[part] - before[part]) / count;
+    const share = (part: keyof MessageTraffic): number =>
+      (commit.sent[part] - before[part]) / count;
     return {
       commit,
       writes: share('writes'),
@@ -103,7 +108,7 @@ export function costsOf(
   });
 }
 
-const NOTHING: Traffic = { writes: 0, acks: 0, streams: 0, other: 0, bytes: 0 };
+const NOTHING: MessageTraffic = { writes: 0, acks: 0, streams: 0, other: 0, bytes: 0 };
 
 function findingOf(cost: CommitCost | undefined): string {
   if (!cost) return 'No commits in this time range';

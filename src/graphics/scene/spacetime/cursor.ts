@@ -1,4 +1,4 @@
-import type { LocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
+import type { ActorLocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget } from '../drawing/picture.ts';
 import type { Micros } from '../drawing/view-types.ts';
@@ -15,7 +15,7 @@ export interface CursorStop {
   readonly n: number;
   readonly atUs: Micros;
   readonly message: SentMessage | null;
-  readonly event: LocalEvent | null;
+  readonly event: ActorLocalEvent | null;
 }
 
 /** A lane by its name, or by that of somebody who stands on it. */

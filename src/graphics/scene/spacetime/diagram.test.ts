@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { LocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
-import { act, played } from '../../../analysis/history/messages/played.testkit.ts';
+import type { ActorLocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
+import { interventionAt, recordRun } from '../../../analysis/history/messages/played.testkit.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { hitTargetAt, type PictureSize } from '../drawing/picture.ts';
 import { illegibleIn, itemsIn, SIZES, sceneTexts, testViewport } from '../texts.testkit.ts';
@@ -35,7 +35,7 @@ function diagramAt(
   interventions: readonly Intervention[] = [],
   size: PictureSize = ROOM,
 ) {
-  const { history, view } = played(untilMs, interventions);
+  const { history, view } = recordRun(untilMs, interventions);
   const full = { ...LOOK, nowUs: view.timeUs, ...look };
   return { history, view, diagram: diagramOf(view, history, full, testViewport(size)) };
 }
@@ -55,8 +55,8 @@ describe('the space-time diagram', () => {
 
   it.each(SIZES)('can be read in $widthPx × $heightPx', (size) => {
     const trouble = [
-      act(0.5, { op: 'drop-next', target: '0/e' }),
-      act(7, { op: 'crash', target: 'B1' }),
+      interventionAt(0.5, { op: 'drop-next', target: '0/e' }),
+      interventionAt(7, { op: 'crash', target: 'B1' }),
     ];
     for (const group of [0, 'all'] as const)
       for (const untilMs of [1.2, 8, 20, 61])
@@ -87,7 +87,7 @@ describe('the space-time diagram', () => {
 
   it('ends a lost message in a cross with its reason', () => {
     const { history, diagram } = diagramAt(2, { group: 2 }, [
-      act(0.5, { op: 'drop-next', target: '2/e' }),
+      interventionAt(0.5, { op: 'drop-next', target: '2/e' }),
     ]);
     const lost = history.messages.find((message) => message.lost !== null);
     const ids = all(diagram).map(({ id }) => id);
@@ -108,8 +108,8 @@ describe('the space-time diagram', () => {
   it('tells the deeds of an opened pill one by one, within the picture', () => {
     const wide = { folds: false, pxPerMs: 3 };
     const recovered = [
-      act(20, { op: 'crash', target: 'W' }),
-      act(40, { op: 'restore', target: 'W' }),
+      interventionAt(20, { op: 'crash', target: 'W' }),
+      interventionAt(40, { op: 'restore', target: 'W' }),
     ];
     const { diagram } = diagramAt(400, wide, recovered);
     const [pill] = diagram.pills;
@@ -173,7 +173,7 @@ describe('runs of the same deed', () => {
   const lane = { id: 'x' } as Diagram['plan']['lanes']['all'][number];
   const other = { id: 'y' } as typeof lane;
   const event = (n: number) => ({
-    event: { id: `${n}`, n, atUs: n, action: 'persist' } as LocalEvent,
+    event: { id: `${n}`, n, atUs: n, action: 'persist' } as ActorLocalEvent,
     lane,
   });
 

@@ -1,5 +1,5 @@
 import type {
-  LocalEvent,
+  ActorLocalEvent,
   LocalEventKind,
   SentMessage,
 } from '../../../analysis/history/messages/message.ts';
@@ -24,7 +24,7 @@ const ROUTINE_KINDS: readonly FlightKind[] = [
 ];
 
 /** Every write brings it about: it has no colour, unless it belongs to the write that is followed. */
-export const isRoutine = (mark: LocalEvent | SentMessage): boolean =>
+export const isRoutine = (mark: ActorLocalEvent | SentMessage): boolean =>
   'action' in mark
     ? ROUTINE_EVENT_KINDS.has(mark.action)
     : ROUTINE_KINDS.includes(mark.kind) && mark.lost === null;
@@ -34,8 +34,8 @@ export const strengthOf = ({ cone }: SpacetimePlan, { message }: SeenMessage): n
   cone === null || cone.messages.has(message.order) ? 1 : OUTSIDE;
 
 /** How strongly something that happened at one place is drawn. */
-export const eventStrength = ({ cone }: SpacetimePlan, { n, actor }: LocalEvent): number =>
-  cone === null || n <= (cone.until.get(actor) ?? -1) ? 1 : OUTSIDE;
+export const eventStrength = ({ cone }: SpacetimePlan, { n, actor }: ActorLocalEvent): number =>
+  cone === null || n <= (cone.lastEvent.get(actor) ?? -1) ? 1 : OUTSIDE;
 
 type Seen = Pick<SpacetimePlan, 'messages' | 'events'>;
 
@@ -43,7 +43,7 @@ type Seen = Pick<SpacetimePlan, 'messages' | 'events'>;
 export function markNamed(
   { messages, events }: Seen,
   name: string | null,
-): LocalEvent | SentMessage | null {
+): ActorLocalEvent | SentMessage | null {
   if (name === null) return null;
   const message = messages.find((seen) => `m${seen.message.order}` === name)?.message;
   return message ?? events.find(({ event }) => `e${event.id}` === name)?.event ?? null;
@@ -53,7 +53,7 @@ export function markNamed(
 export function lastAbout(
   { messages, events }: Seen,
   entity: EntityRef | null,
-): LocalEvent | SentMessage | null {
+): ActorLocalEvent | SentMessage | null {
   if (entity === null) return null;
   const { kind, id } = entity;
   const includesEntity = (actors: readonly string[]): boolean =>

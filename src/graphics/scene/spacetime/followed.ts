@@ -1,6 +1,6 @@
 import { bisector } from 'd3-array';
-import type { CommitLife } from '../../../analysis/history/commits/commits.ts';
-import type { LocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
+import type { CommitLifecycle } from '../../../analysis/history/commits/commits.ts';
+import type { ActorLocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import type { FollowedWrite, SpacetimeDisplayOptions, Trip } from './seen.ts';
@@ -10,18 +10,18 @@ import type { FollowedWrite, SpacetimeDisplayOptions, Trip } from './seen.ts';
  * from its beginning to its safety, else the newest of which anything is seen.
  */
 export function commitToFollow(
-  commits: readonly CommitLife[],
+  commits: readonly CommitLifecycle[],
   { group, selected, cursor }: SpacetimeDisplayOptions,
-  selectedMark: LocalEvent | SentMessage | null,
+  selectedMark: ActorLocalEvent | SentMessage | null,
   { fromUs, toUs }: { readonly fromUs: Micros; readonly toUs: Micros },
-): CommitLife | null {
+): CommitLifecycle | null {
   const seen = commits.filter(
     (commit) =>
       commit.closedUs <= toUs &&
-      (commit.durableUs ?? commit.brokenUs ?? toUs) >= fromUs &&
+      (commit.durableUs ?? commit.interruptedUs ?? toUs) >= fromUs &&
       (group === 'all' || commit.group === group),
   );
-  const isFullyVisible = ({ closedUs, durableUs }: CommitLife): boolean =>
+  const isFullyVisible = ({ closedUs, durableUs }: CommitLifecycle): boolean =>
     closedUs >= fromUs && durableUs !== null && durableUs <= toUs;
   if (selectedMark === null) return seen.findLast(isFullyVisible) ?? seen.at(-1) ?? null;
   const atCursor =
@@ -29,7 +29,7 @@ export function commitToFollow(
       ? selectedMark.lsn
       : null;
   const id = Number(selected?.id);
-  const isMeant = ({ lsn, txn }: CommitLife): boolean =>
+  const isMeant = ({ lsn, txn }: CommitLifecycle): boolean =>
     lsn === atCursor ||
     (selected?.kind === 'record' && lsn === id) ||
     (selected?.kind === 'transaction' && txn === id);
@@ -40,7 +40,7 @@ const bySending = bisector((message: SentMessage) => message.sentUs);
 
 /** The messages by which a commit's record went to each copy and was answered. */
 export function followed(
-  commit: CommitLife,
+  commit: CommitLifecycle,
   messages: readonly SentMessage[],
   { groups }: ClusterView,
 ): FollowedWrite {
@@ -73,13 +73,13 @@ const carries = ({ kind, first, last }: SentMessage, lsn: number): boolean =>
   kind === 'redo' && (first ?? 0) <= lsn && lsn <= (last ?? 0);
 
 function partOf(
-  { quorumUs, acks }: CommitLife,
-  receivedAck: CommitLife['acks'][number] | undefined,
+  { quorumUs, acks }: CommitLifecycle,
+  receivedAck: CommitLifecycle['acks'][number] | undefined,
 ): Trip['part'] {
   if (quorumUs === null) return receivedAck ? 'counted' : 'open';
   if (!receivedAck || receivedAck.atUs > quorumUs) return 'late';
-  if (receivedAck.seals) return 'decides';
+  if (receivedAck.completesQuorum) return 'decides';
   // Two may come in one microsecond.
-  const deciding = acks.findIndex(({ seals }) => seals);
+  const deciding = acks.findIndex(({ completesQuorum }) => completesQuorum);
   return deciding >= 0 && acks.indexOf(receivedAck) > deciding ? 'late' : 'counted';
 }

@@ -1,6 +1,6 @@
 import { max } from 'd3-array';
-import type { Outage } from '../../../analysis/history/messages/message.ts';
-import { isOff } from '../../../status/components/machines.ts';
+import type { NodeOutage } from '../../../analysis/history/messages/message.ts';
+import { isDownOrDestroyed } from '../../../status/components/machines.ts';
 import { durationText } from '../drawing/amount-words.ts';
 import { rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -18,7 +18,7 @@ export function drawLaneFrame(pen: Pen, plan: SpacetimePlan): void {
     pen.rect(`cut ${fromUs}`, 'band', rect(x - 3, 0, 6, bottomPx), 0, { fill: colors.stage });
   for (const lane of lanes.all) if (lane.kind !== 'clients') drawLane(pen, plan, lane);
   for (const outage of [...history.outages, ...olderOutages(plan)]) drawOutage(pen, plan, outage);
-  if (history.stirs.length > 0) return;
+  if (history.activePeriods.length > 0) return;
   const how = {
     face: 'client',
     fill: colors.muted,
@@ -35,7 +35,7 @@ function drawBands(pen: Pen, { lanes }: SpacetimePlan, name: string, w: number):
 
 /** Until when anything on a lane could have affected what the picture is about; undefined when nothing could. */
 const inkedUs = ({ cone }: SpacetimePlan, { actors }: Lane): number | undefined =>
-  max(actors, (actor) => cone?.untilUs.get(actor));
+  max(actors, (actor) => cone?.lastEventUs.get(actor));
 
 /** A lane ends at the present, and is in ink as far as it could matter. */
 function drawLane(pen: Pen, plan: SpacetimePlan, lane: Lane): void {
@@ -50,7 +50,7 @@ function drawLane(pen: Pen, plan: SpacetimePlan, lane: Lane): void {
     pen.rect(`past ${id}`, 'ruler', rect(leftPx, y - 1, inkedPx, 2), 0, { fill: pen.colors.text });
 }
 
-function drawOutage(pen: Pen, plan: SpacetimePlan, { id, fromUs, toUs }: Outage): void {
+function drawOutage(pen: Pen, plan: SpacetimePlan, { id, fromUs, toUs }: NodeOutage): void {
   const { colors } = pen;
   const { lanes, options, xOf, leftPx, widthPx } = plan;
   const lane = lanes.of(id);
@@ -64,10 +64,10 @@ function drawOutage(pen: Pen, plan: SpacetimePlan, { id, fromUs, toUs }: Outage)
 }
 
 /** What is down now, though nothing that is kept tells since when. */
-function olderOutages({ view, history, axis }: SpacetimePlan): readonly Outage[] {
+function olderOutages({ view, history, axis }: SpacetimePlan): readonly NodeOutage[] {
   const recorded = new Set(history.outages.flatMap(({ id, toUs }) => (toUs === null ? id : [])));
   const down = [...view.hosts, ...view.instances].filter(
-    (node) => isOff(node) && !recorded.has(node.id),
+    (node) => isDownOrDestroyed(node) && !recorded.has(node.id),
   );
   const fromUs = beginOf(axis);
   return down.map(({ id }) => ({ id, fromUs, toUs: null }));

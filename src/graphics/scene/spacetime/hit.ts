@@ -1,4 +1,4 @@
-import type { LocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
+import type { ActorLocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
 import { rect } from '../drawing/geometry.ts';
 import type { HitTarget } from '../drawing/picture.ts';
 import { lineOf, type MessageLine } from './lines.ts';
@@ -17,7 +17,7 @@ export function messageSubject({ page, last, kind, from }: SentMessage): TargetE
     : entityOfActor(from);
 }
 
-export function eventSubject({ page, lsn, actor, action }: LocalEvent): TargetEntity {
+export function eventSubject({ page, lsn, actor, action }: ActorLocalEvent): TargetEntity {
   if (page !== null) return { kind: 'page', id: String(page) };
   return lsn !== null && action !== 'gap'
     ? { kind: 'record', id: String(lsn) }
@@ -53,7 +53,7 @@ export const hitTestDiagram = (plan: SpacetimePlan, px: number, py: number): Hit
 function markAt(plan: SpacetimePlan, px: number, py: number): HitTarget | null {
   const lane = plan.lanes.all.find(({ y }) => Math.abs(py - y) <= NEAR_PX);
   if (lane === undefined) return null;
-  const isNear = ({ atUs }: LocalEvent): boolean => Math.abs(plan.xOf(atUs) - px) <= 4;
+  const isNear = ({ atUs }: ActorLocalEvent): boolean => Math.abs(plan.xOf(atUs) - px) <= 4;
   const run = runsOf(plan).findLast((each) => each.lane === lane && each.events.some(isNear));
   const event = run?.events.findLast(isNear);
   if (!run || !event) return null;

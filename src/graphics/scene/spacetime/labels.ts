@@ -1,4 +1,7 @@
-import type { LocalEvent, LocalEventKind } from '../../../analysis/history/messages/message.ts';
+import type {
+  ActorLocalEvent,
+  LocalEventKind,
+} from '../../../analysis/history/messages/message.ts';
 import { durationText } from '../drawing/amount-words.ts';
 import type { Rect } from '../drawing/display.ts';
 import { rect } from '../drawing/geometry.ts';
@@ -73,7 +76,7 @@ function* eventWishes({ colors }: Pen, plan: SpacetimePlan): Generator<LabelWish
 }
 
 /** One word or two: of what has steps, which one. */
-function shortEventText({ action, step, page, text }: LocalEvent): string {
+function shortEventText({ action, step, page, text }: ActorLocalEvent): string {
   switch (action) {
     case 'read held':
       return text;

@@ -1,5 +1,5 @@
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
-import { recoveringIn, writerOf } from '../../../status/components/machines.ts';
+import { currentWriter, findRecoveringInstance } from '../../../status/components/machines.ts';
 import { formatCount } from '../../../text/format.ts';
 import type { HitTarget } from '../drawing/picture.ts';
 
@@ -47,7 +47,7 @@ const CLIENTS = 0.58;
  * below, replicas outermost in theirs.
  */
 export function lanesOf(view: ClusterView, group: number | 'all', heightPx: number): Lanes {
-  const writer = recoveringIn(view) ?? writerOf(view) ?? view.instances[0];
+  const writer = findRecoveringInstance(view) ?? currentWriter(view) ?? view.instances[0];
   const members =
     group === 'all' && view.groups.length > 1 ? hostLanes(view) : memberLanes(view, group);
   const others = view.instances.filter((each) => each !== writer).slice(0, MAX_REPLICAS);

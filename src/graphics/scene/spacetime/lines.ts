@@ -77,7 +77,7 @@ function drawMessage(pen: Pen, plan: SpacetimePlan, seen: SeenMessage): void {
     drawGlyph(pen, message.kind, x1, y1, {
       back: message.undoes > 0 && message.undoes === message.count,
     });
-  if (message.unheard)
+  if (message.ignored)
     pen.circle('unheard', 'mark', x1, y1, 8, { stroke: pen.colors.failText, width: 1.25 });
 }
 

@@ -1,5 +1,8 @@
 import { bisectRight } from 'd3-array';
-import type { LocalEvent, LocalEventKind } from '../../../analysis/history/messages/message.ts';
+import type {
+  ActorLocalEvent,
+  LocalEventKind,
+} from '../../../analysis/history/messages/message.ts';
 import type { Rect } from '../drawing/display.ts';
 import { overlaps, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -15,7 +18,7 @@ export interface EventStreak {
   readonly kind: LocalEventKind;
   readonly lane: Lane;
   /** At least one, in order. */
-  readonly events: readonly LocalEvent[];
+  readonly events: readonly ActorLocalEvent[];
 }
 
 /** From so many on, a run is one pill. */
@@ -27,7 +30,7 @@ export function runsOf({
   messages,
 }: Pick<SpacetimePlan, 'events' | 'messages'>): readonly EventStreak[] {
   const touched = touches(messages);
-  const last = new Map<string, { kind: LocalEventKind; lane: Lane; events: LocalEvent[] }>();
+  const last = new Map<string, { kind: LocalEventKind; lane: Lane; events: ActorLocalEvent[] }>();
   const runs: EventStreak[] = [];
   for (const { event, lane } of events) {
     const before = last.get(lane.id);

@@ -1,4 +1,4 @@
-import type { LocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
+import type { ActorLocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
 import type { ClusterView, FlightKind } from '../../../sim/aurora/view/view.ts';
 import { formatCount } from '../../../text/format.ts';
 import { durationText, rangeText } from '../drawing/amount-words.ts';
@@ -68,7 +68,7 @@ export type Fate = 'in flight' | 'arrived' | 'slow' | 'ignored' | 'lost';
 export function fateOf(message: SentMessage, nowUs: Micros, slow: boolean): Fate {
   if (message.dueUs > nowUs) return 'in flight';
   if (message.lost !== null) return 'lost';
-  if (message.unheard) return 'ignored';
+  if (message.ignored) return 'ignored';
   return slow ? 'slow' : 'arrived';
 }
 
@@ -98,11 +98,11 @@ export function describeMessage(
 }
 
 /** What somebody did, in a sentence. */
-export const describeLocalEvent = (view: Actors, { actor, text, atUs }: LocalEvent): string =>
+export const describeLocalEvent = (view: Actors, { actor, text, atUs }: ActorLocalEvent): string =>
   `At ${momentText(atUs)}, ${actorDisplayName(view, actor)} ${text}.`;
 
 /** A run of deeds of one kind. */
-export function describeEventStreak(view: Actors, events: readonly LocalEvent[]): string {
+export function describeEventStreak(view: Actors, events: readonly ActorLocalEvent[]): string {
   const [first] = events;
   const last = events.at(-1);
   if (first === undefined || last === undefined) return '';

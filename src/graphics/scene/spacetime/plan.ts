@@ -1,5 +1,5 @@
 import { bisector } from 'd3-array';
-import type { LocalEvent } from '../../../analysis/history/messages/message.ts';
+import type { ActorLocalEvent } from '../../../analysis/history/messages/message.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { clamp } from '../drawing/geometry.ts';
 import type { PictureSize } from '../drawing/picture.ts';
@@ -38,7 +38,7 @@ export function spacetimePlan(
   const lanes = lanesFor(view, options.group, bottomPx);
   const pxPerMs = options.pxPerMs ?? (insidePx - AHEAD_PX) / USUAL_MS;
   const span = { fromUs: beginOf(history), toUs: options.nowUs };
-  const axis = axisOf(history.stirs, span, pxPerMs / 1_000, options.folds);
+  const axis = axisOf(history.activePeriods, span, pxPerMs / 1_000, options.folds);
   const maxScrollPx = Math.max(0, axis.lengthPx + AHEAD_PX - insidePx);
   const scrollPx = clamp(
     options.endUs === null ? maxScrollPx : axis.pxOf(options.endUs) - insidePx,
@@ -62,7 +62,7 @@ export function spacetimePlan(
     ...{ view, history, options, lanes, axis, widthPx, heightPx, leftPx, bottomPx, narrow },
     ...{ scrollPx, toUs, selectedMark, ...seen },
     write: commit && followed(commit, history.messages, view),
-    cone: tip ? history.coneOf(tip) : null,
+    cone: tip ? history.causalConeOf(tip) : null,
     xOf: (us) => leftPx + axis.pxOf(us) - scrollPx,
   };
 }
@@ -84,7 +84,8 @@ function lanesFor(
 }
 
 /** A breath before the first thing that is kept. */
-const beginOf = ({ stirs }: SpacetimeHistory): Micros => Math.max(0, (stirs[0]?.fromUs ?? 0) - 100);
+const beginOf = ({ activePeriods }: SpacetimeHistory): Micros =>
+  Math.max(0, (activePeriods[0]?.fromUs ?? 0) - 100);
 
 function messagesIn(
   history: SpacetimeHistory,
@@ -93,7 +94,7 @@ function messagesIn(
   toUs: Micros,
 ): readonly SeenMessage[] {
   const seen: SeenMessage[] = [];
-  for (const message of history.between(fromUs, toUs)) {
+  for (const message of history.inFlightBetween(fromUs, toUs)) {
     if (message.kind === 'heartbeat') continue;
     const from = lanes.of(message.from);
     const to = lanes.of(message.to);
@@ -102,7 +103,7 @@ function messagesIn(
   return seen;
 }
 
-const byTime = bisector((event: LocalEvent) => event.atUs);
+const byTime = bisector((event: ActorLocalEvent) => event.atUs);
 
 function eventsIn(
   { events }: SpacetimeHistory,

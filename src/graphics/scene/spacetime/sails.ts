@@ -72,7 +72,7 @@ function drawTrip(pen: Pen, plan: SpacetimePlan, { redo, back, part }: Trip, siz
 /** The client who asks and is answered, and between them the moment that made the write safe. */
 function drawEnds(pen: Pen, plan: SpacetimePlan, write: FollowedWrite, size: number): void {
   const { colors } = pen;
-  const { durableUs, brokenUs, instance } = write.commit;
+  const { durableUs, interruptedUs, instance } = write.commit;
   const [query, reply] = [lineUnlessLost(plan, write.query), lineUnlessLost(plan, write.reply)];
   const y = plan.lanes.of(instance)?.y ?? 0;
   if (query) {
@@ -90,7 +90,7 @@ function drawEnds(pen: Pen, plan: SpacetimePlan, write: FollowedWrite, size: num
     pen.circle('answered', 'mark', x, top, size * 1.35, { fill: colors.ack });
     pen.poly('tick', 'mark', tick, { stroke: colors.onAck, width: 2 });
   }
-  if (brokenUs !== null) drawLoss(pen, plan.xOf(brokenUs), y, 1);
+  if (interruptedUs !== null) drawLoss(pen, plan.xOf(interruptedUs), y, 1);
   if (durableUs === null) return;
   const counted = write.trips.filter(({ part }) => part !== 'late').map(({ slot }) => slot);
   drawSeal(pen, { x: plan.xOf(durableUs), y }, size * 4.2, counted);

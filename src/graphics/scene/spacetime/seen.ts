@@ -1,6 +1,6 @@
-import type { CommitLife } from '../../../analysis/history/commits/commits.ts';
-import type { Cone } from '../../../analysis/history/messages/causal-cone.ts';
-import type { LocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
+import type { CommitLifecycle } from '../../../analysis/history/commits/commits.ts';
+import type { CausalCone } from '../../../analysis/history/messages/causal-cone.ts';
+import type { ActorLocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
 import type { MessageHistory } from '../../../analysis/history/messages/message-history.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { LabelDensity } from '../drawing/labels.ts';
@@ -12,7 +12,14 @@ import type { Lane, Lanes } from './lanes.ts';
 /** What was said and done: what the picture is made of. */
 export type SpacetimeHistory = Pick<
   MessageHistory,
-  'messages' | 'events' | 'commits' | 'outages' | 'stirs' | 'between' | 'isSlow' | 'coneOf'
+  | 'messages'
+  | 'events'
+  | 'commits'
+  | 'outages'
+  | 'activePeriods'
+  | 'inFlightBetween'
+  | 'isSlow'
+  | 'causalConeOf'
 >;
 
 /** How the diagram is looked at. */
@@ -46,7 +53,7 @@ export interface Trip {
 
 /** The write that the picture is about. */
 export interface FollowedWrite {
-  readonly commit: CommitLife;
+  readonly commit: CommitLifecycle;
   readonly trips: readonly Trip[];
   readonly query: SentMessage | null;
   readonly reply: SentMessage | null;
@@ -71,9 +78,9 @@ export interface SpacetimePlan extends PictureSize {
   readonly events: readonly SeenEvent[];
   readonly write: FollowedWrite | null;
   /** What the cursor stands on, or else what is selected. */
-  readonly selectedMark: LocalEvent | SentMessage | null;
+  readonly selectedMark: ActorLocalEvent | SentMessage | null;
   /** What could have affected what is pointed at, chosen, or the write: it is in ink. */
-  readonly cone: Cone | null;
+  readonly cone: CausalCone | null;
   /** Where a moment stands in the picture. */
   xOf(us: Micros): number;
 }
@@ -85,6 +92,6 @@ export interface SeenMessage {
 }
 
 export interface SeenEvent {
-  readonly event: LocalEvent;
+  readonly event: ActorLocalEvent;
   readonly lane: Lane;
 }

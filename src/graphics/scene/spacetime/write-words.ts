@@ -1,5 +1,5 @@
-import type { LocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
-import { nth } from '../../../status/components/words.ts';
+import type { ActorLocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
+import { spellOrdinal } from '../../../status/components/words.ts';
 import { capitalize, plural, spellCount, spellNumber } from '../../../text/format.ts';
 import { durationText } from '../drawing/amount-words.ts';
 import type { Micros } from '../drawing/view-types.ts';
@@ -13,12 +13,12 @@ export function spacetimeCaption(plan: SpacetimePlan): string {
   if (write) return describeWrite(write);
   const mark = selectedMark ?? events.findLast(({ event }) => !isRoutine(event))?.event;
   if (mark) return describeMark(plan, mark);
-  if (history.stirs.length === 0) return 'Nothing has happened yet.';
+  if (history.activePeriods.length === 0) return 'Nothing has happened yet.';
   const count = messages.length;
   return `This time range has ${spellCount(count, 'message')} and no commits on these segments.`;
 }
 
-function describeMark({ view, lanes }: SpacetimePlan, mark: LocalEvent | SentMessage): string {
+function describeMark({ view, lanes }: SpacetimePlan, mark: ActorLocalEvent | SentMessage): string {
   const who = (actor: string): string => {
     const lane = lanes.of(actor);
     if (actor === 'W') return 'the writer';
@@ -31,18 +31,18 @@ function describeMark({ view, lanes }: SpacetimePlan, mark: LocalEvent | SentMes
 const formatAckCount = (count: number): string => spellCount(count, 'ack');
 
 function describeWrite({ commit, trips }: FollowedWrite): string {
-  const { quorumUs, durableUs, brokenUs, acks } = commit;
-  if (brokenUs !== null) return 'The writer stopped before this write was durable.';
+  const { quorumUs, durableUs, interruptedUs, acks } = commit;
+  if (interruptedUs !== null) return 'The writer stopped before this write was durable.';
   if (quorumUs === null && durableUs === null)
     return `This write is waiting for a write quorum: ${formatAckCount(acks.length)} so far.`;
-  const deciding = acks.findIndex(({ seals }) => seals);
+  const deciding = acks.findIndex(({ completesQuorum }) => completesQuorum);
   const count = deciding + 1 || acks.filter(({ atUs }) => atUs <= (quorumUs ?? atUs)).length;
   if (durableUs === null)
     return `This write has ${formatAckCount(count)}, but earlier writes are not durable yet.`;
   if (durableUs !== quorumUs)
     return `This write had ${formatAckCount(count)}, then waited for earlier writes to be durable.`;
   if (deciding < 0) return `This write is durable with ${formatAckCount(count)}.`;
-  return `The ${nth(count)} ack completed the write quorum.${describeRemainingAcks({ commit, trips }, count)}`;
+  return `The ${spellOrdinal(count)} ack completed the write quorum.${describeRemainingAcks({ commit, trips }, count)}`;
 }
 
 /** What became of the answers that were not among so many. */
@@ -82,7 +82,7 @@ export function waitParts({
 
 /** How a write stands, in a few words. */
 export function writeStatusLabel({ commit }: FollowedWrite): string {
-  const { durableUs, brokenUs, closedUs } = commit;
+  const { durableUs, interruptedUs, closedUs } = commit;
   if (durableUs !== null) return `durable after ${durationText(durableUs - closedUs)}`;
-  return brokenUs === null ? 'not durable yet' : 'writer stopped';
+  return interruptedUs === null ? 'not durable yet' : 'writer stopped';
 }

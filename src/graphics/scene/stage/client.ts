@@ -1,5 +1,5 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { instanceIn, isNodeReachable } from '../../../status/components/machines.ts';
+import { findInstanceView, isNodeReachable } from '../../../status/components/machines.ts';
 import { bottom } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { type ClusterLayout, type InstancePlace, leadIn } from '../layout/layout-types.ts';
@@ -7,7 +7,7 @@ import { type ClusterLayout, type InstancePlace, leadIn } from '../layout/layout
 /** Whether clients get no answer for longer than a write takes. */
 function waits(view: ClusterView, lead: InstancePlace | undefined): boolean {
   if (view.clients.every(({ waitingSinceUs }) => waitingSinceUs === null)) return false;
-  const instance = instanceIn(view, lead?.id ?? null);
+  const instance = findInstanceView(view, lead?.id ?? null);
   if (!instance || !isNodeReachable(instance) || instance.stalled !== null) return true;
   return view.groups.some(({ writesOk }) => !writesOk);
 }

@@ -1,5 +1,10 @@
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
-import { hostIn, instanceIn, isOff, isUp } from '../../../status/components/machines.ts';
+import {
+  findHostView,
+  findInstanceView,
+  isDownOrDestroyed,
+  isUp,
+} from '../../../status/components/machines.ts';
 import type { DisplayOptions } from '../drawing/look.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { type ClusterLayout, leadIn } from '../layout/layout-types.ts';
@@ -23,9 +28,9 @@ function drawSegmentWires(
   for (const { id, host } of meteredGroup(view, options.focusGroup)?.segments ?? []) {
     if (!layout.hosts.has(host)) continue;
     const { samples } = wireOf(layout, lead.id, id, host);
-    const node = hostIn(view, host);
+    const node = findHostView(view, host);
     const stroke =
-      !node || isOff(node)
+      !node || isDownOrDestroyed(node)
         ? { stroke: colors.lineStrong, width: 1.25, dash: [2, 6] }
         : responders.has(id)
           ? { stroke: colors.ackStroke, width: 2 }
@@ -42,13 +47,13 @@ export function drawWires(
   options: DisplayOptions,
 ): void {
   const lead = leadIn(layout);
-  const writer = instanceIn(view, lead?.id ?? null);
+  const writer = findInstanceView(view, lead?.id ?? null);
   if (!writer) return;
   drawSegmentWires(pen, view, writer, layout, options);
   if (!isUp(writer)) return;
   for (const reader of view.instances) {
     const { id, role } = reader;
-    if (id === writer.id || role !== 'replica' || isOff(reader)) continue;
+    if (id === writer.id || role !== 'replica' || isDownOrDestroyed(reader)) continue;
     if (!layout.instances.has(id)) continue;
     const { samples } = routeOf(layout, {
       from: writer.id,

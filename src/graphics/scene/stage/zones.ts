@@ -54,13 +54,13 @@ function drawName(
 function drawState(
   pen: Pen,
   { band, header }: ZonePlace,
-  { sign, tone, label }: ZoneStatus,
+  { icon, tone, label }: ZoneStatus,
   x: number,
   y: number,
 ): void {
-  if (sign === null) return;
+  if (icon === null) return;
   const fill = tone === 'fail' ? pen.colors.failText : pen.colors.warnText;
-  drawIcon(pen, sign, x, y - 5, SIGN_PX, fill);
+  drawIcon(pen, icon, x, y - 5, SIGN_PX, fill);
   if (x < right(header)) return;
   pen.text('state', label, x + 10, y, { face: 'dense', fill, maxWidth: right(band) - x - 18 });
 }

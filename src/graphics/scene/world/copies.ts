@@ -1,6 +1,6 @@
 import { interpolateNumber } from 'd3-interpolate';
 import type { ClusterView, GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
-import { hostIn, isOff } from '../../../status/components/machines.ts';
+import { findHostView, isDownOrDestroyed } from '../../../status/components/machines.ts';
 import type { PaintStyle, Point, Rect } from '../drawing/display.ts';
 import {
   type HexagonShape,
@@ -50,8 +50,12 @@ export const segmentSectorsOf = (
 ): readonly SegmentSector[] =>
   group.segments.slice(0, 6).map((segment) => {
     const { slot, host } = segment;
-    const node = hostIn(view, host);
-    return { slot, host, appearance: node && isOff(node) ? 'dead' : appearanceOf(segment) };
+    const node = findHostView(view, host);
+    return {
+      slot,
+      host,
+      appearance: node && isDownOrDestroyed(node) ? 'dead' : appearanceOf(segment),
+    };
   });
 
 /** The number that answers the question, and what it counts. */

@@ -5,10 +5,10 @@ import type {
   InstanceView,
 } from '../../../sim/aurora/view/view.ts';
 import {
+  currentWriter,
+  findRecoveringInstance,
+  isDownOrDestroyed,
   isNodeReachable,
-  isOff,
-  recoveringIn,
-  writerOf,
 } from '../../../status/components/machines.ts';
 import type { DisplayItem, Rect } from '../drawing/display.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -40,7 +40,7 @@ export interface StrungGroup {
 
 /** Whoever opens the volume has it from the first step; until somebody does, it is still the old writer's. */
 const leadOf = (view: ClusterView): InstanceView | undefined =>
-  recoveringIn(view) ?? writerOf(view);
+  findRecoveringInstance(view) ?? currentWriter(view);
 
 /** Middle and radius of the hexagon, as it was drawn. */
 interface Drawn {
@@ -157,7 +157,7 @@ export function actorsOf(
   const { colors } = pen;
   const { seats, strings, hexagon } = group;
   const [lead] = seats;
-  if (lead && !isOff(lead.instance)) {
+  if (lead && !isDownOrDestroyed(lead.instance)) {
     sectors.forEach(({ appearance, host }, i) => {
       const samples = strings[i]?.samples ?? [];
       const stroke =
@@ -174,7 +174,7 @@ export function actorsOf(
     const appearance = {
       name: instanceName(instance, i === 0),
       writes: i === 0,
-      dead: isOff(instance),
+      dead: isDownOrDestroyed(instance),
       opens: instance.state === 'recovering',
       power,
     };

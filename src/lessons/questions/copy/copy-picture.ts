@@ -9,7 +9,7 @@ import { drawFrame, drawName } from '../../../graphics/scene/world/copy-frame.ts
 import { drawRecords, drawRuler } from '../../../graphics/scene/world/log-ruler.ts';
 import { drawPage, outlineOf } from '../../../graphics/scene/world/page-rows.ts';
 import { drawPageOutline } from '../../../graphics/scene/world/sheet.ts';
-import { hostIn, isOff } from '../../../status/components/machines.ts';
+import { findHostView, isDownOrDestroyed } from '../../../status/components/machines.ts';
 import { capitalize, formatCount, spellCount } from '../../../text/format.ts';
 import { layered } from '../layered.ts';
 import { powerHitTargets } from '../machine-spots.ts';
@@ -48,17 +48,17 @@ const sixOf = (
   { six, segment }: SegmentPictureLayout,
 ): readonly SegmentSector[] =>
   six.segments.slice(0, 6).map(({ id, slot, host }) => {
-    const node = hostIn(view, host);
-    const isDead = node !== undefined && isOff(node);
+    const node = findHostView(view, host);
+    const isDead = node !== undefined && isDownOrDestroyed(node);
     // They belong to the group here: the machine with this name is the frame around all.
     return { slot, host: slot, appearance: isDead ? 'dead' : id === segment.id ? 'page' : 'waits' };
   });
 
 function drawActors(pen: Pen, layout: SegmentPictureLayout, moment: Moment): void {
   const { segment, ruler, contents, focus, group, pages, shown } = layout;
-  const host = hostIn(moment.view, segment.host);
+  const host = findHostView(moment.view, segment.host);
   drawRuler(pen, ruler);
-  drawName(pen, layout, segment.host, host !== undefined && isOff(host));
+  drawName(pen, layout, segment.host, host !== undefined && isDownOrDestroyed(host));
   pen.for('group', 1, () => drawGroupHexagon(pen, group, sixOf(moment, layout), { big: '' }));
   drawReader(pen, layout);
   if (focus.page === null) drawPages(pen, shown, pagePlaces(contents.pages, pages));

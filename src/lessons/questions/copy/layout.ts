@@ -26,7 +26,7 @@ import {
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
-import { instanceIn } from '../../../status/components/machines.ts';
+import { findInstanceView } from '../../../status/components/machines.ts';
 import type { Moment } from '../question.ts';
 import { type Change, describePageContents, type PageDescription } from './page-lines.ts';
 import { ROWS } from './pages.ts';
@@ -91,7 +91,8 @@ export function layoutOf(
     }),
     shown,
     rebuild,
-    requesterView: focus.reader === undefined ? null : (instanceIn(view, focus.reader) ?? null),
+    requesterView:
+      focus.reader === undefined ? null : (findInstanceView(view, focus.reader) ?? null),
   };
 }
 

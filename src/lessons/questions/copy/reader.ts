@@ -5,7 +5,7 @@ import { drawFlight } from '../../../graphics/scene/landing/travellers.ts';
 import { rebuildMoment } from '../../../graphics/scene/travel/rebuild-motion.ts';
 import { type Route, Tracer } from '../../../graphics/scene/travel/route.ts';
 import { drawInstance } from '../../../graphics/scene/world/instance.ts';
-import { isOff } from '../../../status/components/machines.ts';
+import { isDownOrDestroyed } from '../../../status/components/machines.ts';
 import type { Moment } from '../question.ts';
 import { drawRedoConnectors, type SegmentPictureLayout } from './layout.ts';
 
@@ -24,7 +24,7 @@ function requestRoute({ pageBox, reader, frame }: SegmentPictureLayout): Route {
 export function drawReader(pen: Pen, layout: SegmentPictureLayout): void {
   const { requesterView, reader } = layout;
   if (!requesterView || !reader) return;
-  const dead = isOff(requesterView);
+  const dead = isDownOrDestroyed(requesterView);
   const writes = requesterView.role === 'writer';
   const role = writes ? 'writer' : 'replica';
   pen.for(requesterView.id, 1, () => {

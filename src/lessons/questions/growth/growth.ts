@@ -4,7 +4,11 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import { engineHasRule } from '../../../sim/aurora/settings/engine-version.ts';
 import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
 import { millis, START_POSITION, seconds } from '../../../sim/engine/time.ts';
-import { isNodeReachable, isOff, writerOf } from '../../../status/components/machines.ts';
+import {
+  currentWriter,
+  isDownOrDestroyed,
+  isNodeReachable,
+} from '../../../status/components/machines.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import type { Moment, Opening, Question, QuestionAction, QuestionCaption } from '../question.ts';
 import { commits } from '../until.ts';
@@ -68,7 +72,7 @@ const isFounded = ({ notes }: AuroraEvent): boolean =>
 
 /** Rows are being written. */
 function growingCaption({ view, run }: Moment): QuestionCaption {
-  const dead = view.hosts.find(isOff);
+  const dead = view.hosts.find(isDownOrDestroyed);
   const growsOnQuorum = engineHasRule(run.scenario.config.engine, 'a write quorum founds a group');
   if (view.control.growing && dead && growsOnQuorum) {
     return {
@@ -100,7 +104,7 @@ function growingCaption({ view, run }: Moment): QuestionCaption {
 
 function caption(moment: Moment): QuestionCaption | null {
   const { view } = moment;
-  const writer = writerOf(view);
+  const writer = currentWriter(view);
   if (!writer || !isNodeReachable(writer) || view.groups.some(({ writesOk }) => !writesOk))
     return null;
   if (view.clients.some(({ waitingSinceUs }) => waitingSinceUs !== null))

@@ -3,7 +3,7 @@ import { segmentContentsView } from '../../../sim/aurora/view/view-copy.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
-import { hostIn, isNodeReachable } from '../../../status/components/machines.ts';
+import { findHostView, isNodeReachable } from '../../../status/components/machines.ts';
 import type { StopName } from '../names.ts';
 import type { Moment } from '../question.ts';
 
@@ -30,7 +30,7 @@ function pickSegment(
 ): SegmentView | undefined {
   const { segments } = group;
   const canServePages = ({ host: id, kind }: SegmentView): boolean => {
-    const node = hostIn(moment.view, id);
+    const node = findHostView(moment.view, id);
     return kind === 'full' && node !== undefined && isNodeReachable(node);
   };
   return segments.find((each) => each.host === host) ?? segments.find(canServePages) ?? segments[0];

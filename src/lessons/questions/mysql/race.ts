@@ -1,6 +1,6 @@
 import { AckedCommitHistory } from '../../../analysis/history/commits/answered-commits.ts';
 import {
-  MirroredCommits,
+  MysqlCommitHistory,
   type WriteHop,
 } from '../../../analysis/history/commits/mirrored-commits.ts';
 import { openMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
@@ -73,7 +73,7 @@ function onAurora(run: Run, fromUs: Micros) {
 }
 
 function onMysql(run: Run, fromUs: Micros) {
-  const commits = new MirroredCommits();
+  const commits = new MysqlCommitHistory();
   for (const event of since(openMysqlTimeline(run), fromUs)) {
     commits.read(event);
     const last = commits.all.at(-1);

@@ -1,11 +1,11 @@
-import { outlookUnder } from '../../../analysis/experiments/quorum/exact.ts';
+import { calculateLossRisks } from '../../../analysis/experiments/quorum/exact.ts';
 import {
   failureTimesFromParams,
-  lengthOf,
+  parseDuration,
+  parseQuorumParams,
+  QUORUM_SETTING_CHOICES,
   type QuorumExperimentParams,
-  readQuorum,
-  type SettingName,
-  STEPS,
+  type QuorumSettingName,
 } from '../../../analysis/experiments/quorum/quorum-settings.ts';
 import { settingText } from '../../../graphics/scene/experiments/quorum-words.ts';
 import type { Field } from '../question.ts';
@@ -25,20 +25,20 @@ const SLIDERS: readonly (readonly [label: string, setting: 'node' | 'zone'])[] =
 /** All that the laboratory is asked; what nobody can choose here is as usual there. */
 export function quorumParamsFromSliders(sliderSteps: readonly number[]): QuorumExperimentParams {
   const settings = SLIDERS.flatMap(([, name], i) => {
-    const step = STEPS[name][0][sliderSteps[i] ?? -1];
+    const step = QUORUM_SETTING_CHOICES[name][0][sliderSteps[i] ?? -1];
     return step ? [[name, step] as const] : [];
   });
-  return readQuorum(new Map(settings));
+  return parseQuorumParams(new Map(settings));
 }
 
 /** A setting in words. */
-export const formatRiskSetting = (name: SettingName, value: string): string =>
-  settingText(name, lengthOf(value));
+export const formatRiskSetting = (name: QuorumSettingName, value: string): string =>
+  settingText(name, parseDuration(value));
 
 export function slidersFor(sliderSteps: readonly number[]): readonly Field[] {
   const params = quorumParamsFromSliders(sliderSteps);
   return SLIDERS.map(([label, name]) => {
-    const steps: readonly string[] = STEPS[name][0];
+    const steps: readonly string[] = QUORUM_SETTING_CHOICES[name][0];
     return {
       kind: 'slider',
       label,
@@ -55,7 +55,7 @@ export function risksFor(sliderSteps: readonly number[]): Risks {
   const params = quorumParamsFromSliders(sliderSteps);
   const key = `${params.node} ${params.zone}`;
   const perYear = (rule: '2/3' | '4/6'): number =>
-    outlookUnder(rule, failureTimesFromParams(params), Number(params.groups)).data.perYear;
+    calculateLossRisks(rule, failureTimesFromParams(params), Number(params.groups)).data.perYear;
   const risks = lossRateCache.get(key) ?? { three: perYear('2/3'), six: perYear('4/6') };
   lossRateCache.set(key, risks);
   return risks;

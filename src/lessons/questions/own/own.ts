@@ -1,5 +1,5 @@
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
-import { writerOf } from '../../../status/components/machines.ts';
+import { currentWriter } from '../../../status/components/machines.ts';
 import { spellCount } from '../../../text/format.ts';
 import type { Moment, Opening, Question, QuestionCaption } from '../question.ts';
 import { clusterStatusCaption } from '../told.ts';
@@ -22,7 +22,7 @@ const opening = (): Opening => {
 
 /** What everybody waits for, or that nobody waits. */
 export function clusterCaption(moment: Moment, idle: string): QuestionCaption {
-  const writer = writerOf(moment.view)?.id;
+  const writer = currentWriter(moment.view)?.id;
   const who = writer === 'W' ? 'The writer' : writer;
   const headline = `${who} and all ${spellCount(moment.group.copies, 'storage node')} are up.`;
   return clusterStatusCaption(moment) ?? { headline, why: idle, awaits: false };

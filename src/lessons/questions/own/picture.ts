@@ -16,7 +16,7 @@ import {
 } from '../../../graphics/scene/world/strung-group.ts';
 import { drawZoneNames, zoneNamePlaces } from '../../../graphics/scene/world/zone-names.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
-import { recoveringIn } from '../../../status/components/machines.ts';
+import { findRecoveringInstance } from '../../../status/components/machines.ts';
 import { plural } from '../../../text/format.ts';
 import { describeNodeStatuses } from '../describe-machines.ts';
 import { layered } from '../layered.ts';
@@ -25,7 +25,7 @@ import type { DrawMoment, Moment } from '../question.ts';
 
 /** Who has answered: to whoever opens the volume, else for the newest change. */
 function segmentAppearance({ view, group }: Moment, { id, host }: SegmentView): SegmentAppearance {
-  const opens = recoveringIn(view);
+  const opens = findRecoveringInstance(view);
   if (opens) {
     const groupRecovery = opens.recovery?.groups.find((each) => each.id === group.id);
     return groupRecovery?.answered.includes(id) ? 'safe' : 'rest';
@@ -47,7 +47,7 @@ const currentSectors = (moment: Moment): readonly SegmentSector[] =>
 function middleOf(moment: Moment): Middle {
   const { group, view } = moment;
   const safe = currentSectors(moment).filter(({ appearance }) => appearance === 'safe').length;
-  const recovery = recoveringIn(view)?.recovery;
+  const recovery = findRecoveringInstance(view)?.recovery;
   if (recovery) return { big: String(safe), small: plural(safe, 'reply', 'replies') };
   const { meter } = group;
   if (meter) {

@@ -7,10 +7,10 @@ import type { HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { SegmentPageView } from '../../../sim/aurora/view/view-copy.ts';
 import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
 import {
-  hostIn,
-  instanceIn,
+  findHostView,
+  findInstanceView,
+  isDownOrDestroyed,
   isNodeReachable,
-  isOff,
   isUp,
 } from '../../../status/components/machines.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
@@ -84,7 +84,8 @@ function aboutReader(reader: InstanceView): QuestionCaption | null {
   if (isUp(reader)) return null;
   const { id } = reader;
   const why = 'No data is lost: the pages and the redo log are on the storage nodes.';
-  if (!isOff(reader)) return { headline: `${id} is restarting with an empty cache.`, why };
+  if (!isDownOrDestroyed(reader))
+    return { headline: `${id} is restarting with an empty cache.`, why };
   const isBack: Until['comes'] = ({ notes }) =>
     notes.some((note) => note.type === 'instance' && note.instance === id && note.state === 'up');
   return {
@@ -101,7 +102,7 @@ function aboutReader(reader: InstanceView): QuestionCaption | null {
 /** How many other copies could build the page: they run, and have all of its changes. */
 const othersIn = ({ view, group }: Moment, { focus, page }: Seen): number =>
   group.segments.filter(({ id, host, kind, scl }) => {
-    const node = hostIn(view, host);
+    const node = findHostView(view, host);
     const isUpToDate = kind === 'full' && scl >= (page?.laterRecords.at(-1)?.lsn ?? 0);
     return id !== focus.segment && isUpToDate && node !== undefined && isNodeReachable(node);
   }).length;
@@ -113,10 +114,10 @@ const othersText = (count: number): string =>
 
 /** A page is asked for, and not there yet. */
 function pendingReadCaption(
-  { instance, changes }: PageReadLifecycle,
+  { instance, recordCount }: PageReadLifecycle,
   host: string,
 ): QuestionCaption {
-  return changes === null
+  return recordCount === null
     ? {
         headline: `${instance} asks ${host} for this page.`,
         why: 'Any storage node with an up-to-date redo log can serve it.',
@@ -164,11 +165,15 @@ function appliedText(records: number, page: SegmentPageView | null): string {
 
 const ONE_NODE = 'Normal reads use one node, not a quorum.';
 
-const after = ({ changes }: PageReadLifecycle, { page }: Seen, host: string): QuestionCaption =>
-  changes
+const after = (
+  { recordCount }: PageReadLifecycle,
+  { page }: Seen,
+  host: string,
+): QuestionCaption =>
+  recordCount
     ? {
         headline: `${host} reconstructed this page from its redo log.`,
-        why: `${appliedText(changes, page)} ${ONE_NODE}`,
+        why: `${appliedText(recordCount, page)} ${ONE_NODE}`,
       }
     : {
         headline: `${host} already had the latest version of this page.`,
@@ -178,9 +183,9 @@ const after = ({ changes }: PageReadLifecycle, { page }: Seen, host: string): Qu
 /** What the copy that is shown has, or makes. */
 function segmentCaption(moment: Moment, seen: Seen, node: HostView): QuestionCaption {
   const { read } = seen;
-  const isPending = read !== null && read.passed.length < BUILT;
+  const isPending = read !== null && read.stages.length < BUILT;
   const isAnswered = read !== null && !isPending;
-  if (isOff(node)) {
+  if (isDownOrDestroyed(node)) {
     const others = othersIn(moment, seen);
     const action = isPending || others === 0 ? {} : reading(seen, true);
     return { ...aboutDead(node, others, isPending), isAnswered, ...action };
@@ -194,9 +199,9 @@ function caption(moment: Moment): QuestionCaption | null {
   const { view, group } = moment;
   const seen = seenIn(moment);
   const { focus, page } = seen;
-  const reader = instanceIn(view, focus.reader ?? null);
+  const reader = findInstanceView(view, focus.reader ?? null);
   const segment = group.segments.find(({ id }) => id === focus.segment);
-  const node = hostIn(view, segment?.host ?? null);
+  const node = findHostView(view, segment?.host ?? null);
   if (!reader || !node || !page) return null;
   return aboutReader(reader) ?? segmentCaption(moment, seen, node);
 }

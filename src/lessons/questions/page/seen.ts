@@ -1,4 +1,7 @@
-import { type PageReadLifecycle, pageAfterEvent } from '../../../analysis/history/page-tale.ts';
+import {
+  advancePageReadLifecycle,
+  type PageReadLifecycle,
+} from '../../../analysis/history/page-tale.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import {
@@ -6,7 +9,7 @@ import {
   type SegmentPageView,
   segmentContentsView,
 } from '../../../sim/aurora/view/view-copy.ts';
-import { openReplicas } from '../../../status/components/machines.ts';
+import { runningReplicas } from '../../../status/components/machines.ts';
 import type { SegmentFocus } from '../copy/copy-picture.ts';
 import { type LackedRow, lackedRows } from '../lacked-rows.ts';
 import type { Moment } from '../question.ts';
@@ -61,7 +64,7 @@ function readIn({ run, view, back }: Moment): PageReadLifecycle | null {
   }
   return since.reduceRight<PageReadLifecycle | null>((lifecycle, { notes, ...at }) => {
     const endpointNotes = notes.filter((note) => 'instance' in note && note.instance === endpoint);
-    return pageAfterEvent(lifecycle, { ...at, notes: endpointNotes });
+    return advancePageReadLifecycle(lifecycle, { ...at, notes: endpointNotes });
   }, null);
 }
 
@@ -75,7 +78,7 @@ const rowsToCome = ({ laterRecords, materialized }: SegmentPageView): number =>
 
 /** A replica that serves reads, or else one that will. */
 const readerIn = (view: ClusterView): InstanceView | undefined =>
-  openReplicas(view)[0] ?? view.instances.find(({ role }) => role === 'replica');
+  runningReplicas(view)[0] ?? view.instances.find(({ role }) => role === 'replica');
 
 function nextIn(moment: Moment): Next | null {
   const { view, group, back, see } = moment;

@@ -15,7 +15,7 @@ import { drawInstance } from '../../../graphics/scene/world/instance.ts';
 import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import { instanceName } from '../../../graphics/scene/world/strung-group.ts';
 import type { FlightView, InstanceView } from '../../../sim/aurora/view/view.ts';
-import { isOff, writerOf } from '../../../status/components/machines.ts';
+import { currentWriter, isDownOrDestroyed } from '../../../status/components/machines.ts';
 import { plural } from '../../../text/format.ts';
 import { describeNodeStatuses } from '../describe-machines.ts';
 import { layered } from '../layered.ts';
@@ -58,7 +58,7 @@ function shownAt({ layout, pursuit }: Stand, nowUs: number): Shown {
 const instanceAppearance = (instance: InstanceView, writes: boolean) => ({
   name: instanceName(instance, writes),
   writes,
-  dead: isOff(instance),
+  dead: isDownOrDestroyed(instance),
   opens: instance.state === 'recovering',
 });
 
@@ -103,7 +103,7 @@ function drawStorageLink(
 /** What never moves: whoever writes, and the copies that all share. */
 function drawActors(pen: Pen, { layout, writer }: Stand, moment: Moment): void {
   if (writer) {
-    if (!isOff(writer)) drawStorageLink(pen, layout, layout.endX, 'writes');
+    if (!isDownOrDestroyed(writer)) drawStorageLink(pen, layout, layout.endX, 'writes');
     const box = capsuleAt(layout, layout.endX, 'writes');
     pen.for(writer.id, 1, () => drawInstance(pen, box, instanceAppearance(writer, true)));
   }
@@ -206,9 +206,9 @@ function drawReader(pen: Pen, stand: Stand, shown: Shown, pursuit: Pursuit): voi
   const { reader } = pursuit;
   const { layout, writer } = stand;
   const box = capsuleAt(layout, shown.readerX, 'reads');
-  if (!isOff(reader)) {
+  if (!isDownOrDestroyed(reader)) {
     drawStorageLink(pen, layout, shown.readerX, 'reads');
-    if (writer && !isOff(writer)) {
+    if (writer && !isDownOrDestroyed(writer)) {
       const { x } = capsuleAt(layout, layout.endX, 'writes');
       const wire = [right(box), layout.capsuleY, x, layout.capsuleY];
       pen.lines('tells', 'edge', wire, { stroke: pen.colors.lineStrong, width: 1.25 });
@@ -242,7 +242,7 @@ export const readerPicture = (measure: Measure): DrawMoment =>
     layout: (moment, viewport) => ({
       layout: layoutReplicaLag(viewport),
       pursuit: pursuitOf(moment),
-      writer: writerOf(moment.view),
+      writer: currentWriter(moment.view),
       widthPx: viewport.widthPx,
     }),
     ground: drawBand,

@@ -4,7 +4,7 @@ import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { writerOf } from '../../../status/components/machines.ts';
+import { currentWriter } from '../../../status/components/machines.ts';
 import type { Moment } from '../question.ts';
 
 /** The log is shown so far back. */
@@ -37,7 +37,7 @@ export interface Pursuit {
 
 /** Whoever does not write: it follows. */
 const readerIn = ({ view }: Moment): InstanceView | undefined =>
-  view.instances.find((each) => each !== writerOf(view));
+  view.instances.find((each) => each !== currentWriter(view));
 
 /** Reads how the reader has followed of late; null where nobody reads. */
 export function pursuitOf(moment: Moment): Pursuit | null {

@@ -3,11 +3,11 @@ import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import {
+  currentWriter,
+  isDownOrDestroyed,
   isNodeReachable,
-  isOff,
-  isStarting,
+  isNodeRestarting,
   isUp,
-  writerOf,
 } from '../../../status/components/machines.ts';
 import type {
   Moment,
@@ -140,14 +140,14 @@ function follows(moment: Moment, pursuit: Pursuit): QuestionCaption {
 
 function caption(moment: Moment): QuestionCaption | null {
   const { view, group } = moment;
-  const writer = writerOf(view);
+  const writer = currentWriter(view);
   const pursuit = pursuitOf(moment);
   if (!pursuit || writer?.id !== 'W' || !isNodeReachable(writer) || !group.writesOk) return null;
-  if (view.hosts.some((host) => isOff(host) || isStarting(host))) return null;
+  if (view.hosts.some((host) => isDownOrDestroyed(host) || isNodeRestarting(host))) return null;
   const { reader } = pursuit;
   if (isNodeReachable(reader)) return follows(moment, pursuit);
   if (isUp(reader)) return null;
-  if (isOff(reader)) {
+  if (isDownOrDestroyed(reader)) {
     return {
       headline: `${reader.id} is down. Writes continue.`,
       why: 'A read replica holds only a cache, so no data is lost.',

@@ -12,7 +12,7 @@ import {
 } from '../../../graphics/scene/world/copies.ts';
 import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import { drawPagesAlongRoute, drawRibbon } from '../../../graphics/scene/world/ribbon.ts';
-import { hostIn, isOff } from '../../../status/components/machines.ts';
+import { findHostView, isDownOrDestroyed } from '../../../status/components/machines.ts';
 import { formatList, plural } from '../../../text/format.ts';
 import { layered } from '../layered.ts';
 import { powerHitTargets } from '../machine-spots.ts';
@@ -31,8 +31,8 @@ function newSetSectors(moment: Moment): readonly SegmentSector[] {
   return segmentSectorsOf(moment).map((sector) => {
     const next = repairs.find(({ slot }) => slot === sector.slot)?.next;
     if (!next) return sector;
-    const node = hostIn(moment.view, next.host);
-    const appearance = node && isOff(node) ? 'dead' : next.percent / 100;
+    const node = findHostView(moment.view, next.host);
+    const appearance = node && isDownOrDestroyed(node) ? 'dead' : next.percent / 100;
     return { slot: sector.slot, host: next.host, appearance };
   });
 }
@@ -41,7 +41,7 @@ function newSetSectors(moment: Moment): readonly SegmentSector[] {
 function drawSpares(pen: Pen, { spares }: Sets): void {
   const { colors } = pen;
   for (const { host, box } of spares) {
-    const isDead = isOff(host);
+    const isDead = isDownOrDestroyed(host);
     const stroke = isDead ? colors.failStroke : colors.lineStrong;
     pen.for(host.id, 1, () => {
       const outline = { fill: colors.surface, stroke, width: 1.5, dash: isDead ? [5, 4] : [1, 5] };

@@ -4,11 +4,11 @@ import type { NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import type { HostView } from '../../../sim/aurora/view/view.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import {
-  hostIn,
+  currentWriter,
+  findHostView,
+  isDownOrDestroyed,
   isNodeReachable,
-  isOff,
-  isStarting,
-  writerOf,
+  isNodeRestarting,
 } from '../../../status/components/machines.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
 import type { Moment, Opening, Question, QuestionCaption, Until } from '../question.ts';
@@ -60,7 +60,7 @@ function missed(dead: readonly HostView[], { view, group }: Moment): QuestionCap
   const [first] = dead;
   if (!first) return null;
   const { id, az } = first;
-  if (!sparesOf(view, group).some((host) => host.az === az && !isOff(host))) {
+  if (!sparesOf(view, group).some((host) => host.az === az && !isDownOrDestroyed(host))) {
     return {
       headline: `No spare node can replace ${id}.`,
       why: `Every other storage node in AZ ${az} is down or already holds a segment.`,
@@ -78,8 +78,8 @@ function repaired({ old, next, source }: Repair, { view }: Moment): QuestionCapt
   const why =
     'Writes continue during this membership change. Each must reach a write quorum of both the old six and the new six.';
   const isDead = (id: string | null): boolean => {
-    const host = hostIn(view, id);
-    return host !== undefined && isOff(host);
+    const host = findHostView(view, id);
+    return host !== undefined && isDownOrDestroyed(host);
   };
   const goOn = { label: 'Continue', until: settled('forward') };
   if (isDead(next.host)) {
@@ -134,7 +134,7 @@ function healthyGroupCaption(moment: Moment): QuestionCaption {
       isAnswered: true,
     };
   }
-  const starts = view.hosts.find(isStarting);
+  const starts = view.hosts.find(isNodeRestarting);
   if (starts) {
     return {
       headline: `${starts.id} is restarting.`,
@@ -166,7 +166,7 @@ function healthyGroupCaption(moment: Moment): QuestionCaption {
 
 function caption(moment: Moment): QuestionCaption | null {
   const { view, group } = moment;
-  const writer = writerOf(view);
+  const writer = currentWriter(view);
   if (!writer || !isNodeReachable(writer) || !group.writesOk) return null;
   const [repair] = repairsOf(group);
   return repair

@@ -1,6 +1,6 @@
 import type { ClusterView, GroupView, HostView } from '../../../sim/aurora/view/view.ts';
 import type { QuorumSlotView, ReplacementView } from '../../../sim/aurora/volume/view-change.ts';
-import { hostIn, isOff } from '../../../status/components/machines.ts';
+import { findHostView, isDownOrDestroyed } from '../../../status/components/machines.ts';
 
 /** A copy that is made on another machine, and the one that it is to stand in for. */
 export interface Repair {
@@ -26,8 +26,8 @@ export const repairsOf = (group: GroupView): readonly Repair[] =>
 /** Machines of the group that are dead, in the order of their places. */
 export const deadIn = (view: ClusterView, group: GroupView): readonly HostView[] =>
   group.places.flatMap(({ segment }) => {
-    const host = hostIn(view, hostOf(group, segment));
-    return host && isOff(host) ? [host] : [];
+    const host = findHostView(view, hostOf(group, segment));
+    return host && isDownOrDestroyed(host) ? [host] : [];
   });
 
 /** Machines that have no copy of the group. */

@@ -4,7 +4,7 @@ import { CATALOG_PAGE } from '../../../sim/database/pages/layout.ts';
 import { catalogBodyOf, type Page } from '../../../sim/database/pages/page.ts';
 import { peekPage } from '../../../sim/database/pages/page-cache.ts';
 import { descendToLeaf, findRowInLeaf, type LeafPage } from '../../../sim/database/reads/tree.ts';
-import { hostIn, isOff } from '../../../status/components/machines.ts';
+import { findHostView, isDownOrDestroyed } from '../../../status/components/machines.ts';
 import { groupOfPage, newestPage } from '../newest-page.ts';
 import type { Moment } from '../question.ts';
 
@@ -44,8 +44,8 @@ export function foundRow(moment: Moment): FoundRow | null {
     const group = groupOfPage(moment, leaf.no);
     if (!group) return null;
     const holders = group.segments.filter(({ scl, host }) => {
-      const node = hostIn(moment.view, host);
-      return scl >= leaf.lsn && node !== undefined && !isOff(node);
+      const node = findHostView(moment.view, host);
+      return scl >= leaf.lsn && node !== undefined && !isDownOrDestroyed(node);
     });
     return { key, leaf, group, holders };
   });

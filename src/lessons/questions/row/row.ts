@@ -2,7 +2,11 @@ import '../../../scenario/load-all-modules.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
 import { millis, START_POSITION } from '../../../sim/engine/time.ts';
-import { isNodeReachable, isOff, writerOf } from '../../../status/components/machines.ts';
+import {
+  currentWriter,
+  isDownOrDestroyed,
+  isNodeReachable,
+} from '../../../status/components/machines.ts';
 import { spellCount } from '../../../text/format.ts';
 import type {
   Field,
@@ -78,7 +82,7 @@ function typing(
 /** Where the row is, once it is safe there. */
 function found({ leaf, group, holders }: FoundRow, { view }: Moment): QuestionCaption {
   const nodes = spellCount(holders.length, 'storage node');
-  const away = view.hosts.find((host) => isOff(host));
+  const away = view.hosts.find((host) => isDownOrDestroyed(host));
   // A number stays beside what it counts.
   const [page, its] = [`page\u00a0${leaf.no}`, `protection group ${group.id}`];
   const headline = `On ${page}, in ${its}, on ${nodes}.`;
@@ -90,7 +94,7 @@ function found({ leaf, group, holders }: FoundRow, { view }: Moment): QuestionCa
 
 function caption(moment: Moment): QuestionCaption | null {
   const { view } = moment;
-  const writer = writerOf(view);
+  const writer = currentWriter(view);
   if (!writer || !isNodeReachable(writer) || view.groups.some(({ writesOk }) => !writesOk))
     return null;
   const row = foundRow(moment);

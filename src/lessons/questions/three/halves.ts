@@ -10,7 +10,7 @@ import { boxAround, type QuestionViewport } from '../../../graphics/scene/world/
 import { stringsOf } from '../../../graphics/scene/world/strings.ts';
 import { placesOf, type StrungGroup } from '../../../graphics/scene/world/strung-group.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { instanceIn } from '../../../status/components/machines.ts';
+import { findInstanceView } from '../../../status/components/machines.ts';
 
 /** One half of a group that is torn in two, below the instance that reaches it. */
 export interface Half extends StrungGroup {
@@ -66,7 +66,7 @@ function halfOf(view: ClusterView, { narrow, k, at }: QuestionViewport, side: 1 
   const middle = at(x + side * r * 0.45, top);
   const box = boxAround(middle, Math.max(84, w * k), Math.max(28, h * k));
   const [id, slots] = side < 0 ? (['W', 'abc'] as const) : (['R1', 'def'] as const);
-  const instance = instanceIn(view, id);
+  const instance = findInstanceView(view, id);
   return {
     hexagon,
     side,

@@ -1,5 +1,5 @@
 import type { GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
-import { hostIn, isNodeReachable } from '../../../status/components/machines.ts';
+import { findHostView, isNodeReachable } from '../../../status/components/machines.ts';
 import type { Moment } from '../question.ts';
 
 /** It holds a change, and was not told that this was taken back. */
@@ -8,12 +8,12 @@ const holds = ({ scl, ranges }: SegmentView, lsn: number): boolean =>
 
 /** The copies that have the new row. */
 export const holdersOf = ({ group, write }: Moment): readonly SegmentView[] =>
-  group.segments.filter((segment) => write?.commit && holds(segment, write.commit));
+  group.segments.filter((segment) => write?.commitLsn && holds(segment, write.commitLsn));
 
 /** The copies that hear an instance, and that it hears. */
 export const reachedBy = (id: string, { view, group }: Moment): readonly SegmentView[] =>
   group.segments.filter(({ host }) => {
-    const node = hostIn(view, host);
+    const node = findHostView(view, host);
     return node && isNodeReachable(node) && !node.cutFrom.includes(id);
   });
 

@@ -14,7 +14,7 @@ import {
   type StrungGroup,
   strungGroup,
 } from '../../../graphics/scene/world/strung-group.ts';
-import { isOff, writerOf } from '../../../status/components/machines.ts';
+import { currentWriter, isDownOrDestroyed } from '../../../status/components/machines.ts';
 import { formatList, plural } from '../../../text/format.ts';
 import { layered } from '../layered.ts';
 import { powerHitTargets } from '../machine-spots.ts';
@@ -42,8 +42,8 @@ function sectorsAt(moment: Moment): readonly SegmentSector[] {
 
 /** What the client of an instance was told of the row; null for one that is not asked. */
 function clientReplyAt(id: string, moment: Moment): ClientReplyKind | null {
-  if (id === 'W') return moment.write?.passed.length === 5 ? 'committed' : 'waits';
-  if (writerOf(moment.view)?.id !== id) return null;
+  if (id === 'W') return moment.write?.stages.length === 5 ? 'committed' : 'waits';
+  if (currentWriter(moment.view)?.id !== id) return null;
   const reached = reachedBy(id, moment);
   return holdersOf(moment).some((segment) => reached.includes(segment)) ? 'found' : 'missing';
 }
@@ -62,7 +62,7 @@ function drawClient(
   const x = box.x + box.w / 2 + aside;
   const sizePx = narrow ? 13 : Math.max(15, Math.round(19 * k));
   pen.for('client-0', 1, () => {
-    if (!isOff(instance))
+    if (!isDownOrDestroyed(instance))
       pen.lines('way', 'edge', [x, y + 9, x, box.y], { stroke: pen.colors.wire, width: 1.25 });
     drawClientReply(pen, { x, y }, reply, { side, sizePx });
   });
@@ -74,14 +74,14 @@ function drawSide(pen: Pen, half: Half, moment: Moment, viewport: QuestionViewpo
   const { seats, strings, side, slots } = half;
   const sectors = sectorsAt(moment);
   for (const { instance, box } of seats) {
-    const dead = isOff(instance);
+    const dead = isDownOrDestroyed(instance);
     sectors.forEach(({ slot, appearance, host }, i) => {
       if (dead || !slots.includes(slot)) return;
       const stroke = appearance === 'safe' ? colors.ackStroke : colors.lineStrong;
       const samples = strings[i]?.samples ?? [];
       pen.for(host, 1, () => pen.poly('string', 'edge', samples, { stroke, width: 1.5 }));
     });
-    const writes = writerOf(moment.view) === instance;
+    const writes = currentWriter(moment.view) === instance;
     const name = instanceName(instance, writes);
     const opens = instance.state === 'recovering';
     pen.for(instance.id, 1, () => drawInstance(pen, box, { name, writes, dead, opens }));

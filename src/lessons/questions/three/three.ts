@@ -2,7 +2,11 @@ import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant, millis, seconds } from '../../../sim/engine/time.ts';
 import { FAILOVER_DELAY_TEXT, isFailoverPending } from '../../../status/cluster/heir.ts';
-import { isOff, recoveringIn, writerOf } from '../../../status/components/machines.ts';
+import {
+  currentWriter,
+  findRecoveringInstance,
+  isDownOrDestroyed,
+} from '../../../status/components/machines.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
 import { nodeDisplayName } from '../describe-machines.ts';
 import type {
@@ -141,7 +145,7 @@ function handedOver(newWriter: string, { lost, write, group }: Moment): Question
       isAnswered: true,
     };
   }
-  if (write?.passed.length !== 5) {
+  if (write?.stages.length !== 5) {
     return {
       headline: 'No commit was lost.',
       why: 'The client was never told that the row had committed.',
@@ -160,11 +164,11 @@ function handedOver(newWriter: string, { lost, write, group }: Moment): Question
 
 function caption(moment: Moment): QuestionCaption | null {
   const { view, write } = moment;
-  const opens = recoveringIn(view);
+  const opens = findRecoveringInstance(view);
   if (opens) return reaching(capitalize(nodeDisplayName(opens.id)), opens.id, moment, opened);
-  const writer = writerOf(view);
+  const writer = currentWriter(view);
   if (!writer) return null;
-  if (isOff(writer)) {
+  if (isDownOrDestroyed(writer)) {
     if (!isFailoverPending(view)) return null;
     return {
       headline: 'The writer is down. Will the row survive?',
@@ -173,7 +177,7 @@ function caption(moment: Moment): QuestionCaption | null {
     };
   }
   if (writer.id !== 'W') return handedOver(writer.id, moment);
-  if (write?.passed.length === 5) return committed(moment);
+  if (write?.stages.length === 5) return committed(moment);
   return reaching('The writer', 'W', moment, writePasses('answered', write, seconds(1)));
 }
 

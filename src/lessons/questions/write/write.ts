@@ -2,7 +2,7 @@ import { groupQuorumStatus } from '../../../analysis/history/group-standing.ts';
 import type { WRITE_STAGES, WriteLifecycle } from '../../../analysis/history/write-tale.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import { isNodeReachable, writerOf } from '../../../status/components/machines.ts';
+import { currentWriter, isNodeReachable } from '../../../status/components/machines.ts';
 import { capitalize, formatCount, spellCount, spellNumber } from '../../../text/format.ts';
 import type {
   Moment,
@@ -56,16 +56,16 @@ const isSent = (write: WriteLifecycle | null): Until => ({
 
 /** Nothing has been written yet. */
 function before({ run, view, group }: Moment, writer: string): QuestionCaption {
-  const { left, copies, needed } = groupQuorumStatus(view, group, null);
+  const { reachable, copies, writeQuorum } = groupQuorumStatus(view, group, null);
   const action = {
     label: 'Update a row',
     ...writeAt(writer, run),
     until: isSent(null),
   };
-  if (left < copies) {
+  if (reachable < copies) {
     return {
-      headline: `${left} of ${copies} storage nodes are up.`,
-      why: `The write quorum is ${needed}, so you can still update a row. What does the writer send?`,
+      headline: `${reachable} of ${copies} storage nodes are up.`,
+      why: `The write quorum is ${writeQuorum}, so you can still update a row. What does the writer send?`,
       action,
     };
   }
@@ -87,8 +87,8 @@ const nextStep = (
 
 /** Where the reader's write is. */
 function writeStageCaption(write: WriteLifecycle, moment: Moment): QuestionCaption {
-  const { needed, copies } = groupQuorumStatus(moment.view, moment.group, write);
-  switch (write.passed.length) {
+  const { writeQuorum, copies } = groupQuorumStatus(moment.view, moment.group, write);
+  switch (write.stages.length) {
     case 1:
       return {
         headline: 'The writer changes the page in its buffer cache.',
@@ -109,8 +109,8 @@ function writeStageCaption(write: WriteLifecycle, moment: Moment): QuestionCapti
       };
     case 4:
       return {
-        headline: `${capitalize(spellCount(needed, 'ack'))} make a write quorum: the write is durable.`,
-        why: `The volume durable LSN (VDL) advances to ${write.commit}. The writer does not wait for more acks.`,
+        headline: `${capitalize(spellCount(writeQuorum, 'ack'))} make a write quorum: the write is durable.`,
+        why: `The volume durable LSN (VDL) advances to ${write.commitLsn}. The writer does not wait for more acks.`,
         action: nextStep(write, 'answered'),
       };
     default:
@@ -124,10 +124,10 @@ function writeStageCaption(write: WriteLifecycle, moment: Moment): QuestionCapti
 
 function caption(moment: Moment): QuestionCaption | null {
   const { view, group } = moment;
-  const writer = writerOf(view);
+  const writer = currentWriter(view);
   const write = latestUserWrite(moment);
-  const { waits, writesOk } = groupQuorumStatus(view, group, write);
-  if (!writer || !isNodeReachable(writer) || waits || !writesOk) return null;
+  const { isWriteStalled, writesOk } = groupQuorumStatus(view, group, write);
+  if (!writer || !isNodeReachable(writer) || isWriteStalled || !writesOk) return null;
   if (write) return writeStageCaption(write, moment);
   const isQueryPending = view.clients.some(
     ({ kind, waitingSinceUs }) => kind === 'console' && waitingSinceUs !== null,

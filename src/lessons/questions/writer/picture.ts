@@ -18,7 +18,11 @@ import {
   strungGroup,
 } from '../../../graphics/scene/world/strung-group.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
-import { isOff, recoveringIn, writerOf } from '../../../status/components/machines.ts';
+import {
+  currentWriter,
+  findRecoveringInstance,
+  isDownOrDestroyed,
+} from '../../../status/components/machines.ts';
 import { plural } from '../../../text/format.ts';
 import { describeNodeStatuses } from '../describe-machines.ts';
 import { layered } from '../layered.ts';
@@ -34,7 +38,7 @@ function sectorsAt(moment: Moment): readonly SegmentSector[] {
 
 function middleOf(moment: Moment): Middle {
   const { view, lost } = moment;
-  const recovery = recoveringIn(view)?.recovery;
+  const recovery = findRecoveringInstance(view)?.recovery;
   if (recovery) {
     const replies = segmentsReportedToRecovery(moment).length;
     return recovery.vcl === null
@@ -42,7 +46,7 @@ function middleOf(moment: Moment): Middle {
       : { big: String(recovery.vcl), small: 'VCL' };
   }
   const { healthy, copies } = moment.group;
-  const isBeforeCrash = writerOf(view)?.id === 'W' && !view.instances.some(isOff);
+  const isBeforeCrash = currentWriter(view)?.id === 'W' && !view.instances.some(isDownOrDestroyed);
   if (isBeforeCrash || healthy < copies)
     return { big: String(healthy), small: plural(healthy, 'copy', 'copies') };
   return { big: lost === null ? '0' : '1', small: 'lost' };
@@ -68,7 +72,7 @@ function drawRoles(pen: Pen, { seats }: StrungGroup, { narrow }: QuestionViewpor
     const { x } = center(box);
     const role = narrow ? 'replica' : 'read replica';
     pen.for(instance.id, 1, () => {
-      if (!isOff(instance)) pen.text('role', role, x, bottom(box) + 17, centered);
+      if (!isDownOrDestroyed(instance)) pen.text('role', role, x, bottom(box) + 17, centered);
       else if (instance.id === 'W') pen.text('epoch', epochOf(instance), x, box.y - 8, centered);
     });
   }

@@ -1,10 +1,10 @@
 import type { Micros } from '../../../sim/engine/time.ts';
-import { recoveringIn } from '../../../status/components/machines.ts';
+import { findRecoveringInstance } from '../../../status/components/machines.ts';
 import type { Moment } from '../question.ts';
 
 /** The segments that have reported where their log ends to the instance that is recovering. */
 export function segmentsReportedToRecovery({ view, group, back }: Moment): readonly string[] {
-  if (!recoveringIn(view)) return [];
+  if (!findRecoveringInstance(view)) return [];
   const segments: string[] = [];
   for (const { notes } of back()) {
     for (const note of notes) {

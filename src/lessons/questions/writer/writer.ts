@@ -3,12 +3,12 @@ import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { FAILOVER_DELAY_TEXT, isFailoverPending } from '../../../status/cluster/heir.ts';
 import {
+  currentWriter,
+  findRecoveringInstance,
+  isDownOrDestroyed,
   isNodeReachable,
-  isOff,
-  isStarting,
-  openReplicas,
-  recoveringIn,
-  writerOf,
+  isNodeRestarting,
+  runningReplicas,
 } from '../../../status/components/machines.ts';
 import { capitalize, formatCount, formatList, plural } from '../../../text/format.ts';
 import { nodeDisplayName } from '../describe-machines.ts';
@@ -41,7 +41,7 @@ const findsVcl: Until = {
 
 /** The writer lives, and is the one that the run began with. */
 function healthyWriterCaption({ view }: Moment): QuestionCaption {
-  const replicas = openReplicas(view).map(({ id }) => id);
+  const replicas = runningReplicas(view).map(({ id }) => id);
   return {
     headline: 'Every write goes through one writer.',
     why:
@@ -99,17 +99,20 @@ function handedOver({ id, epoch }: InstanceView, moment: Moment): QuestionCaptio
 
 function caption(moment: Moment): QuestionCaption | null {
   const { view, group } = moment;
-  const opens = recoveringIn(view);
+  const opens = findRecoveringInstance(view);
   if (opens) return group.writesOk ? recovering(opens) : null;
-  const writer = writerOf(view);
+  const writer = currentWriter(view);
   if (!writer) return null;
-  if (isOff(writer) && isFailoverPending(view)) {
+  if (isDownOrDestroyed(writer) && isFailoverPending(view)) {
     return {
       headline: 'The writer is down. The storage nodes still have the data.',
       why: FAILOVER_DELAY_TEXT,
     };
   }
-  if (!isNodeReachable(writer) || view.hosts.some((host) => isOff(host) || isStarting(host))) {
+  if (
+    !isNodeReachable(writer) ||
+    view.hosts.some((host) => isDownOrDestroyed(host) || isNodeRestarting(host))
+  ) {
     return null;
   }
   return writer.id === 'W' ? healthyWriterCaption(moment) : handedOver(writer, moment);

@@ -9,14 +9,14 @@ import { printStatement } from '../../../sim/database/statements/print-statement
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import { suggestSegmentRestore } from '../../../status/cluster/help.ts';
-import { behindIn } from '../../../status/components/behind.ts';
+import { laggingSegments } from '../../../status/components/behind.ts';
 import {
-  hostIn,
+  currentWriter,
+  findHostView,
   isNodeReachable,
-  isStarting,
-  writerOf,
+  isNodeRestarting,
 } from '../../../status/components/machines.ts';
-import { zonesDown } from '../../../status/components/zones.ts';
+import { downZoneIds } from '../../../status/components/zones.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
 import { COMES_BACK } from '../outcome.ts';
 import { createSixNodeRenderer } from '../plates.ts';
@@ -105,20 +105,20 @@ function bringBack({ view, write }: Moment): Pick<QuestionCaption, 'action'> {
 /** Too few are left to write, by one. */
 function lacking(
   moment: Moment,
-  { left, needed }: GroupQuorumStatus,
+  { reachable, writeQuorum }: GroupQuorumStatus,
   writer: string,
 ): QuestionCaption {
   const brokeUs = doneIn(moment).findLast(({ act }) => breaks(act))?.at.timeUs ?? 0;
   const { page } = moment;
-  const [requestStage] = page?.passed ?? [];
-  const isRead = page !== null && page.passed.length > 2 && (requestStage?.timeUs ?? 0) >= brokeUs;
+  const [requestStage] = page?.stages ?? [];
+  const isRead = page !== null && page.stages.length > 2 && (requestStage?.timeUs ?? 0) >= brokeUs;
   if (!isRead) {
     return {
       headline:
-        zonesDown(moment.view).length > 0
+        downZoneIds(moment.view).length > 0
           ? 'Lose an AZ plus one node (AZ+1): writes stop, but data survives.'
-          : `${capitalize(spellCount(left, 'node'))} left: writes stop, but the data survives.`,
-      why: `${capitalize(spellCount(left, 'copy', 'copies'))} are a read quorum, the minimum needed for recovery. A fourth can be rebuilt from them.`,
+          : `${capitalize(spellCount(reachable, 'node'))} left: writes stop, but the data survives.`,
+      why: `${capitalize(spellCount(reachable, 'copy', 'copies'))} are a read quorum, the minimum needed for recovery. A fourth can be rebuilt from them.`,
       action: readAll(writer),
       isAnswered: true,
     };
@@ -126,7 +126,7 @@ function lacking(
   const from = moment.group.segments.find(({ id }) => id === page.segment)?.host;
   return {
     headline: 'Reads continue. Writes wait for one more node.',
-    why: `${from} sent a page: a normal read needs one up-to-date node. A write needs ${spellCount(needed, 'ack')}.`,
+    why: `${from} sent a page: a normal read needs one up-to-date node. A write needs ${spellCount(writeQuorum, 'ack')}.`,
     ...bringBack(moment),
     isAnswered: true,
   };
@@ -134,7 +134,7 @@ function lacking(
 
 /** One of the dead is back, and enough are left again. */
 function returned({ write, lost }: Moment, host: string, sinceUs: Micros): QuestionCaption {
-  const responseStage = write?.passed[4];
+  const responseStage = write?.stages[4];
   if (!write || !responseStage || write.sinceUs > sinceUs) {
     const why = 'Its peers send it any missed redo records by gossip.';
     return { headline: `${host} is back, and writes continue.`, why, isAnswered: true };
@@ -150,20 +150,20 @@ function returned({ write, lost }: Moment, host: string, sinceUs: Micros): Quest
 /** Enough are left, and a whole zone is gone. */
 function surviving(
   moment: Moment,
-  { left, needed }: GroupQuorumStatus,
+  { reachable, writeQuorum }: GroupQuorumStatus,
   zone: string,
 ): QuestionCaption {
   const last = doneIn(moment).at(-1);
   if (last?.act.op === 'restore') return returned(moment, last.act.target, last.at.timeUs);
   const { view, group } = moment;
   const alive = group.segments.filter(({ host }) => {
-    const node = hostIn(view, host);
+    const node = findHostView(view, host);
     return node && isNodeReachable(node);
   });
   const target = alive.at(-1)?.host;
   return {
     headline: `Availability Zone ${zone} is down. Writes continue.`,
-    why: `${capitalize(spellCount(left, 'storage node'))} are left, and the write quorum is ${spellNumber(needed)}. What if one more fails?`,
+    why: `${capitalize(spellCount(reachable, 'storage node'))} are left, and the write quorum is ${spellNumber(writeQuorum)}. What if one more fails?`,
     ...(target
       ? {
           action: {
@@ -178,20 +178,21 @@ function surviving(
 
 function caption(moment: Moment): QuestionCaption | null {
   const { view, group, write } = moment;
-  const writer = writerOf(view);
+  const writer = currentWriter(view);
   if (!writer || !isNodeReachable(writer)) return null;
   const status = groupQuorumStatus(view, group, write);
-  const { left, copies, needed, waits } = status;
-  if (view.hosts.some(isStarting) || (waits && behindIn(group).length > 0)) return null;
-  if (left === needed - 1) return lacking(moment, status, writer.id);
-  if (left < needed) return null;
-  const [zone] = zonesDown(view);
+  const { reachable, copies, writeQuorum, isWriteStalled } = status;
+  if (view.hosts.some(isNodeRestarting) || (isWriteStalled && laggingSegments(group).length > 0))
+    return null;
+  if (reachable === writeQuorum - 1) return lacking(moment, status, writer.id);
+  if (reachable < writeQuorum) return null;
+  const [zone] = downZoneIds(view);
   if (zone) return surviving(moment, status, zone);
   return {
     headline:
-      left === copies
+      reachable === copies
         ? 'Each Availability Zone (AZ) holds two of the six copies.'
-        : `${left} of ${copies} storage nodes are up.`,
+        : `${reachable} of ${copies} storage nodes are up.`,
     why: 'An AZ is one or more data centers with their own power and network. What if one fails?',
     action: burn(),
   };

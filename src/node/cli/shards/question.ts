@@ -1,4 +1,4 @@
-import type { Experiment, PartsOrder } from '../../../analysis/experiments/experiment.ts';
+import type { BatchRequest, Experiment } from '../../../analysis/experiments/experiment.ts';
 import type { ShardPiece } from './shard.ts';
 
 /** A question whose parts can be carried out anywhere, in any order, and answered from what came of them. */
@@ -7,7 +7,7 @@ export interface ShardedQuestion {
   readonly argv: readonly string[];
   /** How many parts there are. */
   readonly size: number;
-  order(piece: ShardPiece): PartsOrder;
+  order(piece: ShardPiece): BatchRequest;
   /** What has to be said of some parts at once. */
   remarks(batch: unknown): readonly string[];
   /** What is known from some parts, in their order. */
@@ -27,12 +27,12 @@ export const shardedQuestion = <Setup, Batch, Result>(
   { experiment, setup, report, remarks }: ExperimentSpec<Setup, Batch, Result>,
 ): ShardedQuestion => ({
   argv,
-  size: experiment.size(setup),
+  size: experiment.jobCount(setup),
   order: ({ from, to }) => ({ experiment: experiment.id, setup, from, to }),
   remarks: (batch) => remarks?.(batch as Batch) ?? [],
   buildReport: (batches) => {
-    let result = experiment.begin(setup);
-    for (const batch of batches) result = experiment.add(result, batch as Batch);
+    let result = experiment.initialResult(setup);
+    for (const batch of batches) result = experiment.merge(result, batch as Batch);
     return report(result);
   },
 });

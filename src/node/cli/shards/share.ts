@@ -1,5 +1,5 @@
 import { appendFileSync, readFileSync } from 'node:fs';
-import { isStalled, type PartsOrder } from '../../../analysis/experiments/experiment.ts';
+import { type BatchRequest, isStalledBatch } from '../../../analysis/experiments/experiment.ts';
 import { StalledRunError, type StallReport } from '../../../scenario/links/stall-link.ts';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import type { ShardedQuestion } from './question.ts';
@@ -30,7 +30,7 @@ export async function shareCommand(
     missingIn(question, shard, completed.value),
     nodeThreads(workers),
     ({ data, cpuMs }, { from, to }) => {
-      if (isStalled(data)) {
+      if (isStalledBatch(data)) {
         stalls.push(data.stall);
         return false;
       }
@@ -54,7 +54,7 @@ function* missingIn(
   question: ShardedQuestion,
   shard: Shard,
   completed: CompletedPieces,
-): Generator<PartsOrder> {
+): Generator<BatchRequest> {
   for (const piece of shardPieces(question.size, shard))
     if (!completed.has(piece.from)) yield question.order(piece);
 }

@@ -1,7 +1,11 @@
 import { fork } from 'node:child_process';
 import { availableParallelism } from 'node:os';
-import type { PartsOrder, Thread, Threads } from '../../../analysis/experiments/experiment.ts';
-import { carryOutParts } from '../../../analysis/experiments/experiments.ts';
+import type {
+  BatchRequest,
+  ThreadProvider,
+  WorkerThread,
+} from '../../../analysis/experiments/experiment.ts';
+import { runExperimentBatch } from '../../../analysis/experiments/experiments.ts';
 import type { FuzzTask } from '../../../verify/fuzz/batch.ts';
 import { FUZZ } from '../fuzz-report.ts';
 
@@ -17,28 +21,28 @@ export interface Done {
 /** Carries out orders for whoever sends them. */
 export function work(): void {
   // No signal handlers: a busy worker could not run them, and Ctrl+C has to end it at once.
-  process.on('message', (order: PartsOrder) => {
+  process.on('message', (order: BatchRequest) => {
     // Whoever asked may have been killed meanwhile: then nobody wants to know.
     process.send?.(doneHere(order), () => undefined);
   });
 }
 
-export function doneHere(order: PartsOrder): Done {
+export function doneHere(order: BatchRequest): Done {
   const { experiment, setup, from, to } = order;
   const before = process.cpuUsage();
   const data =
-    experiment === FUZZ.id ? FUZZ.carryOut(setup as FuzzTask, from, to) : carryOutParts(order);
+    experiment === FUZZ.id ? FUZZ.runBatch(setup as FuzzTask, from, to) : runExperimentBatch(order);
   const { user, system } = process.cpuUsage(before);
   return { data, cpuMs: Math.round((user + system) / 1_000) };
 }
 
 /** Processes of their own: so many, or one for each core. */
-export const nodeThreads = (count: number | null = null): Threads => ({
-  thread: () => {
+export const nodeThreads = (count: number | null = null): ThreadProvider => ({
+  spawn: () => {
     // Maps travel as they are.
     const child = fork(process.argv[1] ?? '', [WORKER], { serialization: 'advanced' });
     let isActive = true;
-    const thread: Thread = {
+    const thread: WorkerThread = {
       onmessage: null,
       onerror: null,
       postMessage: (order) => child.send(order),
@@ -53,7 +57,7 @@ export const nodeThreads = (count: number | null = null): Threads => ({
     });
     return thread;
   },
-  count: count ?? availableParallelism(),
+  maxThreads: count ?? availableParallelism(),
   now: () => performance.now(),
 });
 
@@ -63,32 +67,36 @@ export const nodeThreads = (count: number | null = null): Threads => ({
  * When `stop` is aborted, the processes are terminated and their unfinished orders are dropped.
  */
 export async function carriedOut(
-  orders: Iterable<PartsOrder>,
-  threads: Threads,
-  take: (done: Done, order: PartsOrder) => boolean,
+  orders: Iterable<BatchRequest>,
+  threads: ThreadProvider,
+  take: (done: Done, order: BatchRequest) => boolean,
   stop?: AbortSignal,
-): Promise<PartsOrder | null> {
+): Promise<BatchRequest | null> {
   const left = orders[Symbol.iterator]();
   let goesOn = true;
-  let fatal: PartsOrder | null = null;
+  let fatal: BatchRequest | null = null;
   const one = async (): Promise<void> => {
-    let thread: Thread | null = null;
+    let thread: WorkerThread | null = null;
     while (goesOn && !stop?.aborted) {
       const { value: order, done: isOver } = left.next();
       if (isOver) break;
-      thread ??= threads.thread();
+      thread ??= threads.spawn();
       const done = await sendRequest(thread, order, stop);
       if (done === null) fatal = order;
       goesOn = done !== null && take(done, order) && goesOn;
     }
     thread?.terminate();
   };
-  await Promise.all(Array.from({ length: threads.count }, one));
+  await Promise.all(Array.from({ length: threads.maxThreads }, one));
   return stop?.aborted ? null : fatal;
 }
 
 /** A thread's answer; null when it dies or `stop` is aborted first. */
-const sendRequest = (thread: Thread, order: PartsOrder, stop?: AbortSignal): Promise<Done | null> =>
+const sendRequest = (
+  thread: WorkerThread,
+  order: BatchRequest,
+  stop?: AbortSignal,
+): Promise<Done | null> =>
   new Promise((resolve) => {
     const finish = (done: Done | null): void => {
       stop?.removeEventListener('abort', abandon);

@@ -58,15 +58,16 @@ const FACTS: readonly Fact[] = [
   [/^The writer sends redo records to all six storage nodes\.$/, (m) => sentFor(m).length > 0],
   [
     /^(\w+) writes the records to disk, then acknowledges\.$/,
-    (m, [, id]) => six(m).some(({ host, scl }) => host === id && scl >= (m.write?.commit ?? 0)),
+    (m, [, id]) => six(m).some(({ host, scl }) => host === id && scl >= (m.write?.commitLsn ?? 0)),
   ],
   [
     /^Four acks make a write quorum: the write is durable\.$/,
-    (m) => m.view.volume.vdl >= (m.write?.commit ?? 1e9),
+    (m) => m.view.volume.vdl >= (m.write?.commitLsn ?? 1e9),
   ],
   [
     /^Committed\. A write sends redo records, never pages\.$/,
-    (m) => notes(m).some((note) => note.type === 'commit-returned' && note.lsn === m.write?.commit),
+    (m) =>
+      notes(m).some((note) => note.type === 'commit-returned' && note.lsn === m.write?.commitLsn),
   ],
 
   // The number of records is checked against the picture.
@@ -134,7 +135,7 @@ const FACTS: readonly Fact[] = [
   [/^Reads continue\. Writes wait for one more node\.$/, (m) => living(m) === 3],
   [
     /^(\w+) is back, and the write commits\.$/,
-    (m, [, id]) => alive(m, id) && m.write?.passed.length === 5,
+    (m, [, id]) => alive(m, id) && m.write?.stages.length === 5,
   ],
   [/^(\w+) is back, and writes continue\.$/, (m, [, id]) => alive(m, id) && canWrite(m)],
 

@@ -1,4 +1,7 @@
-import { findRecordSource, originOf } from '../../../analysis/history/record-origin.ts';
+import {
+  findRecordSource,
+  findStatementForRecord,
+} from '../../../analysis/history/record-origin.ts';
 import type { LifecycleTracker } from '../../../app/reading/tales.ts';
 import type { HitTarget } from '../../../graphics/scene/drawing/picture.ts';
 import type { LandingLayout } from '../../../graphics/scene/landing/layout.ts';
@@ -25,7 +28,7 @@ function rows({ page, ...moment }: LandingMoment, layout: LandingLayout): readon
   if (!page || !card) return [];
   const places = rowRects(layout, pageRect(layout, card, page.rows.length), page.rows.length);
   return page.rows.flatMap(({ key }, k) => {
-    const [rect, lsn] = [places[k], page.wroteBy.get(key)];
+    const [rect, lsn] = [places[k], page.lsnByKey.get(key)];
     if (!rect || lsn === undefined) return [];
     const name = `Show which redo record wrote row ${key}`;
     return { id: `row-${key}`, name, entity: null, ...rect, lsn, holder: null };
@@ -72,7 +75,8 @@ export function describeRecordOrigin(
   reader: LifecycleTracker,
 ): OriginQuestion {
   const statement =
-    originOf(reader.back(), lsn) ?? 'The statement that wrote it is no longer in the history.';
+    findStatementForRecord(reader.back(), lsn) ??
+    'The statement that wrote it is no longer in the history.';
   if (!holder) return { lsn, headline: `Redo record ${lsn} wrote this row.`, statement };
   const from = findRecordSource(reader.back(), holder.id, lsn)?.from ?? 'writer';
   const other = group.segments.find(({ id }) => id === from)?.host ?? from;

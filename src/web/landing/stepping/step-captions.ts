@@ -1,7 +1,11 @@
 import type { PageReadLifecycle } from '../../../analysis/history/page-tale.ts';
 import type { WriteLifecycle } from '../../../analysis/history/write-tale.ts';
 import { tallyOf } from '../../../graphics/scene/landing/tally.ts';
-import { instanceIn, isWriting, writerOf } from '../../../status/components/machines.ts';
+import {
+  currentWriter,
+  findInstanceView,
+  isActiveWriter,
+} from '../../../status/components/machines.ts';
 import { capitalize, plural, spellCount, spellNumber } from '../../../text/format.ts';
 import type { Read } from '../read-moment.ts';
 import type { Caption } from '../sentence.ts';
@@ -14,7 +18,7 @@ function statementName({ text }: WriteLifecycle): string {
 
 function quorumCaption({ view, moment, quorumStatus }: Read): Caption {
   const { acked } = tallyOf(moment);
-  const pending = quorumStatus.left - acked;
+  const pending = quorumStatus.reachable - acked;
   const last = plural(pending, 'ack arrives', `${spellNumber(pending)} acks arrive`);
   const later = pending > 0 ? ` The last ${last} later.` : '';
   return {
@@ -24,7 +28,7 @@ function quorumCaption({ view, moment, quorumStatus }: Read): Caption {
 }
 
 function writeCaption(write: WriteLifecycle, read: Read): Caption {
-  switch (write.passed.length) {
+  switch (write.stages.length) {
     case 1:
       return {
         headline: `A client sends ${statementName(write)} to the writer.`,
@@ -52,9 +56,9 @@ function writeCaption(write: WriteLifecycle, read: Read): Caption {
 }
 
 /** Several records may change one row, so the caption counts both. */
-function appliedRecords({ changes, rows, wroteBy }: PageReadLifecycle): string {
-  const count = changes ?? 0;
-  const changed = rows.filter(({ key }) => wroteBy.has(key)).length;
+function appliedRecords({ recordCount, rows, lsnByKey }: PageReadLifecycle): string {
+  const count = recordCount ?? 0;
+  const changed = rows.filter(({ key }) => lsnByKey.has(key)).length;
   const applied = `It applied ${spellCount(count, 'redo record')}${count > 1 ? ' in LSN order' : ''}`;
   const highlighted = plural(
     changed,
@@ -65,11 +69,11 @@ function appliedRecords({ changes, rows, wroteBy }: PageReadLifecycle): string {
 }
 
 function pageCaption(page: PageReadLifecycle, { view, group }: Read): Caption {
-  const { passed, instance, changes } = page;
+  const { stages, instance, recordCount } = page;
   const host = group.segments.find(({ id }) => id === page.segment)?.host ?? page.segment;
-  const isReplica = instanceIn(view, instance)?.role === 'replica';
+  const isReplica = findInstanceView(view, instance)?.role === 'replica';
   const reader = isReplica ? `Read replica ${instance}` : 'The writer';
-  switch (passed.length) {
+  switch (stages.length) {
     case 1:
       return {
         headline: `${reader} needs page ${page.page}.`,
@@ -78,10 +82,10 @@ function pageCaption(page: PageReadLifecycle, { view, group }: Read): Caption {
     case 2:
       return {
         headline: `${host} finds an older version of the page.`,
-        detail: `Its log holds ${spellCount(changes ?? 0, 'newer redo record')} for this page.`,
+        detail: `Its log holds ${spellCount(recordCount ?? 0, 'newer redo record')} for this page.`,
       };
     case 3:
-      return changes === 0
+      return recordCount === 0
         ? {
             headline: `${host} already has the current page.`,
             detail: 'No redo records need applying.',
@@ -102,8 +106,8 @@ function pageCaption(page: PageReadLifecycle, { view, group }: Read): Caption {
 export function stepCaption(read: Read): (Caption & { readonly isLast: boolean }) | null {
   const { page, write, stepping, waits, group } = read.moment;
   if (page) return { ...pageCaption(page, read), isLast: isOver(page) };
-  const writer = writerOf(read.view);
-  const canProceed = group.writesOk && !waits && writer !== undefined && isWriting(writer);
+  const writer = currentWriter(read.view);
+  const canProceed = group.writesOk && !waits && writer !== undefined && isActiveWriter(writer);
   if (!stepping || !write || !canProceed) return null;
   return { ...writeCaption(write, read), isLast: isOver(write) };
 }

@@ -40,15 +40,15 @@ export function createStepping(
     stepCaption,
     forward(read: Read): void {
       if (statusOf(read) === 'stuck') walk.inspect();
-      else walk.forward(read.quorumStatus.waits);
+      else walk.forward(read.quorumStatus.isWriteStalled);
     },
     stepState(read: Read, narrow: boolean): StepState {
       const { page, write } = read.moment;
-      const { needed, copies } = read.quorumStatus;
-      const quorum = narrow ? 'Quorum' : `Quorum (${needed} of ${copies})`;
+      const { writeQuorum, copies } = read.quorumStatus;
+      const quorum = narrow ? 'Quorum' : `Quorum (${writeQuorum} of ${copies})`;
       return {
         names: page ? PAGE_STEPS : ['Query', 'Redo sent', 'Persisted', quorum, 'Commit'],
-        reached: (page ?? write)?.passed.length ?? 0,
+        reached: (page ?? write)?.stages.length ?? 0,
         next: walk.next,
         status: statusOf(read),
       };

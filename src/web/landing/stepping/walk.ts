@@ -1,12 +1,15 @@
 import type { GroupQuorumStatus } from '../../../analysis/history/group-standing.ts';
-import { nextOfPage, nextOfWrite } from '../../../analysis/history/next-station.ts';
+import {
+  stopAtNextPageReadStage,
+  stopAtNextWriteStage,
+} from '../../../analysis/history/next-station.ts';
 import { lackedRow } from '../../../app/reading/lacked-row.ts';
 import type { LifecycleTracker } from '../../../app/reading/tales.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
-import { isStarting } from '../../../status/components/machines.ts';
+import { isNodeRestarting } from '../../../status/components/machines.ts';
 import { isOver, previousStagePosition } from '../steps.ts';
 
 /** Whether time runs, or somebody goes through a write or a page station by station. */
@@ -14,7 +17,7 @@ type Mode = 'play' | 'write' | 'page';
 
 /** A write that waits can be stepped on only when a copy is on its way back. */
 export const isStuck = (quorumStatus: GroupQuorumStatus, { hosts }: ClusterView): boolean =>
-  quorumStatus.waits && !quorumStatus.writesOk && !hosts.some(isStarting);
+  quorumStatus.isWriteStalled && !quorumStatus.writesOk && !hosts.some(isNodeRestarting);
 
 /** A replica learns that a commit may be read. */
 const replicaReceivesCommit =
@@ -67,19 +70,19 @@ export class Walk {
       void this.#begin();
     } else if (this.mode === 'page') {
       if (isOver(page)) this.#player.play();
-      else this.#player.stepTo(nextOfPage(page));
+      else this.#player.stepTo(stopAtNextPageReadStage(page));
     } else if (this.mode === 'write' && isOver(write) && lackedRow(this.#player)) {
-      void this.#startPageRead(write?.commit ?? 0);
+      void this.#startPageRead(write?.commitLsn ?? 0);
     } else {
       this.#turn('write');
-      this.#player.stepTo(nextOfWrite(write));
+      this.#player.stepTo(stopAtNextWriteStage(write));
     }
   }
 
   /** Nobody asked to see what is left of the write before. */
   async #begin(): Promise<void> {
     this.#turn('write');
-    this.#player.stepTo(nextOfWrite(null));
+    this.#player.stepTo(stopAtNextWriteStage(null));
     if (await this.#player.settled()) this.#player.finishStep();
   }
 
@@ -97,7 +100,7 @@ export class Walk {
     }
     const row = lackedRow(player);
     if (row) player.intervene(row.read);
-    player.stepTo(nextOfPage(this.#reader.now().page));
+    player.stepTo(stopAtNextPageReadStage(this.#reader.now().page));
     // Until the request leaves, the picture would show the previous read.
     if (await player.settled()) player.finishStep();
   }

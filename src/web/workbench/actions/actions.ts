@@ -3,7 +3,7 @@ import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ActionTargetKind } from '../../../scenario/acts/act-kind.ts';
 import { ACTION_PROVIDERS } from '../../../scenario/acts/acts.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { hostIn } from '../../../status/components/machines.ts';
+import { findHostView } from '../../../status/components/machines.ts';
 import { type Action, actionOf, powerAction } from './power-action.ts';
 import { segmentOf, segmentsOf } from './segments.ts';
 
@@ -57,7 +57,7 @@ export function actionsFor(view: ClusterView, entity: EntityRef): readonly Actio
 function actionsOf(view: ClusterView, { kind, id }: EntityRef): readonly Action[] {
   switch (kind) {
     case 'node': {
-      const host = hostIn(view, id);
+      const host = findHostView(view, id);
       if (!host) return [];
       const [segment, ...others] = segmentsOf(view, host.segments);
       return [

@@ -10,7 +10,7 @@ import { killOrRestartAction, killOrRestartZoneAction } from '../../../scenario/
 import { clickActionFor } from '../../../scenario/acts/press.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { zoneIn } from '../../../status/components/zones.ts';
+import { findZoneView } from '../../../status/components/zones.ts';
 
 export type ActionGroup = 'Fault' | 'Heal' | 'Change' | 'Workload' | 'Inspect';
 
@@ -65,7 +65,7 @@ export function offered(view: ClusterView, name: string, id: string): Action | n
 /** The power button of a machine or a zone: it does what a press does in every picture. */
 export function powerAction(view: ClusterView, id: string): Action {
   const op = clickActionFor(view, id).act?.op;
-  const usual = zoneIn(view, id) ? killOrRestartZoneAction : killOrRestartAction;
+  const usual = findZoneView(view, id) ? killOrRestartZoneAction : killOrRestartAction;
   const createAction = op === 'isolate' || op === 'isolate-zone' ? NAMED[op] : usual;
   return actionOf({ id: 'power', group: 'Fault' }, createAction(view, id));
 }

@@ -1,4 +1,4 @@
-import type { CommitMetric } from '../../../analysis/history/commits/answered-commits.ts';
+import type { AckedCommit } from '../../../analysis/history/commits/answered-commits.ts';
 import { MetricsHistory } from '../../../analysis/history/metrics/metrics-history.ts';
 import { RunReader } from '../../../app/reading/run-reader.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
@@ -46,7 +46,7 @@ export function commitsTable(player: RunPlayer, link: string): ExportedTable {
   };
 }
 
-function rowOf(commit: CommitMetric): ExportedTable['rows'][number] {
+function rowOf(commit: AckedCommit): ExportedTable['rows'][number] {
   const { txn, lsn, group, queuedUs, returned, waitedUs, quorumUs, acks, sent } = commit;
   const after = (atUs: number | null | undefined): number | null =>
     atUs === null || atUs === undefined ? null : atUs - queuedUs;

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { GroupPages, PageOwners } from '../../../analysis/history/fleet/page-owners.ts';
+import type { GroupPages, PageOwnerIndex } from '../../../analysis/history/fleet/page-owners.ts';
 import { PageOwnersReader } from '../../../app/reading/page-owners-reader.ts';
 import { usePage } from './page.ts';
 
@@ -7,7 +7,7 @@ import { usePage } from './page.ts';
 export type PagesOf = (group: number) => GroupPages;
 
 /** Whose each page is at the present moment. */
-export function usePageOwners(): () => PageOwners {
+export function usePageOwners(): () => PageOwnerIndex {
   const { player } = usePage();
   const [reader] = useState(() => new PageOwnersReader());
   return () => reader.now(player);

@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react';
 import type { Experiment } from '../../../analysis/experiments/experiment.ts';
-import { Study, type StudyState } from '../../../analysis/experiments/study.ts';
+import { ExperimentRunner, type ExperimentState } from '../../../analysis/experiments/study.ts';
 import { browserThreads } from '../../../app/experiments/threads.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { usePage } from './page.ts';
@@ -11,14 +11,14 @@ const runnersByPlayer = new WeakMap<RunPlayer, Map<string, unknown>>();
 /** The page's study of an experiment. `made` is called with each new one. */
 export function useStudy<S, B, R>(
   experiment: Experiment<S, B, R>,
-  made?: (study: Study<S, B, R>) => void,
-): readonly [state: StudyState<S, R>, study: Study<S, B, R>] {
+  made?: (study: ExperimentRunner<S, B, R>) => void,
+): readonly [state: ExperimentState<S, R>, study: ExperimentRunner<S, B, R>] {
   const { player } = usePage();
   const studies = runnersByPlayer.get(player) ?? new Map<string, unknown>();
   runnersByPlayer.set(player, studies);
-  let study = studies.get(experiment.id) as Study<S, B, R> | undefined;
+  let study = studies.get(experiment.id) as ExperimentRunner<S, B, R> | undefined;
   if (study === undefined) {
-    study = new Study(experiment, browserThreads());
+    study = new ExperimentRunner(experiment, browserThreads());
     studies.set(experiment.id, study);
     made?.(study);
   }
@@ -27,8 +27,8 @@ export function useStudy<S, B, R>(
 
 /** Calls back each time that a study has come to its end, or was stopped. */
 export function whenOver<S, B, R>(
-  study: Study<S, B, R>,
-  then: (state: StudyState<S, R>) => void,
+  study: ExperimentRunner<S, B, R>,
+  then: (state: ExperimentState<S, R>) => void,
 ): void {
   let wasRunning = false;
   study.subscribe(() => {

@@ -3,7 +3,7 @@ import { type PropsWithChildren, useEffect, useRef, useState } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import { durationText } from '../../../graphics/scene/drawing/amount-words.ts';
 import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts';
-import { hostIn } from '../../../status/components/machines.ts';
+import { findHostView } from '../../../status/components/machines.ts';
 import { segmentOf, segmentsOf } from '../actions/segments.ts';
 import { useApp, usePage } from '../hooks/page.ts';
 import { usePageOwners } from '../hooks/use-page-owners.ts';
@@ -36,7 +36,7 @@ export function Selected({ view, selection, children }: PropsWithChildren<Select
   const owners = usePageOwners();
   // What somebody looks at of one thing is of interest of the next one, too.
   const [tab, setTab] = useState<TabName | null>(null);
-  const facts = factsOf(view, selection, (group) => owners().group(group));
+  const facts = factsOf(view, selection, (group) => owners().groupPages(group));
   useChartRequest(selection, () => setTab('Statechart'));
   const top = useRef<HTMLDivElement>(null);
   const key = `${selection.kind} ${selection.id}`;
@@ -132,7 +132,7 @@ function EntityExplanation({ view, selection: { kind, id }, facts }: AboutProps)
 }
 
 const segmentsOnHost = (view: ClusterView, host: string): readonly SegmentView[] =>
-  segmentsOf(view, hostIn(view, host)?.segments ?? []);
+  segmentsOf(view, findHostView(view, host)?.segments ?? []);
 
 /** The copy whose log is shown: of a node with several, that of the group in focus. */
 function selectedSegment(

@@ -1,4 +1,4 @@
-import type { StudyState } from '../../../analysis/experiments/study.ts';
+import type { ExperimentState } from '../../../analysis/experiments/study.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 
 interface StudyProgressProps {
@@ -6,7 +6,7 @@ interface StudyProgressProps {
   readonly part: string;
   /** What is done to them. */
   readonly doing?: string;
-  readonly state: Pick<StudyState<unknown, unknown>, 'done' | 'size' | 'leftMs'>;
+  readonly state: Pick<ExperimentState<unknown, unknown>, 'done' | 'size' | 'leftMs'>;
 }
 
 /** How far a study is, and how long it will take. */

@@ -1,5 +1,5 @@
-import type { Ability } from '../../../analysis/history/track/standing.ts';
-import type { Track } from '../../../analysis/history/track/track-history.ts';
+import type { AvailabilityLevel } from '../../../analysis/history/track/standing.ts';
+import type { TimelineData } from '../../../analysis/history/track/track-history.ts';
 import type { Loop } from '../../../app/run/course.ts';
 import type { ThemeColors } from '../../../graphics/scene/theme/tokens.ts';
 import { isFault } from '../../../scenario/acts/acts.ts';
@@ -20,7 +20,7 @@ export interface TrackPicture {
   readonly scale: TimeScale;
   readonly edgeUs: number;
   readonly nowUs: number;
-  readonly track: Track | null;
+  readonly track: TimelineData | null;
   readonly ghosts: readonly Ghost[];
   readonly loop: Loop | null;
   /** What people did. */
@@ -143,7 +143,12 @@ function paintLine(pen: Pen, picture: TrackPicture, colors: ThemeColors): void {
 }
 
 /** Nothing where all is well; hatched where one waits; filled where it is lost. */
-function paintBands(pen: Pen, { availability }: Track, edgeUs: number, colors: ThemeColors): void {
+function paintBands(
+  pen: Pen,
+  { availability }: TimelineData,
+  edgeUs: number,
+  colors: ThemeColors,
+): void {
   availability.forEach(({ fromUs, writes, reads }, i) => {
     const toUs = availability[i + 1]?.fromUs ?? edgeUs;
     paintLevel(pen, LANES.writes, [fromUs, toUs], writes, colors);
@@ -155,7 +160,7 @@ function paintLevel(
   pen: Pen,
   lane: Lane,
   [fromUs, toUs]: readonly [number, number],
-  level: Ability,
+  level: AvailabilityLevel,
   colors: ThemeColors,
 ): void {
   if (level === 'yes') return;
@@ -163,9 +168,9 @@ function paintLevel(
   else pen.fill(lane, fromUs, toUs, colors.failText, 2);
 }
 
-function paintStretches(pen: Pen, track: Track, edgeUs: number, colors: ThemeColors): void {
+function paintStretches(pen: Pen, track: TimelineData, edgeUs: number, colors: ThemeColors): void {
   const { top, height } = LANES.outages;
-  for (const { kind, fromUs, toUs } of track.stretches) {
+  for (const { kind, fromUs, toUs } of track.incidents) {
     const end = toUs ?? edgeUs;
     if (kind === 'machine')
       pen.fill({ top: top + 1, height: height - 2 }, fromUs, end, colors.failText, 2);
@@ -180,7 +185,7 @@ function paintStretches(pen: Pen, track: Track, edgeUs: number, colors: ThemeCol
 }
 
 /** One tick for each commit; where there is no room for that, the higher the more there are. */
-function paintCommits(pen: Pen, { commits }: Track, colors: ThemeColors): void {
+function paintCommits(pen: Pen, { commits }: TimelineData, colors: ThemeColors): void {
   const { context } = pen;
   const { top, height } = LANES.commits;
   const columns = new Map<number, number>();
@@ -200,9 +205,9 @@ function paintCommits(pen: Pen, { commits }: Track, colors: ThemeColors): void {
 }
 
 /** Dots along the track: what happened here is not known any more. */
-function paintUnread(pen: Pen, { unread }: Track, colors: ThemeColors): void {
+function paintUnread(pen: Pen, { gaps }: TimelineData, colors: ThemeColors): void {
   const { context } = pen;
-  for (const { fromUs, toUs } of unread) {
+  for (const { fromUs, toUs } of gaps) {
     const [from, to] = [pen.x(fromUs), pen.x(toUs)];
     context.fillStyle = colors.muted;
     for (let x = from; x < to; x += 2 * HATCH_PX)

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ThinnedTimes } from '../../../analysis/history/track/thinned-times.ts';
+import { DownsampledTimestamps } from '../../../analysis/history/track/thinned-times.ts';
 import { beatScale, linearScale, trackEnd } from './timeline-scale.ts';
 
-function beatsAt(times: readonly number[], max?: number): ThinnedTimes {
-  const beats = new ThinnedTimes(max);
+function beatsAt(times: readonly number[], max?: number): DownsampledTimestamps {
+  const beats = new DownsampledTimestamps(max);
   for (const timeUs of times) beats.add(timeUs);
   return beats;
 }

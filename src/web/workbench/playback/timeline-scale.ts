@@ -1,5 +1,5 @@
 import { bisectRight } from 'd3-array';
-import type { ThinnedTimes } from '../../../analysis/history/track/thinned-times.ts';
+import type { DownsampledTimestamps } from '../../../analysis/history/track/thinned-times.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 
 /** Where moments stand on the track: shares of its width from 0 to 1. */
@@ -37,7 +37,7 @@ export const linearScale = (endUs: Micros): TimeScale => ({
  * yet: the room that is left is for futures that were left, up to `farthestUs`.
  */
 export function beatScale(
-  beats: ThinnedTimes,
+  beats: DownsampledTimestamps,
   edgeUs: Micros,
   farthestUs: Micros = edgeUs,
 ): TimeScale {

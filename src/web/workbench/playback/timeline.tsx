@@ -1,5 +1,5 @@
 import { type PointerEvent, useEffect, useMemo, useRef, useState } from 'react';
-import type { Track } from '../../../analysis/history/track/track-history.ts';
+import type { TimelineData } from '../../../analysis/history/track/track-history.ts';
 import { forkOf } from '../../../app/reading/track.ts';
 import { palette } from '../../../graphics/scene/theme/palettes.ts';
 import {
@@ -90,11 +90,11 @@ function useGhosts(): readonly Ghost[] {
   );
 }
 
-function useScale(track: Track | null, edgeUs: Micros, ghosts: readonly Ghost[]): TimeScale {
+function useScale(track: TimelineData | null, edgeUs: Micros, ghosts: readonly Ghost[]): TimeScale {
   const inBeats = useApp((state) => state.settings.timeScale === 'beats');
   const farthestUs = Math.max(edgeUs, ...ghosts.map(({ toUs }) => toUs));
   const endUs = trackEnd(farthestUs);
-  const beats = inBeats ? (track?.beats ?? null) : null;
+  const beats = inBeats ? (track?.keyEvents ?? null) : null;
   // The beats are a list that grows: how many there are tells whether it has.
   const count = beats?.count ?? 0;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the count stands for what is in the list.
@@ -105,7 +105,7 @@ function useScale(track: Track | null, edgeUs: Micros, ghosts: readonly Ghost[])
 }
 
 /** Where one is: the time, what happened last, and what cannot be done. */
-function useValueText(track: Track | null, shownUs: number): string {
+function useValueText(track: TimelineData | null, shownUs: number): string {
   const sentence = useSummary((summary) => summary.sentence);
   const level = track && availabilityAt(track, shownUs);
   const bands =
@@ -116,7 +116,7 @@ function useValueText(track: Track | null, shownUs: number): string {
 interface TipProps {
   readonly us: Micros;
   readonly edgeUs: Micros;
-  readonly track: Track | null;
+  readonly track: TimelineData | null;
   readonly ghosts: readonly Ghost[];
 }
 

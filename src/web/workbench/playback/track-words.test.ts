@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { Availability } from '../../../analysis/history/track/standing.ts';
+import type { VolumeAvailability } from '../../../analysis/history/track/standing.ts';
 import { describeAvailability } from './track-words.ts';
 
-const well: Availability = { writes: 'yes', reads: 'yes', worst: null, why: null };
+const well: VolumeAvailability = { writes: 'yes', reads: 'yes', worst: null, stallReason: null };
 const short = (healthy: number) => ({ group: 0, healthy, copies: 6 });
 
 it('bands say what waits and what for', () => {
@@ -10,10 +10,10 @@ it('bands say what waits and what for', () => {
     well,
     { ...well, worst: short(5) },
     { ...well, writes: 'waits', worst: short(3) } as const,
-    { ...well, writes: 'waits', why: 'no writer' } as const,
-    { ...well, writes: 'waits', why: 'not heard' } as const,
+    { ...well, writes: 'waits', stallReason: 'no writer' } as const,
+    { ...well, writes: 'waits', stallReason: 'not heard' } as const,
     { ...well, writes: 'lost', worst: short(2) } as const,
-    { ...well, writes: 'waits', reads: 'waits', why: 'no writer' } as const,
+    { ...well, writes: 'waits', reads: 'waits', stallReason: 'no writer' } as const,
     { ...well, writes: 'lost', reads: 'lost', worst: short(0) } as const,
   ].map(describeAvailability);
   expect(words).toEqual([

@@ -1,14 +1,19 @@
-import type { Availability } from '../../../analysis/history/track/standing.ts';
+import type { VolumeAvailability } from '../../../analysis/history/track/standing.ts';
 import type {
   AvailabilityChange,
-  Stretch,
-  Track,
+  IncidentSpan,
+  TimelineData,
 } from '../../../analysis/history/track/track-history.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { isInstanceId, zoneOfHost, zoneOfInstance } from '../../../sim/aurora/volume/topology.ts';
 
 /** What the bands mean, in as few words as it takes; empty while all is well and all copies are there. */
-export function describeAvailability({ writes, reads, worst, why }: Availability): string {
+export function describeAvailability({
+  writes,
+  reads,
+  worst,
+  stallReason,
+}: VolumeAvailability): string {
   const segmentsText =
     worst && `PG ${worst.group} has ${worst.healthy} of ${worst.copies} segments`;
   if (reads === 'lost')
@@ -19,40 +24,40 @@ export function describeAvailability({ writes, reads, worst, why }: Availability
     'no writer': 'no writer is available',
     'not heard': 'too few segments respond',
   };
-  const because = why === null ? (segmentsText ?? '') : reasons[why];
+  const because = stallReason === null ? (segmentsText ?? '') : reasons[stallReason];
   if (reads === 'waits') return 'reads and writes blocked: no instance is available';
   if (writes === 'waits') return `writes blocked: ${because}`;
   return segmentsText === null ? '' : `writes continue: ${segmentsText}`;
 }
 
 /** How available the volume was at a moment; null where that is not known. */
-export function availabilityAt(track: Track, us: number): AvailabilityChange | null {
-  if (track.unread.some(({ fromUs, toUs }) => us >= fromUs && us < toUs)) return null;
+export function availabilityAt(track: TimelineData, us: number): AvailabilityChange | null {
+  if (track.gaps.some(({ fromUs, toUs }) => us >= fromUs && us < toUs)) return null;
   return track.availability.findLast(({ fromUs }) => fromUs <= us) ?? null;
 }
 
-const NAMES: { readonly [K in Stretch['kind']]: (id: string) => string } = {
+const NAMES: { readonly [K in IncidentSpan['kind']]: (id: string) => string } = {
   machine: (id) => `${id} down`,
   zone: (id) => `Availability Zone ${id} down`,
   recovery: (id) => `crash recovery on ${id}`,
   failover: (id) => `failover from ${id}`,
 };
 
-const stretchName = ({ kind, id }: Pick<Stretch, 'kind' | 'id'>): string => NAMES[kind](id);
+const stretchName = ({ kind, id }: Pick<IncidentSpan, 'kind' | 'id'>): string => NAMES[kind](id);
 
 /** Whether a machine stands in a zone. */
 const isHostInZone = (host: string, az: string): boolean =>
   (isInstanceId(host) ? zoneOfInstance(host) : zoneOfHost(host)) === az;
 
-const covers = (us: number, { fromUs, toUs }: Stretch): boolean =>
+const covers = (us: number, { fromUs, toUs }: IncidentSpan): boolean =>
   fromUs <= us && (toUs === null || us < toUs);
 
 /** More machines than this are counted rather than named. */
 const MAX_NAMED_HOSTS = 3;
 
 /** What was down or under way at a moment: a zone rather than its machines. */
-export function describeIncidentsAt(track: Track, us: number): string {
-  const active = track.stretches.filter((stretch) => covers(us, stretch));
+export function describeIncidentsAt(track: TimelineData, us: number): string {
+  const active = track.incidents.filter((stretch) => covers(us, stretch));
   const zones = active.filter(({ kind }) => kind === 'zone').map(({ id }) => id);
   const hosts = active.filter(
     ({ kind, id }) => kind === 'machine' && !zones.some((az) => isHostInZone(id, az)),
@@ -73,8 +78,8 @@ export interface TrackMoment {
 }
 
 /** Outages, recoveries, and changes of what can be written and read, oldest first. */
-export function momentsOf(track: Track): readonly TrackMoment[] {
-  const stretches = track.stretches.flatMap((stretch) => {
+export function momentsOf(track: TimelineData): readonly TrackMoment[] {
+  const stretches = track.incidents.flatMap((stretch) => {
     const { kind, id, fromUs, toUs } = stretch;
     const lasted = toUs === null ? ', ongoing' : `, until ${formatClockTime(toUs)}`;
     const inZone = kind === 'machine' && isInZone(track, stretch);
@@ -90,13 +95,13 @@ export function momentsOf(track: Track): readonly TrackMoment[] {
   return [...stretches, ...epochs, ...levelChanges(track)].toSorted((a, b) => a.atUs - b.atUs);
 }
 
-const isInZone = ({ stretches }: Track, { id, fromUs }: Stretch): boolean =>
-  stretches.some(
+const isInZone = ({ incidents }: TimelineData, { id, fromUs }: IncidentSpan): boolean =>
+  incidents.some(
     (zone) => zone.kind === 'zone' && isHostInZone(id, zone.id) && covers(fromUs, zone),
   );
 
 /** Moments at which writes or reads begin to wait, are lost, or go on. */
-function levelChanges({ availability }: Track): readonly TrackMoment[] {
+function levelChanges({ availability }: TimelineData): readonly TrackMoment[] {
   return availability.flatMap((change, i) => {
     const before = availability[i - 1];
     const { fromUs, writes, reads } = change;

@@ -5,7 +5,7 @@ import type { LegendRow } from '../../../graphics/scene/drawing/plate.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import { SLOTS } from '../../../sim/aurora/volume/topology.ts';
-import { groupStatus } from '../../../status/components/groups.ts';
+import { groupStatusText } from '../../../status/components/groups.ts';
 import { formatCount } from '../../../text/format.ts';
 import { segmentStatusText } from '../actions/segments.ts';
 import { lsnText } from '../kit/format.ts';
@@ -86,7 +86,7 @@ function Quorums({ view, groups, otherGroups: others }: QuorumsProps) {
                 {group.healthy} of {group.copies}
               </td>
               <td>{group.writeText}</td>
-              <td>{groupStatus(view, group)}</td>
+              <td>{groupStatusText(view, group)}</td>
               <td>{lsnText(group.pgcl)}</td>
               {SLOTS.map((slot) => (
                 <td key={slot}>{segmentCellText(view, group, slot)}</td>

@@ -8,10 +8,10 @@ import type {
 } from '../../../sim/aurora/view/view.ts';
 import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import { nodeStatusWithSegments, segmentStatus } from '../../../status/components/copies.ts';
-import { groupStatus } from '../../../status/components/groups.ts';
-import { hostIn, instanceIn, nodeStatus } from '../../../status/components/machines.ts';
+import { groupStatusText } from '../../../status/components/groups.ts';
+import { findHostView, findInstanceView, nodeStatus } from '../../../status/components/machines.ts';
 import { serviceStatus } from '../../../status/components/services.ts';
-import { zoneIn, zoneStatus } from '../../../status/components/zones.ts';
+import { findZoneView, zoneStatus } from '../../../status/components/zones.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
 import { segmentOf, segmentsOf } from '../actions/segments.ts';
 
@@ -29,22 +29,22 @@ export function entityAccessibleName(view: ClusterView, { kind, id }: EntityRef)
   switch (kind) {
     case 'group': {
       const group = view.groups[Number(id)];
-      return `PG ${id}, ${group ? groupStatus(view, group) : 'not created yet'}`;
+      return `PG ${id}, ${group ? groupStatusText(view, group) : 'not created yet'}`;
     }
     case 'client':
       return `Clients: ${formatCount(view.clients.length, 'connection')}, ${formatCount(view.counters.commits, 'commit')} completed`;
     case 'zone': {
-      const zone = zoneIn(view, id);
+      const zone = findZoneView(view, id);
       return `Availability Zone ${id}, ${zone ? zoneStatus(view, zone).label : 'unknown'}`;
     }
     case 'service':
       return serviceName(view, id);
     case 'instance':
-      return instanceName(instanceIn(view, id));
+      return instanceName(findInstanceView(view, id));
     case 'segment':
       return describeSegment(view, segmentOf(view, id));
     default: {
-      const host = hostIn(view, id);
+      const host = findHostView(view, id);
       return host ? hostName(view, host) : id;
     }
   }

@@ -6,7 +6,7 @@ import {
 } from '../../../graphics/scene/layout/layout.ts';
 import { createSceneBuilder } from '../../../graphics/scene/stage/cluster-scene.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { newestGroup } from '../../../status/components/groups.ts';
+import { lastWrittenGroupId } from '../../../status/components/groups.ts';
 import { DisplayOptionsReader, type UserDisplayOptions } from '../painting/look-reader.ts';
 import { createLatestCaptionReader } from './last-said.ts';
 import type { Shoot, ShotSetting } from './shots.ts';
@@ -42,7 +42,7 @@ export function clusterShots(
   const layoutOf = layouts(viewport);
   return (shownUs, timeS) => {
     const view = player.view();
-    const focusGroup = choice.focusGroup ?? newestGroup(view) ?? 0;
+    const focusGroup = choice.focusGroup ?? lastWrittenGroupId(view) ?? 0;
     const userOptions = { ...choice, focusGroup, theme };
     const still = {
       hover: null,

@@ -40,7 +40,7 @@ export async function worthWatching(player: RunPlayer, second: RunPlayer): Promi
 }
 
 const isPast = (write: WriteLifecycle, beforeUs: Micros): boolean =>
-  isOver(write) && (write.passed.at(-1)?.timeUs ?? 0) < beforeUs;
+  isOver(write) && (write.stages.at(-1)?.timeUs ?? 0) < beforeUs;
 
 /** When the next commit is answered; the end of all patience where none is on its way. */
 async function nextCommit(second: RunPlayer, player: RunPlayer, timeoutUs: Micros) {

@@ -5,7 +5,7 @@ import type { Value } from '../../../sim/database/ids.ts';
 import { parseExplainRows, type VisitedPage } from '../../../sim/database/reads/explain.ts';
 import { schemaVersionOf } from '../../../sim/database/statements/schema.ts';
 import { nodeStatusWithSegments } from '../../../status/components/copies.ts';
-import { hostIn } from '../../../status/components/machines.ts';
+import { findHostView } from '../../../status/components/machines.ts';
 import { formatCount } from '../../../text/format.ts';
 import { useView } from '../hooks/page.ts';
 import { useLeafSchemas } from '../hooks/use-leaf-schemas.ts';
@@ -15,7 +15,7 @@ import { StepList, StepListItem, To } from './way.tsx';
 
 /** The nodes that have a copy of a group. */
 const hostsOf = (view: ClusterView, { segments }: GroupView): readonly HostView[] =>
-  segments.flatMap(({ host }) => hostIn(view, host) ?? []);
+  segments.flatMap(({ host }) => findHostView(view, host) ?? []);
 
 const cachesOf = ({ instances }: ClusterView, page: number): readonly string[] =>
   instances.filter(({ cache }) => cache.some((held) => held.page === page)).map(({ id }) => id);

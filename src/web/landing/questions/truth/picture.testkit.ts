@@ -37,7 +37,7 @@ const CLAIMS: readonly (readonly [RegExp, (drawn: Drawn, found: RegExpMatchArray
   ],
 
   [/has a log sequence number/, ({ texts }) => texts.some((word) => word.startsWith('LSN '))],
-  [/segment complete LSN/, (d) => shows(d, `SCL ${d.moment.write?.commit}`)],
+  [/segment complete LSN/, (d) => shows(d, `SCL ${d.moment.write?.commitLsn}`)],
   [/\(VDL\) advances to (\d+)/, (d, [, lsn]) => shows(d, `VDL ${lsn}`)],
 
   [/old page and (\w+) newer redo record/, (d, [, n]) => countOf(d, RECORD) === count(n)],

@@ -95,7 +95,7 @@ export const canWrite = (moment: Moment): boolean =>
 
 /** Copies that have the newest write. */
 export const holders = (moment: Moment): number =>
-  six(moment).filter(({ scl }) => scl >= (moment.write?.commit ?? 0)).length;
+  six(moment).filter(({ scl }) => scl >= (moment.write?.commitLsn ?? 0)).length;
 
 /** The node and instance names in a text. */
 export const namesIn = (text = ''): readonly string[] => text.match(/\b[A-CR]\d\b/g) ?? [];

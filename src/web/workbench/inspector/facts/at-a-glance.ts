@@ -2,8 +2,8 @@ import type { EntityRef } from '../../../../app/store/app-store.ts';
 import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView, InstanceView, SegmentView } from '../../../../sim/aurora/view/view.ts';
-import { hostIn, instanceIn, isUp } from '../../../../status/components/machines.ts';
-import { hostsOfZone } from '../../../../status/components/zones.ts';
+import { findHostView, findInstanceView, isUp } from '../../../../status/components/machines.ts';
+import { hostsInZone } from '../../../../status/components/zones.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { segmentOf, segmentsOf } from '../../actions/segments.ts';
 import { lsnText } from '../../kit/format.ts';
@@ -20,7 +20,7 @@ export function atAGlance(view: ClusterView, { kind, id }: EntityRef): Glance {
     case 'segment':
       return segmentKeyFacts([segmentOf(view, id)].flatMap((segment) => segment ?? []));
     case 'instance':
-      return ofInstance(view, instanceIn(view, id));
+      return ofInstance(view, findInstanceView(view, id));
     case 'group':
       return ofGroup(view, Number(id));
     case 'zone':
@@ -63,7 +63,7 @@ const segmentKeyFacts = (segments: readonly SegmentView[]): Glance => [
 ];
 
 function ofNode(view: ClusterView, id: string): Glance {
-  const host = hostIn(view, id);
+  const host = findHostView(view, id);
   if (!host) return [];
   return [
     { label: 'Disk queue depth', value: formatNumber(host.diskQueue) },
@@ -119,7 +119,7 @@ function ofGroup({ groups }: ClusterView, id: number): Glance {
 }
 
 function ofZone(view: ClusterView, az: string): Glance {
-  const hosts = hostsOfZone(view, az);
+  const hosts = hostsInZone(view, az);
   const instances = view.instances.filter((each) => each.az === az);
   return [
     {

@@ -6,9 +6,9 @@ import {
   type SegmentStatus,
   segmentStatus,
 } from '../../../../status/components/copies.ts';
-import { groupStatus } from '../../../../status/components/groups.ts';
-import { hostIn, isOff } from '../../../../status/components/machines.ts';
-import { hostsOfZone, zoneIn, zoneStatus } from '../../../../status/components/zones.ts';
+import { groupStatusText } from '../../../../status/components/groups.ts';
+import { findHostView, isDownOrDestroyed } from '../../../../status/components/machines.ts';
+import { findZoneView, hostsInZone, zoneStatus } from '../../../../status/components/zones.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
 import { segmentOf, segmentStatusText, segmentsOf } from '../../actions/segments.ts';
 import { lsnText } from '../../kit/format.ts';
@@ -26,7 +26,7 @@ export function groupFacts(
     kind: 'Protection group',
     name: `PG ${id}`,
     where: `pages ${group.firstPage}–${group.lastPage}`,
-    description: `${group.healthy} of ${group.copies} segments up: ${groupStatus(view, group)}.`,
+    description: `${group.healthy} of ${group.copies} segments up: ${groupStatusText(view, group)}.`,
     chart: null,
     facts: [
       { label: 'Complete LSN (PGCL)', term: 'PGCL', value: lsnText(group.pgcl) },
@@ -194,7 +194,7 @@ export function segmentFacts(view: ClusterView, id: string): Facts | null {
 function segmentSentence(view: ClusterView, segment: SegmentView): string {
   switch (segmentStatus(view, segment).name) {
     case 'down':
-      return hostIn(view, segment.host)?.segments.includes(segment.id)
+      return findHostView(view, segment.host)?.segments.includes(segment.id)
         ? 'Its data is still on the storage node’s disk.'
         : 'Its data was lost with the storage node’s disk.';
     case 'filling':
@@ -235,9 +235,9 @@ function completenessText(view: ClusterView, az: string): string {
 }
 
 export function zoneFacts(view: ClusterView, az: string): Facts | null {
-  const zone = zoneIn(view, az);
+  const zone = findZoneView(view, az);
   if (!zone) return null;
-  const hosts = hostsOfZone(view, az);
+  const hosts = hostsInZone(view, az);
   const segments = segmentsOf(
     view,
     hosts.flatMap((host) => host.segments),
@@ -254,7 +254,7 @@ export function zoneFacts(view: ClusterView, az: string): Facts | null {
       { label: 'Instances', value: instances.map(({ id }) => id).join(', ') || 'none' },
       { label: 'Segments', term: 'segment', value: formatNumber(segments.length) },
       { label: 'Volume data in this AZ', value: completenessText(view, az) },
-      { label: 'Segments down', value: formatNumber(segments.filter(isOff).length) },
+      { label: 'Segments down', value: formatNumber(segments.filter(isDownOrDestroyed).length) },
     ],
     tables: [
       {

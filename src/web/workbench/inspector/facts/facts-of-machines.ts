@@ -3,14 +3,19 @@ import type { ClusterView, InstanceView, SegmentView } from '../../../../sim/aur
 import { INITIAL_WRITER_ID } from '../../../../sim/aurora/volume/topology.ts';
 import type { RecoveryPhase } from '../../../../sim/aurora/volume/view-change.ts';
 import { nodeStatusWithSegments } from '../../../../status/components/copies.ts';
-import { hostIn, instanceIn, isUp, nodeStatus } from '../../../../status/components/machines.ts';
+import {
+  findHostView,
+  findInstanceView,
+  isUp,
+  nodeStatus,
+} from '../../../../status/components/machines.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
 import { segmentStatusText, segmentsOf } from '../../actions/segments.ts';
 import { lsnText } from '../../kit/format.ts';
 import type { Fact, Facts } from './fact.ts';
 
 export function hostFacts(view: ClusterView, id: string): Facts | null {
-  const host = hostIn(view, id);
+  const host = findHostView(view, id);
   if (!host) return null;
   const segments = segmentsOf(view, host.segments);
   return {
@@ -59,7 +64,7 @@ const ROLE_LABELS: Readonly<Record<InstanceView['role'], string>> = {
 };
 
 export function instanceFacts(view: ClusterView, id: string): Facts | null {
-  const instance = instanceIn(view, id);
+  const instance = findInstanceView(view, id);
   if (!instance) return null;
   // While it claims its next epoch nobody has the volume open, but it is no replica.
   const role = instance.patching ? 'writer' : instance.role;

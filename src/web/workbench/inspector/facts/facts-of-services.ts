@@ -1,6 +1,6 @@
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
-import { isControlUp, serviceStatus } from '../../../../status/components/services.ts';
+import { isControlPlaneUp, serviceStatus } from '../../../../status/components/services.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { lsnText } from '../../kit/format.ts';
 import type { Fact, Facts, FactTable } from './fact.ts';
@@ -19,7 +19,7 @@ function controlFacts(view: ClusterView): Facts {
     kind: null,
     name: 'Control plane',
     where: '',
-    description: isControlUp(view)
+    description: isControlPlaneUp(view)
       ? 'The control plane tracks epochs and group membership, monitors instances, and replaces failed segments.'
       : 'Reads and writes do not need the control plane, but failover, repair, and volume growth have to wait for it.',
     chart: control.chart,

@@ -1,7 +1,7 @@
 import { slowestReplica } from '../../../../app/reading/cluster-words.ts';
 import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
-import { recoveringIn } from '../../../../status/components/machines.ts';
+import { findRecoveringInstance } from '../../../../status/components/machines.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { lsnText } from '../../kit/format.ts';
 import type { Fact } from './fact.ts';
@@ -30,7 +30,7 @@ function formatVolumeLsn(
   view: ClusterView,
   lsn: (volume: ClusterView['volume']) => number,
 ): string {
-  const recovery = recoveringIn(view)?.recovery;
+  const recovery = findRecoveringInstance(view)?.recovery;
   return lsnText(recovery ? (recovery.vdl ?? 0) : lsn(view.volume));
 }
 

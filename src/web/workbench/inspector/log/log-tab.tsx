@@ -1,6 +1,6 @@
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterView, SegmentView } from '../../../../sim/aurora/view/view.ts';
-import { isOff } from '../../../../status/components/machines.ts';
+import { isDownOrDestroyed } from '../../../../status/components/machines.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { segmentOf, segmentsOf } from '../../actions/segments.ts';
 import { lsnText } from '../../kit/format.ts';
@@ -46,7 +46,7 @@ export function LogTab({ view, selection }: LogTabProps) {
       </thead>
       <tbody>
         {segments.map((segment) => (
-          <tr key={segment.id} data-down={isOff(segment) || undefined}>
+          <tr key={segment.id} data-down={isDownOrDestroyed(segment) || undefined}>
             <th scope="row">
               PG {segment.group} {segment.slot} <span>{segment.host}</span>
             </th>

@@ -1,5 +1,5 @@
 import type { ClusterView, GroupView, QuorumMeterView } from '../../../../sim/aurora/view/view.ts';
-import { groupStatus } from '../../../../status/components/groups.ts';
+import { groupStatusText } from '../../../../status/components/groups.ts';
 import { classes } from '../../kit/classes.ts';
 import { lsnText } from '../../kit/format.ts';
 import { Term } from '../../kit/term.tsx';
@@ -51,7 +51,7 @@ export function QuorumMeter({
           ))}
         </>
       ) : null}
-      <QuorumAvailability group={group} status={groupStatus(view, group)} />
+      <QuorumAvailability group={group} status={groupStatusText(view, group)} />
     </div>
   );
 }

@@ -3,11 +3,11 @@ import type { ComponentStatus } from '../../../../status/components/condition.ts
 import styles from './standing.module.css';
 
 /** How a thing stands in a word, with the sign that the stage has for it. */
-export const StatusBadge = ({ of: { sign, tone, label } }: { readonly of: ComponentStatus }) => (
+export const StatusBadge = ({ of: { icon, tone, label } }: { readonly of: ComponentStatus }) => (
   <span className={styles['standing']} data-tone={tone}>
-    {sign ? (
+    {icon ? (
       <svg viewBox="0 0 24 24" aria-hidden="true">
-        <path d={icons[sign]} />
+        <path d={icons[icon]} />
       </svg>
     ) : null}
     {label}
@@ -16,4 +16,4 @@ export const StatusBadge = ({ of: { sign, tone, label } }: { readonly of: Compon
 
 /** The same where there is a sign for it, and nothing where all is well. */
 export const Trouble = ({ of }: { readonly of: ComponentStatus }) =>
-  of.sign ? <StatusBadge of={of} /> : null;
+  of.icon ? <StatusBadge of={of} /> : null;

@@ -10,7 +10,11 @@ import { auroraOnlyInterventions } from '../../../../scenario/comparison/mirrore
 import type { Run } from '../../../../scenario/run.ts';
 import type { Intervention } from '../../../../sim/aurora/intervention.ts';
 import { INITIAL_WRITER_ID } from '../../../../sim/aurora/volume/topology.ts';
-import { instanceIn, isOff, writerOf } from '../../../../status/components/machines.ts';
+import {
+  currentWriter,
+  findInstanceView,
+  isDownOrDestroyed,
+} from '../../../../status/components/machines.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { usePage, useSummary, useView } from '../../hooks/page.ts';
 import { Button } from '../../kit/button.tsx';
@@ -25,8 +29,8 @@ export function Faults() {
   const view = useView();
   if (!view) return null;
   // The first writer stays the one that is brought back, whoever has taken over meanwhile.
-  const first = instanceIn(view, INITIAL_WRITER_ID);
-  const database = first && isOff(first) ? first : writerOf(view);
+  const first = findInstanceView(view, INITIAL_WRITER_ID);
+  const database = first && isDownOrDestroyed(first) ? first : currentWriter(view);
   const press = ({ act, reason }: Deed): void => {
     if (act) perform(player, store, act);
     else if (reason) store.getState().toast(reason, { tone: 'problem' });

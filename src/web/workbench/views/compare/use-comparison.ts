@@ -1,5 +1,5 @@
 import { useLayoutEffect, useReducer, useState } from 'react';
-import { AuroraCommits } from '../../../../analysis/history/commits/aurora-commits.ts';
+import { AuroraCommitHistory } from '../../../../analysis/history/commits/aurora-commits.ts';
 import { RunReader } from '../../../../app/reading/run-reader.ts';
 import { MirroredRun } from '../../../../app/run/mirrored-run.ts';
 import type { Both } from '../../../../graphics/scene/compare/pairs.ts';
@@ -28,7 +28,7 @@ export function useComparison(): ComparedRuns {
   const page = usePage();
   const { player } = page;
   const mirrored = mirrorOf(page);
-  const [reader] = useState(() => new RunReader(() => new AuroraCommits()));
+  const [reader] = useState(() => new RunReader(() => new AuroraCommitHistory()));
   const [, showAnew] = useReducer((times: number) => times + 1, 0);
   // Before the picture watches the run: it then finds the other system where the run is.
   useLayoutEffect(

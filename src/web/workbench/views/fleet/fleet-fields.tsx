@@ -1,7 +1,7 @@
 import { Search } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
-import { unscalable } from '../../../../analysis/history/fleet/fleet-at-scale.ts';
-import { SCALES } from '../../../../analysis/history/fleet/fleet-scales.ts';
+import { extrapolationProblem } from '../../../../analysis/history/fleet/fleet-at-scale.ts';
+import { VOLUME_SIZE_PRESETS } from '../../../../analysis/history/fleet/fleet-scales.ts';
 import type { FleetScale } from '../../../../app/store/app-store.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
 import { useApp, useView } from '../../hooks/page.ts';
@@ -16,7 +16,7 @@ export interface FleetFields {
 
 export function ScaleSelect({ scale, onScale }: Pick<FleetFields, 'scale' | 'onScale'>) {
   const view = useView();
-  const blocked = view && unscalable(view);
+  const blocked = view && extrapolationProblem(view);
   return (
     <select
       aria-label="Volume size"
@@ -28,7 +28,7 @@ export function ScaleSelect({ scale, onScale }: Pick<FleetFields, 'scale' | 'onS
         <option value="live">{formatCount(view?.groups.length ?? 0, 'PG')}</option>
       </optgroup>
       <optgroup label="Extrapolated from this run">
-        {SCALES.map(({ groups }) => (
+        {VOLUME_SIZE_PRESETS.map(({ groups }) => (
           <option key={groups} value={groups} disabled={blocked !== null}>
             {`${formatNumber(groups)} PGs`}
           </option>

@@ -1,4 +1,4 @@
-import { type Fleet, liveFleet } from '../../../../analysis/history/fleet/fleet.ts';
+import { fleetFromView, type StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
 import { describeSegmentState } from '../../../../graphics/scene/fleet/fleet-words.ts';
 import { formatPageCounts } from '../../../../graphics/scene/fleet/owner-words.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
@@ -9,7 +9,7 @@ import { DataTable } from '../frame/data-table.tsx';
 
 const SLOTS = ['a', 'b', 'c', 'd', 'e', 'f'] as const;
 
-function describeMember(fleet: Fleet, group: number, k: number): string {
+function describeMember(fleet: StorageFleet, group: number, k: number): string {
   const segment = fleet.segmentAt(group, k);
   return segment ? `${segment.host.id}: ${describeSegmentState(fleet, group, segment)}` : 'none';
 }
@@ -19,7 +19,7 @@ export function FleetTable() {
   const view = useView();
   const owners = usePageOwners();
   if (!view) return null;
-  const fleet = liveFleet(view);
+  const fleet = fleetFromView(view);
   return (
     <DataTable
       caption={`${formatCount(view.groups.length, 'protection group')} of 10 GB on ${formatCount(view.hosts.length, 'storage node')} (simulated).`}
@@ -41,7 +41,7 @@ export function FleetTable() {
         group.readsOk ? 'yes' : 'no',
         lsnText(group.pgcl),
         formatNumber(group.membershipEpoch),
-        formatPageCounts(owners().group(group.id)),
+        formatPageCounts(owners().groupPages(group.id)),
       ])}
     />
   );

@@ -1,6 +1,6 @@
-import type { Fleet } from '../../../../analysis/history/fleet/fleet.ts';
-import { SEGMENTS_A_HOST } from '../../../../analysis/history/fleet/fleet-at-scale.ts';
-import { SCALES } from '../../../../analysis/history/fleet/fleet-scales.ts';
+import type { StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
+import { SEGMENTS_PER_HOST } from '../../../../analysis/history/fleet/fleet-at-scale.ts';
+import { VOLUME_SIZE_PRESETS } from '../../../../analysis/history/fleet/fleet-scales.ts';
 import type { FleetSketch } from '../../../../graphics/scene/fleet/fleet-sketch.ts';
 import { MATRIX_GROUPS } from '../../../../graphics/scene/fleet/matrix.ts';
 import { killOrRestartZoneAction } from '../../../../scenario/acts/power.ts';
@@ -43,18 +43,20 @@ export function FleetPanel({ sketch: { description, plan }, target, ...fields }:
     label: on ? 'Restart AZ C' : 'Kill AZ C',
     run: () => intervene(act),
   };
-  const scale = fleet.extrapolated ? SCALES.find(({ groups }) => groups === fleet.size) : undefined;
+  const scale = fleet.extrapolated
+    ? VOLUME_SIZE_PRESETS.find(({ groups }) => groups === fleet.groupCount)
+    : undefined;
   return (
     <>
       <PublishCaption text={description} action={help ?? zone} />
       <ViewPanel>
-        <Title more={scale?.size ?? `${formatNumber(fleet.size * 10)} GB`}>
+        <Title more={scale?.size ?? `${formatNumber(fleet.groupCount * 10)} GB`}>
           <ScaleSelect {...fields} />
         </Title>
         {scale ? <Note>Extrapolated from this run, not simulated in full.</Note> : null}
         <Figures facts={tallyFacts(fleet)} />
         <SeekBox {...fields} />
-        <Tools isMatrix={plan.options.form === 'matrix'} size={fleet.size} />
+        <Tools isMatrix={plan.options.form === 'matrix'} size={fleet.groupCount} />
         <Fold name="What if">
           <WhatIf
             {...{ fleet, shown: target.shown, onPoint: target.point, onChoose: target.toggle }}
@@ -65,7 +67,7 @@ export function FleetPanel({ sketch: { description, plan }, target, ...fields }:
           <Closer />
           <Note>
             {scale
-              ? `${scale.size}: ${scale.source}. Segments are placed as in this run, on ${formatNumber(fleet.hosts.length)} storage nodes with at most ${SEGMENTS_A_HOST} each (our assumption). Failures and repair progress mirror this run; a real volume this large would take longer to repair.`
+              ? `${scale.size}: ${scale.source}. Segments are placed as in this run, on ${formatNumber(fleet.hosts.length)} storage nodes with at most ${SEGMENTS_PER_HOST} each (our assumption). Failures and repair progress mirror this run; a real volume this large would take longer to repair.`
               : `This run has written to ${formatCount(view.groups.filter(({ meter }) => meter !== null).length, 'protection group')}.`}{' '}
             A single blocked write holds back the VDL of the whole volume.
           </Note>
@@ -78,7 +80,7 @@ export function FleetPanel({ sketch: { description, plan }, target, ...fields }:
 }
 
 /** How many groups have how many copies that answer, and how many wait. */
-const tallyFacts = (fleet: Fleet): readonly Fact[] => [
+const tallyFacts = (fleet: StorageFleet): readonly Fact[] => [
   ...tallyOf(fleet)
     .map((groups, held) => ({
       groups,

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type RefObject, useRef, useState } from 'react';
-import type { Fleet } from '../../../../analysis/history/fleet/fleet.ts';
-import { unscalable } from '../../../../analysis/history/fleet/fleet-at-scale.ts';
+import type { StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
+import { extrapolationProblem } from '../../../../analysis/history/fleet/fleet-at-scale.ts';
 import type { EntityRef, FleetForm, FleetScale } from '../../../../app/store/app-store.ts';
 import type { Camera } from '../../../../graphics/render/camera.ts';
 import { cellOf } from '../../../../graphics/scene/fleet/comb.ts';
@@ -30,7 +30,7 @@ import { useTarget } from './use-target.ts';
 
 const HINT = 'Arrow keys move between protection groups, or between segments with Shift';
 
-const describeCursor = (fleet: Fleet, { group, place }: FleetCursor): string => {
+const describeCursor = (fleet: StorageFleet, { group, place }: FleetCursor): string => {
   const segment = place === null ? null : fleet.segmentAt(group, place);
   return segment ? describeSegment(fleet, group, segment) : describeGroup(fleet, group);
 };
@@ -39,7 +39,7 @@ const describeCursor = (fleet: Fleet, { group, place }: FleetCursor): string => 
 export function FleetView() {
   const { store } = usePage();
   const options = useApp((state) => state.fleet);
-  const isFixed = useSummary(({ view }) => view !== null && unscalable(view) !== null);
+  const isFixed = useSummary(({ view }) => view !== null && extrapolationProblem(view) !== null);
   const scale = isFixed ? 'live' : options.scale;
   const liveSize = useSummary(({ view }) => view?.groups.length ?? 0);
   const size = scale === 'live' ? liveSize : scale;
@@ -118,7 +118,7 @@ export function FleetView() {
 const NONE: ReadonlySet<string> = new Set();
 
 /** The node that carries a sector, if it is one that is meant. */
-function hostsAt(fleet: Fleet, at: FleetCursor | null): ReadonlySet<string> {
+function hostsAt(fleet: StorageFleet, at: FleetCursor | null): ReadonlySet<string> {
   const segment = at === null || at.place === null ? null : fleet.segmentAt(at.group, at.place);
   return segment ? new Set([segment.host.id]) : NONE;
 }
@@ -159,7 +159,7 @@ const isZoomedIn = (camera: Camera | null): boolean => (camera?.transform.k ?? 1
 
 /** A group and those around it, before any camera. */
 function areaOf({ fleet, size }: FleetPlan, group: number) {
-  const grid = fleetHexGrid(fleet.size, size);
+  const grid = fleetHexGrid(fleet.groupCount, size);
   const { x, y } = cellOf(grid, group);
   const r = grid.r * 1.7;
   return { x: x - r, y: y - r, w: 2 * r, h: 2 * r };

@@ -38,12 +38,12 @@ const STOPS = 7;
 /** Where a key takes the cursor; null when it means nothing. The first key shows where one is. */
 export function movedCursor(
   { key, shiftKey }: Pick<KeyboardEvent, 'key' | 'shiftKey'>,
-  { grid, fleet: { size } }: FleetPlan,
+  { grid, fleet: { groupCount } }: FleetPlan,
   cursor: FleetCursor | null,
 ): FleetCursor | null {
   const { group, place } = cursor ?? { group: 0, place: null };
   if (shiftKey) return turned({ group, place }, TURNS[key]);
-  if (key === 'Home' || key === 'End') return { group: key === 'Home' ? 0 : size - 1, place };
+  if (key === 'Home' || key === 'End') return { group: key === 'Home' ? 0 : groupCount - 1, place };
   const step = STEPS[key];
   return step ? { group: cursor ? beside(grid, group, step) : group, place } : null;
 }

@@ -1,10 +1,10 @@
 import {
-  type Fleet,
+  computeHostLossImpact,
   type FleetHost,
-  type FleetLoss,
-  type GroupsByCopies,
-  hostsIn,
-  withoutHosts,
+  type GroupCountsByCopiesLeft,
+  type HostLossImpact,
+  hostsInZone,
+  type StorageFleet,
 } from '../../../../analysis/history/fleet/fleet.ts';
 import { describeNodeLoss } from '../../../../graphics/scene/fleet/fleet-words.ts';
 import type { Az } from '../../../../sim/aurora/volume/topology.ts';
@@ -20,42 +20,42 @@ export const hostTarget = ({ id }: Pick<FleetHost, 'id'>): LossTarget => ({
   hosts: new Set([id]),
 });
 
-export const zoneTarget = (fleet: Fleet, az: Az): LossTarget => ({
+export const zoneTarget = (fleet: StorageFleet, az: Az): LossTarget => ({
   name: `AZ ${az}`,
-  hosts: new Set(hostsIn(fleet, az).map(({ id }) => id)),
+  hosts: new Set(hostsInZone(fleet, az).map(({ id }) => id)),
 });
 
 /** A zone with one node of another: the loss that leaves everything readable (SIGMOD'17 §2.1: AZ+1). */
-export function zoneAndNode(fleet: Fleet): LossTarget {
+export function zoneAndNode(fleet: StorageFleet): LossTarget {
   const { hosts } = zoneTarget(fleet, 'C');
   return { name: 'AZ C and A1', hosts: new Set([...hosts, 'A1']) };
 }
 
 /** A fleet at scale takes a while to count and is asked again with every step of the run. */
-const lossCache = new WeakMap<Fleet, Map<string, FleetLoss>>();
+const lossCache = new WeakMap<StorageFleet, Map<string, HostLossImpact>>();
 
-function lossOf(fleet: Fleet, { name, hosts }: LossTarget): FleetLoss {
-  const losses = lossCache.get(fleet) ?? new Map<string, FleetLoss>();
+function lossOf(fleet: StorageFleet, { name, hosts }: LossTarget): HostLossImpact {
+  const losses = lossCache.get(fleet) ?? new Map<string, HostLossImpact>();
   lossCache.set(fleet, losses);
-  const found = losses.get(name) ?? withoutHosts(fleet, ({ id }) => hosts.has(id));
+  const found = losses.get(name) ?? computeHostLossImpact(fleet, ({ id }) => hosts.has(id));
   losses.set(name, found);
   return found;
 }
 
 /** How many groups have how many copies now. */
-export const tallyOf = (fleet: Fleet): GroupsByCopies =>
-  lossOf(fleet, { name: 'nothing', hosts: new Set() }).tally;
+export const tallyOf = (fleet: StorageFleet): GroupCountsByCopiesLeft =>
+  lossOf(fleet, { name: 'nothing', hosts: new Set() }).histogram;
 
 /** Why none of these nodes answers; null while one does. */
-function unavailableReason({ hosts }: Fleet, target: LossTarget): string | null {
+function unavailableReason({ hosts }: StorageFleet, target: LossTarget): string | null {
   const meant = hosts.filter(({ id }) => target.hosts.has(id));
-  const [why = null, ...others] = new Set(meant.map(({ away }) => away));
+  const [why = null, ...others] = new Set(meant.map(({ downReason }) => downReason));
   if (why === null || others.includes(null)) return null;
   return others.length > 0 ? 'unavailable' : why;
 }
 
 /** What the loss of these nodes leaves, in a sentence. */
-export function describeLossTarget(fleet: Fleet, target: LossTarget): string {
+export function describeLossTarget(fleet: StorageFleet, target: LossTarget): string {
   return describeNodeLoss(target.name, {
     ...lossOf(fleet, target),
     away: unavailableReason(fleet, target),
@@ -65,10 +65,11 @@ export function describeLossTarget(fleet: Fleet, target: LossTarget): string {
 type Sought = { readonly group: number } | { readonly group: null; readonly host: FleetHost };
 
 /** What a person looks for: a group by its number, or a storage node by its name; null when there is none. */
-export function soughtIn(fleet: Fleet, text: string): Sought | null {
+export function soughtIn(fleet: StorageFleet, text: string): Sought | null {
   const query = text.trim().replaceAll(',', '').toUpperCase();
   const number = /^(?:PG)?\s*(\d+)$/.exec(query)?.[1];
-  if (number !== undefined) return Number(number) < fleet.size ? { group: Number(number) } : null;
+  if (number !== undefined)
+    return Number(number) < fleet.groupCount ? { group: Number(number) } : null;
   const host = fleet.hosts.find(({ id }) => id === query);
   return host ? { group: null, host } : null;
 }

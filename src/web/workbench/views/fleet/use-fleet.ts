@@ -1,7 +1,10 @@
 import { useState } from 'react';
-import { type Fleet, liveFleet } from '../../../../analysis/history/fleet/fleet.ts';
-import { fleetAtScale } from '../../../../analysis/history/fleet/fleet-at-scale.ts';
-import { type Recoveries, recoveriesIn } from '../../../../analysis/history/fleet/recoveries.ts';
+import { fleetFromView, type StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
+import { extrapolateFleet } from '../../../../analysis/history/fleet/fleet-at-scale.ts';
+import {
+  computeRepairProgress,
+  type RepairProgress,
+} from '../../../../analysis/history/fleet/recoveries.ts';
 import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import type { FleetScale } from '../../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
@@ -9,7 +12,11 @@ import { usePage } from '../../hooks/page.ts';
 import { type PagesOf, usePageOwners } from '../../hooks/use-page-owners.ts';
 
 /** All that a volume laid out by rule takes from the run: which hosts are away, which places count, what is mended. */
-const keyOf = ({ hosts, volume, groups }: ClusterView, size: number, repairs: Recoveries): string =>
+const keyOf = (
+  { hosts, volume, groups }: ClusterView,
+  size: number,
+  repairs: RepairProgress,
+): string =>
   [
     size,
     volume.model,
@@ -23,32 +30,32 @@ class FleetMemo {
   #view: ClusterView | null = null;
   #scale: FleetScale = 'live';
   #key = '';
-  #fleet: Fleet | null = null;
+  #fleet: StorageFleet | null = null;
 
-  of(player: RunPlayer, scale: FleetScale, pages: PagesOf): Fleet {
+  of(player: RunPlayer, scale: FleetScale, pages: PagesOf): StorageFleet {
     const view = player.view();
     if (this.#fleet && view === this.#view && scale === this.#scale) return this.#fleet;
     this.#view = view;
     this.#scale = scale;
-    this.#fleet = scale === 'live' ? liveFleet(view, pages) : this.#atScale(player, scale);
+    this.#fleet = scale === 'live' ? fleetFromView(view, pages) : this.#atScale(player, scale);
     return this.#fleet;
   }
 
-  #atScale(player: RunPlayer, size: number): Fleet {
+  #atScale(player: RunPlayer, size: number): StorageFleet {
     const view = player.view();
     const done = player.run().interventions.filter(({ at }) => at.timeUs <= view.timeUs);
-    const repairs = recoveriesIn(view, done);
+    const repairs = computeRepairProgress(view, done);
     const key = keyOf(view, size, repairs);
     if (this.#fleet?.extrapolated && key === this.#key) return this.#fleet;
     this.#key = key;
-    return fleetAtScale(view, size, repairs);
+    return extrapolateFleet(view, size, repairs);
   }
 }
 
 /** The fleet at the present moment; the same object for as long as nothing in it changes. */
-export function useFleet(scale: FleetScale): () => Fleet {
+export function useFleet(scale: FleetScale): () => StorageFleet {
   const { player } = usePage();
   const [memo] = useState(() => new FleetMemo());
   const owners = usePageOwners();
-  return () => memo.of(player, scale, (group) => owners().group(group));
+  return () => memo.of(player, scale, (group) => owners().groupPages(group));
 }

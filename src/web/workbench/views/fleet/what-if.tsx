@@ -1,5 +1,5 @@
-import type { Fleet } from '../../../../analysis/history/fleet/fleet.ts';
-import { hostsIn } from '../../../../analysis/history/fleet/fleet.ts';
+import type { StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
+import { hostsInZone } from '../../../../analysis/history/fleet/fleet.ts';
 import { AZS, type Az } from '../../../../sim/aurora/volume/topology.ts';
 import styles from './fleet.module.css';
 import {
@@ -11,7 +11,7 @@ import {
 } from './targets.ts';
 
 interface WhatIfProps {
-  readonly fleet: Fleet;
+  readonly fleet: StorageFleet;
   /** How many nodes of each zone are listed: those that the run has. */
   readonly listed: number;
   readonly shown: LossTarget | null;
@@ -36,14 +36,14 @@ export function WhatIf(props: WhatIfProps) {
             <TargetButton {...props} target={zoneTarget(fleet, az)} down={isDown(fleet, az)}>
               {`AZ ${az}`}
             </TargetButton>
-            {hostsIn(fleet, az)
+            {hostsInZone(fleet, az)
               .slice(0, listed)
               .map((host) => (
                 <TargetButton
                   key={host.id}
                   {...props}
                   target={hostTarget(host)}
-                  down={host.away !== null}
+                  down={host.downReason !== null}
                 >
                   <span>{host.id}</span>
                   <small>{host.segments}</small>
@@ -61,8 +61,8 @@ export function WhatIf(props: WhatIfProps) {
   );
 }
 
-const isDown = (fleet: Fleet, az: Az): boolean =>
-  hostsIn(fleet, az).every(({ away }) => away !== null);
+const isDown = (fleet: StorageFleet, az: Az): boolean =>
+  hostsInZone(fleet, az).every(({ downReason }) => downReason !== null);
 
 interface TargetButtonProps extends WhatIfProps {
   readonly target: LossTarget;

@@ -44,7 +44,7 @@ export const LabTable = () => <SelectedExperiment as="table" />;
 function SelectedExperiment({ as }: { readonly as: 'picture' | 'table' }) {
   const { store } = usePage();
   const text = useApp((state) => state.lab);
-  const selectedId = parseExperimentQuery(text).question;
+  const selectedId = parseExperimentQuery(text).experiment;
   const [problem] = text === '' ? [] : validateExperimentQuery(text);
   const question = QUESTIONS.find(({ id }) => id === selectedId) ?? QUESTIONS[0];
   return (

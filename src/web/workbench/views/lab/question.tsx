@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { CrossCheck } from '../../../../analysis/experiments/checks/cross-check.ts';
-import type { StudyState } from '../../../../analysis/experiments/study.ts';
+import type { ExperimentState } from '../../../../analysis/experiments/study.ts';
 import type { ViewAction } from '../../../../app/store/look.ts';
 import type { StallReport } from '../../../../scenario/links/stall-link.ts';
 import { StudyProgress } from '../../kit/progress.tsx';
@@ -83,7 +83,7 @@ export function ExperimentLayout(props: ExperimentLayoutProps) {
 }
 
 interface Studied {
-  readonly state: StudyState<unknown, unknown>;
+  readonly state: ExperimentState<unknown, unknown>;
   /** Says what a press begins; null where nothing is left to try. */
   readonly startLabel: string | null;
   begin(): void;
@@ -92,11 +92,11 @@ interface Studied {
 
 /** What begins and stops a study, and how far it is. */
 export function studied({ state, startLabel, begin, stop }: Studied) {
-  const { isRunning, problem, stall } = state;
+  const { isRunning, error, stall } = state;
   if (!isRunning)
     return {
       action: startLabel === null ? null : { label: startLabel, run: begin },
-      problem,
+      problem: error,
       stall,
     };
   const progress = (
@@ -104,5 +104,5 @@ export function studied({ state, startLabel, begin, stop }: Studied) {
       <StudyProgress part="run" state={state} />
     </p>
   );
-  return { action: { label: 'Stop', run: stop }, problem, progress };
+  return { action: { label: 'Stop', run: stop }, problem: error, progress };
 }

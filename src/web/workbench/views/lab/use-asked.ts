@@ -12,10 +12,10 @@ interface UsedSettings {
 }
 
 /** The settings of a question; none while another is asked. */
-export function useExperimentSettings(question: string): UsedSettings {
+export function useExperimentSettings(experiment: string): UsedSettings {
   const { store } = usePage();
   const query = parseExperimentQuery(useApp((state) => state.lab));
-  const settings = query.question === question ? query.settings : new Map<string, string>();
+  const settings = query.experiment === experiment ? query.settings : new Map<string, string>();
   return {
     settings,
     change: (changes) => {
@@ -23,7 +23,7 @@ export function useExperimentSettings(question: string): UsedSettings {
       for (const [name, value] of Object.entries(changes))
         if (value === null) next.delete(name);
         else next.set(name, value);
-      store.getState().setLab(formatExperimentQuery({ question, settings: next }));
+      store.getState().setLab(formatExperimentQuery({ experiment, settings: next }));
     },
   };
 }

@@ -1,4 +1,4 @@
-import type { LogEntry } from '../../../../analysis/history/log-history.ts';
+import type { RedoRecordHistory } from '../../../../analysis/history/log-history.ts';
 import { columnsOf } from '../../../../graphics/scene/log/columns.ts';
 import { describeLogCell, logRows } from '../../../../graphics/scene/log/rows.ts';
 import { formatCount } from '../../../../text/format.ts';
@@ -10,9 +10,9 @@ import { useLog } from './use-log.ts';
 
 const MAX_ROWS = 200;
 
-function durability({ annulled, volumeUs, durableUs }: LogEntry): string {
+function durability({ annulled, volumeDurableUs, durableUs }: RedoRecordHistory): string {
   if (annulled) return 'truncated';
-  if (volumeUs !== null) return 'yes';
+  if (volumeDurableUs !== null) return 'yes';
   return durableUs === null ? 'no' : 'waiting for earlier records';
 }
 

@@ -1,7 +1,7 @@
 import { min } from 'd3-array';
 import type { LogPicture } from '../../../../graphics/scene/log/log-picture.ts';
 import type { LogPlan } from '../../../../graphics/scene/log/plan.ts';
-import { openReplicas } from '../../../../status/components/machines.ts';
+import { runningReplicas } from '../../../../status/components/machines.ts';
 import { useHelp } from '../../hooks/use-help.ts';
 import { useIntervene } from '../../hooks/use-perform.ts';
 import type { Fact } from '../../inspector/facts/fact.ts';
@@ -21,7 +21,7 @@ export function LogViewPanel({ picture: { description, plan } }: { readonly pict
   const help = useHelp();
   const intervene = useIntervene();
   const { view } = plan;
-  const readers = openReplicas(view).map(({ id, readPoint }) =>
+  const readers = runningReplicas(view).map(({ id, readPoint }) =>
     point(`${id} read point`, readPoint),
   );
   const range = view.volume.ranges.at(-1);

@@ -1,6 +1,6 @@
 import type { CommitAck } from '../../../../analysis/history/commits/commits.ts';
-import type { FrontierSample } from '../../../../analysis/history/metrics/frontier-history.ts';
-import type { Metrics } from '../../../../analysis/history/metrics/metrics-history.ts';
+import type { LsnProgressSample } from '../../../../analysis/history/metrics/frontier-history.ts';
+import type { RunMetrics } from '../../../../analysis/history/metrics/metrics-history.ts';
 import { bytesText, figure, msOf } from '../../../../graphics/scene/metrics/axis-words.ts';
 import { plotsOf } from '../../../../graphics/scene/metrics/plots.ts';
 import { commitsIn } from '../../../../graphics/scene/metrics/range.ts';
@@ -24,12 +24,12 @@ export function MetricsTable() {
   const estimate = useBill();
   const { nowUs } = present;
   const shown = commitsIn(metrics.commits, { ...range, toUs: nowUs }).slice(-MAX_ROWS);
-  const replicas = [...(metrics.frontier.at(-1)?.reads.keys() ?? [])].toSorted();
+  const replicas = [...(metrics.lsnProgress.at(-1)?.readPoints.keys() ?? [])].toSorted();
   const found = plotsOf(metrics, range, present).map(({ finding }) => finding);
   const rows = costsOf(metrics.commits, shown).map((cost) => {
     const { returned, txn, waitedUs, acks, queuedUs, quorumUs } = cost.commit;
     const { timeUs } = returned;
-    const frontier = last(metrics.frontier, timeUs);
+    const frontier = last(metrics.lsnProgress, timeUs);
     return [
       `Transaction\u00a0${txn}`,
       formatClockTime(timeUs),
@@ -37,7 +37,7 @@ export function MetricsTable() {
       quorumUs === null ? '–' : figure(msOf(quorumUs - queuedUs)),
       ...ACK_NUMBERS.map((_, i) => ackText(acks[i], queuedUs)),
       ...points(frontier),
-      ...replicas.map((id) => frontier?.reads.get(id) ?? '–'),
+      ...replicas.map((id) => frontier?.readPoints.get(id) ?? '–'),
       ...replicas.map((id) => lagText(metrics, id, timeUs)),
       last(metrics.segmentHealth, timeUs)?.healthy ?? '–',
       figure(messageCount(cost)),
@@ -88,10 +88,10 @@ const last = <S extends { readonly at: { readonly timeUs: number } }>(
   timeUs: number,
 ): S | undefined => samples.findLast(({ at }) => at.timeUs <= timeUs);
 
-const points = (sample: FrontierSample | undefined): readonly (string | number)[] =>
+const points = (sample: LsnProgressSample | undefined): readonly (string | number)[] =>
   sample ? [sample.allocated || '–', sample.vcl || '–', sample.vdl || '–'] : ['–', '–', '–'];
 
-function lagText({ lags }: Metrics, id: string, timeUs: number): string {
+function lagText({ lags }: RunMetrics, id: string, timeUs: number): string {
   const sample = lags.findLast(({ at, replica }) => replica === id && at.timeUs <= timeUs);
   return sample ? figure(msOf(sample.lagUs)) : '–';
 }

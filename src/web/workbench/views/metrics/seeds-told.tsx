@@ -10,11 +10,11 @@ import { useSeeds } from './use-seeds.ts';
 /** How far the other seeds are, and what they are; nothing before anybody asked for them. */
 export function SeedRunsStatus() {
   const { state } = useSeeds();
-  const { isRunning, result, problem } = state;
-  if (problem !== null)
+  const { isRunning, result, error } = state;
+  if (error !== null)
     return (
       <Note>
-        {problem} <StallLink stall={state.stall} />
+        {error} <StallLink stall={state.stall} />
       </Note>
     );
   if (!isRunning && !result) return null;

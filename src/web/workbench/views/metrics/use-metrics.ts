@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import {
-  type Metrics,
   MetricsHistory,
+  type RunMetrics,
 } from '../../../../analysis/history/metrics/metrics-history.ts';
 import { presentOf } from '../../../../app/reading/metrics-present.ts';
 import { RunReader } from '../../../../app/reading/run-reader.ts';
@@ -21,7 +21,7 @@ const CHARTED_EVERY_MS = 500;
 export interface Measured {
   /** Events up to the present moment. */
   readonly count: number;
-  readonly metrics: Metrics;
+  readonly metrics: RunMetrics;
   readonly range: TimeRange;
   readonly present: ChartedMoment;
 }
@@ -35,7 +35,7 @@ export function useMetrics(span: RangeLength): Measured {
   );
   const metrics = reader.upToEdge(player);
   if (comparePositions(player.position(), player.edge()) >= 0)
-    metrics.agree(player.view(), player.position());
+    metrics.syncWithView(player.view(), player.position());
   const times = { nowUs, edgeUs: Math.max(edge.timeUs, nowUs) };
   return {
     count,

@@ -1,13 +1,13 @@
 import { useMemo } from 'react';
 import {
-  MANY_SEEDS,
   MAX_SEEDS,
-  type SeedBatch,
-  type SeedSetup,
+  MULTI_SEED_EXPERIMENT,
+  type MultiSeedResult,
+  type MultiSeedSetup,
 } from '../../../../analysis/experiments/seeds/seed-runs.ts';
-import type { Study, StudyState } from '../../../../analysis/experiments/study.ts';
-import { slicesOf } from '../../../../analysis/history/metrics/seed-spread.ts';
-import { summaryOf } from '../../../../analysis/history/metrics/seed-summary.ts';
+import type { ExperimentRunner, ExperimentState } from '../../../../analysis/experiments/study.ts';
+import { createTimeSlices } from '../../../../analysis/history/metrics/seed-spread.ts';
+import { summarizeLatencies } from '../../../../analysis/history/metrics/seed-summary.ts';
 import type { TimeRange } from '../../../../graphics/scene/metrics/range.ts';
 import type { Seeds } from '../../../../graphics/scene/metrics/seeds.ts';
 import { formatNumber } from '../../../../text/format.ts';
@@ -16,7 +16,7 @@ import { useStudy, whenOver } from '../../hooks/use-study.ts';
 
 /** Stops when nobody looks any more, forgets what is of another run, and says when it is ready. */
 function keepHonest(
-  seeds: Study<SeedSetup, SeedBatch, SeedBatch>,
+  seeds: ExperimentRunner<MultiSeedSetup, MultiSeedResult, MultiSeedResult>,
   { player, store, announce }: PageParts,
 ): void {
   store.subscribe(({ tab }) => {
@@ -25,18 +25,18 @@ function keepHonest(
   player.subscribe(() => {
     const { setup, isRunning } = seeds.state();
     if (setup === null || setup.run === player.run()) return;
-    seeds.forget();
+    seeds.reset();
     if (isRunning) announce('The run changed, so the results for other seeds were discarded.');
   });
-  whenOver(seeds, ({ done, problem }) => {
+  whenOver(seeds, ({ done, error }) => {
     if (done === MAX_SEEDS)
       announce(`${formatNumber(MAX_SEEDS)} seeds have finished. The charts show the results.`);
-    if (problem !== null) announce(problem);
+    if (error !== null) announce(error);
   });
 }
 
 interface UsedSeeds {
-  readonly state: StudyState<SeedSetup, SeedBatch>;
+  readonly state: ExperimentState<MultiSeedSetup, MultiSeedResult>;
   /** What they did, for the charts; null before the first have come. */
   readonly shown: Seeds | null;
   begin(range: TimeRange): void;
@@ -47,20 +47,24 @@ interface UsedSeeds {
 /** What other seeds of the present run did, and how to run them. */
 export function useSeeds(): UsedSeeds {
   const page = usePage();
-  const [state, seeds] = useStudy(MANY_SEEDS, (made) => keepHonest(made, page));
+  const [state, seeds] = useStudy(MULTI_SEED_EXPERIMENT, (made) => keepHonest(made, page));
   const { result, setup, done } = state;
   const shown = useMemo(
-    () => result && setup && { summary: summaryOf(result.spread, setup.slices), count: done },
+    () =>
+      result && setup && { summary: summarizeLatencies(result.spread, setup.slices), count: done },
     [result, setup, done],
   );
   return {
     state,
     shown,
     begin: ({ fromUs, dataEndUs }) => {
-      const slices = slicesOf(Math.max(0, Math.floor(fromUs)), Math.max(1, Math.floor(dataEndUs)));
-      seeds.begin({ run: page.player.run(), slices });
+      const slices = createTimeSlices(
+        Math.max(0, Math.floor(fromUs)),
+        Math.max(1, Math.floor(dataEndUs)),
+      );
+      seeds.start({ run: page.player.run(), slices });
     },
     stop: () => seeds.stop(),
-    forget: () => seeds.forget(),
+    forget: () => seeds.reset(),
   };
 }

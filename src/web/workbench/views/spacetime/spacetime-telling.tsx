@@ -1,5 +1,8 @@
 import { useState } from 'react';
-import { MOTIFS, type Motif } from '../../../../analysis/history/messages/motifs.ts';
+import {
+  MESSAGE_PATTERNS,
+  type MessagePattern,
+} from '../../../../analysis/history/messages/motifs.ts';
 import type { Diagram } from '../../../../graphics/scene/spacetime/diagram.ts';
 import { waitParts, writeStatusLabel } from '../../../../graphics/scene/spacetime/write-words.ts';
 import { formatNumber } from '../../../../text/format.ts';
@@ -25,11 +28,11 @@ export function SpacetimePanel({
   find,
   onFolds,
 }: SpacetimePanelProps) {
-  const [motif, setMotif] = useState<Motif>('Quorum write');
+  const [motif, setMotif] = useState<MessagePattern>('Quorum write');
   const help = useHelp();
   const isHalted = useSummary(({ status }) => status.awaited !== null);
   const { write, options } = plan;
-  const next = (each: Motif): void => {
+  const next = (each: MessagePattern): void => {
     setMotif(each);
     find(each, 1);
   };
@@ -48,7 +51,7 @@ export function SpacetimePanel({
         )}
         <Note>Jump to the next:</Note>
         <Buttons name="Jump to the next">
-          {MOTIFS.map((each) => (
+          {MESSAGE_PATTERNS.map((each) => (
             <Button key={each} onClick={() => next(each)}>
               {each}
             </Button>

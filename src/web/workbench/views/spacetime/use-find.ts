@@ -1,5 +1,9 @@
 import { describeLocalEvent } from '../../../../analysis/history/messages/deeds.ts';
-import { endOf, type Motif, nextMotif } from '../../../../analysis/history/messages/motifs.ts';
+import {
+  findNextPatternEvent,
+  findPatternEndNote,
+  type MessagePattern,
+} from '../../../../analysis/history/messages/motifs.ts';
 import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import {
   actorDisplayName,
@@ -10,7 +14,7 @@ import { usePage } from '../../hooks/page.ts';
 import type { LaneCursor } from './moves.ts';
 
 /** What brings about a pattern that is nowhere yet. */
-const HOW: Readonly<Record<Motif, string>> = {
+const HOW: Readonly<Record<MessagePattern, string>> = {
   'Quorum write': 'write a row',
   'Gap repair': 'drop a message to a segment and keep writing',
   'Page read': 'read a row that is not in the buffer cache',
@@ -19,7 +23,7 @@ const HOW: Readonly<Record<Motif, string>> = {
 };
 
 /** Goes to the end of a pattern, later or earlier. */
-export type Find = (motif: Motif, direction: 1 | -1) => void;
+export type Find = (motif: MessagePattern, direction: 1 | -1) => void;
 
 /** What keys, or the search for a pattern, have gone to. */
 export interface Reading {
@@ -33,7 +37,12 @@ export interface Reading {
 
 export function useFind(onFound: (reading: Reading) => void): Find {
   const { player } = usePage();
-  const show = (motif: Motif, found: AuroraEvent | null, none: string, more = ''): void => {
+  const show = (
+    motif: MessagePattern,
+    found: AuroraEvent | null,
+    none: string,
+    more = '',
+  ): void => {
     const end = found && endedBy(motif, found);
     if (!found || !end) {
       const text = `${motif}: ${none} in the recorded history. To cause one, ${HOW[motif]}.`;
@@ -52,20 +61,28 @@ export function useFind(onFound: (reading: Reading) => void): Find {
   };
   return async (motif, direction) => {
     const here = player.count();
-    const recorded = nextMotif(player, motif, here, direction);
+    const recorded = findNextPatternEvent(player, motif, here, direction);
     if (recorded || direction === -1) return show(motif, recorded, 'none earlier');
     const later = await ahead(player, motif);
     if (later) show(motif, later, 'none');
     else if (later === null)
-      show(motif, nextMotif(player, motif, here + 1, -1), 'none', ' This is the last one.');
+      show(
+        motif,
+        findNextPatternEvent(player, motif, here + 1, -1),
+        'none',
+        ' This is the last one.',
+      );
   };
 }
 
 /** Looks beyond what was computed: null when none is on its way, undefined when the search was cut short. */
-async function ahead(player: RunPlayer, motif: Motif): Promise<AuroraEvent | null | undefined> {
+async function ahead(
+  player: RunPlayer,
+  motif: MessagePattern,
+): Promise<AuroraEvent | null | undefined> {
   let found: AuroraEvent | null = null;
   player.stepTo((event) => {
-    found = endOf(motif, event) && event;
+    found = findPatternEndNote(motif, event) && event;
     return found !== null;
   });
   const didSettle = await player.settled();
@@ -73,8 +90,8 @@ async function ahead(player: RunPlayer, motif: Motif): Promise<AuroraEvent | nul
 }
 
 /** Who completes a pattern, and how its mark in the diagram is called. */
-function endedBy(motif: Motif, event: AuroraEvent) {
-  const note = endOf(motif, event);
+function endedBy(motif: MessagePattern, event: AuroraEvent) {
+  const note = findPatternEndNote(motif, event);
   const description = note && describeLocalEvent(note, event.envelope.to);
   if (!description) return null;
   const { actor = event.envelope.to, text } = description;

@@ -1,19 +1,19 @@
 import type {
-  BrokenStory,
-  StoryLine,
+  Counterexample,
+  CounterexampleStep,
 } from '../../../../../analysis/experiments/broken/broken-story.ts';
 import { formatClockTime } from '../../../../../sim/aurora/narration/clock-text.ts';
 import styles from './broken.module.css';
 import { useBroken } from './use-broken.ts';
 
-export const SIDES: Readonly<Record<StoryLine['side'], string>> = {
+export const SIDES: Readonly<Record<CounterexampleStep['side'], string>> = {
   broken: 'Rule broken',
   whole: 'Rule in place',
   both: 'Both',
 };
 
 /** The story line by line; each leads to its moment. */
-export function BrokenLines({ story }: { readonly story: BrokenStory }) {
+export function BrokenLines({ story }: { readonly story: Counterexample }) {
   const { open } = useBroken();
   return (
     <ol className={styles['lines']} aria-label="What happens">

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useState } from 'react';
-import { BROKEN_CHECK } from '../../../../../analysis/experiments/broken/broken-report.ts';
+import { BROKEN_RULE_CROSS_CHECK } from '../../../../../analysis/experiments/broken/broken-report.ts';
 import type { ViewAction } from '../../../../../app/store/look.ts';
 import {
   type BrokenPicture,
@@ -78,13 +78,11 @@ export function BrokenFrame({ children }: { readonly children: ReactNode }) {
         ) : null
       }
       problem={
-        search.problem ??
-        shortening.problem ??
-        (stall ? `A run was skipped: ${stall.message}` : null)
+        search.error ?? shortening.error ?? (stall ? `A run was skipped: ${stall.message}` : null)
       }
       stall={stall}
       tried={isOfThis ? triedText(search) : ''}
-      check={story && BROKEN_CHECK}
+      check={story && BROKEN_RULE_CROSS_CHECK}
       settings={
         <>
           <BreakableRules />

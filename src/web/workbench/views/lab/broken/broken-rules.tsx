@@ -1,4 +1,4 @@
-import { RULES_BY_HARM } from '../../../../../analysis/experiments/broken/harm.ts';
+import { MUTATIONS_BY_IMPACT } from '../../../../../analysis/experiments/broken/harm.ts';
 import { Setting } from '../../frame/panel.tsx';
 import { useBroken } from './use-broken.ts';
 
@@ -6,13 +6,15 @@ import { useBroken } from './use-broken.ts';
 export function BreakableRules() {
   const { rule, begin } = useBroken();
   const choose = (id: string): void => {
-    const selected = RULES_BY_HARM.flatMap(({ rules }) => rules).find((each) => each.id === id);
+    const selected = MUTATIONS_BY_IMPACT.flatMap(({ rules }) => rules).find(
+      (each) => each.id === id,
+    );
     if (selected) begin(selected);
   };
   return (
     <Setting name="Rule">
       <select value={rule.id} onChange={({ target }) => choose(target.value)}>
-        {RULES_BY_HARM.map(({ title, rules }) => (
+        {MUTATIONS_BY_IMPACT.map(({ title, rules }) => (
           <optgroup key={title} label={title}>
             {rules.map(({ id, title: name }) => (
               <option key={id} value={id}>

@@ -1,18 +1,18 @@
 import { mutationFromSettings } from '../../../../../analysis/experiments/broken/asked-rule.ts';
 import type {
-  BrokenStory,
-  StoryLine,
+  Counterexample,
+  CounterexampleStep,
 } from '../../../../../analysis/experiments/broken/broken-story.ts';
 import {
-  type BrokenSetup,
-  FIND_BROKEN,
-  type Search,
+  type BrokenRuleSetup,
+  FIND_VIOLATIONS_EXPERIMENT,
+  type ViolationSearchResult,
 } from '../../../../../analysis/experiments/broken/find-broken.ts';
 import {
-  SHORTEN_BROKEN,
-  type ShortenSetup,
+  SHRINK_FAILURES_EXPERIMENT,
+  type ShrinkFailuresSetup,
 } from '../../../../../analysis/experiments/broken/shorten-broken.ts';
-import type { StudyState } from '../../../../../analysis/experiments/study.ts';
+import type { ExperimentState } from '../../../../../analysis/experiments/study.ts';
 import { RATES } from '../../../../../app/player/playback.ts';
 import type { ProtocolMutation } from '../../../../../sim/aurora/settings/mutation-list.ts';
 import { type Position, START_POSITION } from '../../../../../sim/engine/time.ts';
@@ -25,17 +25,17 @@ import { describeCounterexample } from './broken-words.ts';
 interface UsedBroken {
   /** The rule that is asked about. */
   readonly rule: ProtocolMutation;
-  readonly search: StudyState<BrokenSetup, Search>;
-  readonly shortening: StudyState<ShortenSetup, BrokenStory | null>;
+  readonly search: ExperimentState<BrokenRuleSetup, ViolationSearchResult>;
+  readonly shortening: ExperimentState<ShrinkFailuresSetup, Counterexample | null>;
   /** What was found for this rule. */
-  readonly story: BrokenStory | null;
+  readonly story: Counterexample | null;
   /** Breaks a rule, and looks for a run that suffers from it. */
   begin(rule: ProtocolMutation): void;
   stop(): void;
   /** Plays the run that went wrong, from its first act to where it shows. */
   play(): void;
   /** Opens one of the two runs at a line of their story. */
-  open(run: 'broken' | 'whole', line: StoryLine): void;
+  open(run: 'broken' | 'whole', line: CounterexampleStep): void;
 }
 
 /** A story plays for so long at most, but no faster than can be followed. */
@@ -47,13 +47,16 @@ export function useBroken(): UsedBroken {
   const { player, announce } = usePage();
   const excursion = useExcursion();
   const { settings, change } = useExperimentSettings('broken');
-  const [shortening, shorten] = useStudy(SHORTEN_BROKEN, (made) =>
+  const [shortening, shorten] = useStudy(SHRINK_FAILURES_EXPERIMENT, (made) =>
     whenOver(made, ({ result }) => result && announce(describeCounterexample(result))),
   );
-  const [search, find] = useStudy(FIND_BROKEN, (made) =>
+  const [search, find] = useStudy(FIND_VIOLATIONS_EXPERIMENT, (made) =>
     whenOver(made, ({ setup, result }) => {
-      const isFound = result !== null && result.failed.length > 0 && FIND_BROKEN.isEnough?.(result);
-      if (setup && isFound) shorten.begin({ ...setup, seeds: result.failed });
+      const isFound =
+        result !== null &&
+        result.failed.length > 0 &&
+        FIND_VIOLATIONS_EXPERIMENT.canStopEarly?.(result);
+      if (setup && isFound) shorten.start({ ...setup, seeds: result.failed });
     }),
   );
   const rule = mutationFromSettings(settings);
@@ -71,8 +74,8 @@ export function useBroken(): UsedBroken {
     story,
     begin: ({ id }) => {
       change({ rule: id });
-      shorten.forget();
-      find.begin({ rule: id, engine: player.run().scenario.config.engine });
+      shorten.reset();
+      find.start({ rule: id, engine: player.run().scenario.config.engine });
     },
     stop: () => {
       shorten.stop();

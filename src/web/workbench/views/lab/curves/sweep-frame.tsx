@@ -24,10 +24,10 @@ export function SweepFrame({ sweep, question, children }: SweepFrameProps) {
     }),
   );
   const { setup, result, done, isRunning } = state;
-  const params = sweep.read(settings);
+  const params = sweep.parseSettings(settings);
   const isCurrent = JSON.stringify(setup) === JSON.stringify(params);
   useEffect(() => {
-    if (!isCurrent) study.begin(params);
+    if (!isCurrent) study.start(params);
   });
   const report = useMemo(
     () => (isCurrent && setup && result ? sweep.report(setup, result) : null),
@@ -35,7 +35,7 @@ export function SweepFrame({ sweep, question, children }: SweepFrameProps) {
   );
   useExportableRows(() => report && curvesRows(report));
   const isAwaited = report === null && (isRunning || !isCurrent);
-  const size = sweep.size(params);
+  const size = sweep.jobCount(params);
   // What grows is not set.
   const fields = Object.entries(sweep.choices).filter(([name]) => name !== params['over']);
   return (
@@ -51,7 +51,7 @@ export function SweepFrame({ sweep, question, children }: SweepFrameProps) {
       {...studied({
         state,
         startLabel: done === size ? null : `Simulate ${formatCount(size, 'run')}`,
-        begin: () => study.begin(params),
+        begin: () => study.start(params),
         stop: () => study.stop(),
       })}
       tried={report ? `Simulated: ${formatCount(done, 'run')}.` : ''}

@@ -1,10 +1,10 @@
-import type { Sweep } from '../../../../../analysis/experiments/curves/sweep.ts';
+import type { SweepExperiment } from '../../../../../analysis/experiments/curves/sweep.ts';
 import { RECOVERY_EXPERIMENT } from '../../../../../analysis/experiments/recovery/recovery-experiment.ts';
 import { THROUGHPUT_EXPERIMENT } from '../../../../../analysis/experiments/throughput/throughput-experiment.ts';
 
 /** A sweep, and the words that the page has around it. */
 export interface SweepTab {
-  readonly sweep: Sweep;
+  readonly sweep: SweepExperiment;
   readonly title: string;
   readonly question: string;
 }

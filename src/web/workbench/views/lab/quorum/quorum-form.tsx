@@ -1,15 +1,15 @@
 import {
-  lengthOf,
+  parseDuration,
+  QUORUM_SETTING_CHOICES,
   type QuorumExperimentParams,
-  type SettingName,
-  STEPS,
+  type QuorumSettingName,
 } from '../../../../../analysis/experiments/quorum/quorum-settings.ts';
 import { settingText } from '../../../../../graphics/scene/experiments/quorum-words.ts';
 import { formatNumber } from '../../../../../text/format.ts';
 import styles from './quorum.module.css';
 import type { UsedQuorum } from './use-quorum.ts';
 
-const LABELS: readonly (readonly [SettingName, string])[] = [
+const LABELS: readonly (readonly [QuorumSettingName, string])[] = [
   ['node', 'Each node fails'],
   ['zone', 'Each AZ fails'],
   ['down', 'An AZ outage lasts'],
@@ -17,8 +17,8 @@ const LABELS: readonly (readonly [SettingName, string])[] = [
   ['groups', 'Protection groups'],
 ];
 
-const formatOptionValue = (name: SettingName, value: string): string =>
-  name === 'groups' ? formatNumber(Number(value)) : settingText(name, lengthOf(value));
+const formatOptionValue = (name: QuorumSettingName, value: string): string =>
+  name === 'groups' ? formatNumber(Number(value)) : settingText(name, parseDuration(value));
 
 /** All settings in a sentence. */
 export const describeQuorumSettings = (params: QuorumExperimentParams): string =>
@@ -27,7 +27,7 @@ export const describeQuorumSettings = (params: QuorumExperimentParams): string =
 /** What fails how often, how fast it is repaired, and how large the fleet is. */
 export function QuorumForm({ params, change }: Pick<UsedQuorum, 'params' | 'change'>) {
   return LABELS.map(([name, label]) => {
-    const [steps, usual]: readonly [readonly string[], string] = STEPS[name];
+    const [steps, usual]: readonly [readonly string[], string] = QUORUM_SETTING_CHOICES[name];
     const value = params[name];
     const valueText = formatOptionValue(name, value);
     return (

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
-import { LOSSES, type Loss } from '../../../../../analysis/experiments/quorum/group.ts';
-import { quorumCheck } from '../../../../../analysis/experiments/quorum/quorum-check.ts';
+import { LOSS_KINDS, type LossKind } from '../../../../../analysis/experiments/quorum/group.ts';
+import { crossCheckLossRates } from '../../../../../analysis/experiments/quorum/quorum-check.ts';
 import type { Picture } from '../../../../../graphics/scene/drawing/picture.ts';
 import { quorumPicture } from '../../../../../graphics/scene/experiments/quorum-picture.ts';
 import {
@@ -24,8 +24,8 @@ export function QuorumQuestion() {
   const { rows } = used;
   const [cursor, setCursor] = useState<string | null>(null);
   const { settings, change } = useExperimentSettings('quorum');
-  const loss = LOSSES.find((each) => each === settings.get('show')) ?? 'reads';
-  const setLoss = (next: Loss): void => change({ show: next === 'reads' ? null : next });
+  const loss = LOSS_KINDS.find((each) => each === settings.get('show')) ?? 'reads';
+  const setLoss = (next: LossKind): void => change({ show: next === 'reads' ? null : next });
   const read = rows.find(({ id }) => id === cursor);
   const onKey = (key: string, { hitTargets }: Picture): boolean => {
     const next = nextChartTargetForKey(key, cursor, hitTargets);
@@ -53,8 +53,8 @@ const LOSS_LABELS = { writes: 'write quorum', reads: 'read quorum', data: 'data'
 interface QuorumFrameProps {
   readonly used: UsedQuorum;
   /** The picture shows one loss at a time; the table has all. */
-  readonly loss?: Loss;
-  setLoss?(loss: Loss): void;
+  readonly loss?: LossKind;
+  setLoss?(loss: LossKind): void;
   readonly children: ReactNode;
 }
 
@@ -71,17 +71,17 @@ export function QuorumFrame({ used, loss = 'reads', setLoss, children }: QuorumF
           ? { label: 'Fail nodes yearly', run: () => used.change({ node: null }) }
           : { label: 'Fail nodes monthly', run: () => used.change({ node: MONTHLY }) }
       }
-      problem={used.state.problem && 'The simulation failed, so there are no error bars.'}
+      problem={used.state.error && 'The simulation failed, so there are no error bars.'}
       tried="Calculated, with simulated error bars."
       assumes="The calculation and simulation assume independent failures. Losing a read quorum counts as data loss, so the data loss rate is an upper bound."
-      check={quorumCheck(used.rows)}
+      check={crossCheckLossRates(used.rows)}
       settings={
         <>
           {setLoss ? (
             <ChoiceField
               label="Loss of"
               value={loss}
-              options={LOSSES}
+              options={LOSS_KINDS}
               formatOption={(each) => LOSS_LABELS[each]}
               onChoose={setLoss}
             />

@@ -1,4 +1,4 @@
-import { LOSSES } from '../../../../../analysis/experiments/quorum/group.ts';
+import { LOSS_KINDS } from '../../../../../analysis/experiments/quorum/group.ts';
 import { LOST, type RiskRow } from '../../../../../graphics/scene/experiments/quorum-words.ts';
 import type { OfferedRows } from '../../../hooks/offer.ts';
 
@@ -17,7 +17,7 @@ const COLUMNS: OfferedRows['columns'] = [
 export const quorumRows = (rows: readonly RiskRow[], range: string): OfferedRows => ({
   columns: COLUMNS,
   rows: rows.flatMap(({ name, risks }) =>
-    LOSSES.map((loss) => {
+    LOSS_KINDS.map((loss) => {
       const { perYear, simulated, chance, timesPerYear } = risks[loss];
       const between = [simulated?.value, simulated?.low, simulated?.high];
       return [

@@ -1,4 +1,4 @@
-import { LOSSES } from '../../../../../analysis/experiments/quorum/group.ts';
+import { LOSS_KINDS } from '../../../../../analysis/experiments/quorum/group.ts';
 import {
   LOST,
   lastingText,
@@ -26,7 +26,7 @@ export function QuorumTable() {
           'Typical duration (calculated)',
         ]}
         rows={used.rows.flatMap(({ name, risks }) =>
-          LOSSES.map((loss) => {
+          LOSS_KINDS.map((loss) => {
             const { perYear, timesPerYear, chance, lastsYears, simulated } = risks[loss];
             return [
               `${name}: ${LOST[loss]}`,

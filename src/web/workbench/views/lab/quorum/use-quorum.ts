@@ -1,18 +1,18 @@
 import { useEffect, useMemo } from 'react';
-import type { Failures } from '../../../../../analysis/experiments/quorum/failures.ts';
-import { enoughNodes } from '../../../../../analysis/experiments/quorum/group.ts';
+import type { MeanFailureTimes } from '../../../../../analysis/experiments/quorum/failures.ts';
+import { minNodeFailuresForLoss } from '../../../../../analysis/experiments/quorum/group.ts';
 import {
   QUORUM_EXPERIMENT,
-  type Samples,
+  type QuorumSamples,
 } from '../../../../../analysis/experiments/quorum/quorum-experiment.ts';
-import { quorumReport } from '../../../../../analysis/experiments/quorum/quorum-report.ts';
+import { buildQuorumReport } from '../../../../../analysis/experiments/quorum/quorum-report.ts';
 import {
   failureTimesFromParams,
+  parseQuorumParams,
   type QuorumExperimentParams,
-  readQuorum,
 } from '../../../../../analysis/experiments/quorum/quorum-settings.ts';
-import { comparedRule, slotsForRule } from '../../../../../analysis/experiments/rules/rule.ts';
-import type { StudyState } from '../../../../../analysis/experiments/study.ts';
+import { findQuorumRule, slotsForRule } from '../../../../../analysis/experiments/rules/rule.ts';
+import type { ExperimentState } from '../../../../../analysis/experiments/study.ts';
 import type { RiskRow } from '../../../../../graphics/scene/experiments/quorum-words.ts';
 import { useStudy } from '../../../hooks/use-study.ts';
 import { useExperimentSettings } from '../use-asked.ts';
@@ -23,7 +23,7 @@ const REST_MS = 400;
 export interface UsedQuorum {
   readonly params: QuorumExperimentParams;
   readonly rows: readonly RiskRow[];
-  readonly state: StudyState<Failures, Samples>;
+  readonly state: ExperimentState<MeanFailureTimes, QuorumSamples>;
   change(changes: Readonly<Record<string, string | null>>): void;
 }
 
@@ -31,7 +31,7 @@ export interface UsedQuorum {
 export function useQuorum(): UsedQuorum {
   const { settings, change } = useExperimentSettings('quorum');
   const [state, study] = useStudy(QUORUM_EXPERIMENT);
-  const params = readQuorum(settings);
+  const params = parseQuorumParams(settings);
   const { node, zone, down, repair } = params;
   const groups = Number(params.groups);
   const failures = useMemo(
@@ -41,19 +41,19 @@ export function useQuorum(): UsedQuorum {
   const isCurrent = state.setup !== null && isSame(state.setup, failures);
   useEffect(() => {
     if (isCurrent) return;
-    const timer = setTimeout(() => study.begin(failures), REST_MS);
+    const timer = setTimeout(() => study.start(failures), REST_MS);
     return () => clearTimeout(timer);
   }, [isCurrent, study, failures]);
   const samples = isCurrent ? state.result : null;
   const rows = useMemo(
     () =>
-      quorumReport(failures, groups, samples ?? []).map(
+      buildQuorumReport(failures, groups, samples ?? []).map(
         ({ rule, risks }): RiskRow => ({
           id: rule,
-          name: comparedRule(rule)?.name ?? rule,
+          name: findQuorumRule(rule)?.name ?? rule,
           slots: slotsForRule(rule),
           risks,
-          nodesBesideZone: enoughNodes(rule, 'reads', 1),
+          nodesBesideZone: minNodeFailuresForLoss(rule, 'reads', 1),
         }),
       ),
     [samples, failures, groups],
@@ -61,4 +61,5 @@ export function useQuorum(): UsedQuorum {
   return { params, rows, state, change };
 }
 
-const isSame = (a: Failures, b: Failures): boolean => JSON.stringify(a) === JSON.stringify(b);
+const isSame = (a: MeanFailureTimes, b: MeanFailureTimes): boolean =>
+  JSON.stringify(a) === JSON.stringify(b);

@@ -1,5 +1,5 @@
 import type { PropsWithChildren } from 'react';
-import { COMPARED_RULES } from '../../../../../analysis/experiments/rules/rule.ts';
+import { QUORUM_RULES } from '../../../../../analysis/experiments/rules/rule.ts';
 import { MAX_COMPARED_RULES } from '../../../../../analysis/experiments/rules/rules-settings.ts';
 import { durationText } from '../../../../../graphics/scene/drawing/amount-words.ts';
 import { formatCount, formatNumber } from '../../../../../text/format.ts';
@@ -94,7 +94,7 @@ function AtRandom({ params, change }: Changeable) {
 function RuleButtons({ params: { rules }, change }: Changeable) {
   return (
     <Buttons name="Rules">
-      {COMPARED_RULES.map(({ id, name, description }) => {
+      {QUORUM_RULES.map(({ id, name, description }) => {
         const isOn = rules.includes(id);
         const cannot = isOn ? rules.length === 1 : rules.length === MAX_COMPARED_RULES;
         const next = isOn ? rules.filter((each) => each !== id) : [...rules, id];

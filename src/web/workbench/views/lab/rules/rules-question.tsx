@@ -1,12 +1,12 @@
 import { type ReactNode, useState } from 'react';
-import { isApart } from '../../../../../analysis/experiments/rules/figures.ts';
-import type { RulesResult } from '../../../../../analysis/experiments/rules/rules-experiment.ts';
+import { availabilityDiffersSignificantly } from '../../../../../analysis/experiments/rules/figures.ts';
+import type { ResultsByRule } from '../../../../../analysis/experiments/rules/rules-experiment.ts';
 import {
-  conditionsOf,
   MAX_RUNS,
-  type RulesSetup,
+  type RulesExperimentSetup,
+  runConditionsFor,
 } from '../../../../../analysis/experiments/rules/rules-settings.ts';
-import type { StudyState } from '../../../../../analysis/experiments/study.ts';
+import type { ExperimentState } from '../../../../../analysis/experiments/study.ts';
 import { durationText } from '../../../../../graphics/scene/drawing/amount-words.ts';
 import { type Hanging, hangingIn } from '../../../../../graphics/scene/experiments/icicles.ts';
 import {
@@ -117,7 +117,7 @@ export function RulesFrame({ used, shown, children }: RulesFrameProps) {
   return (
     <ExperimentLayout
       question="Would another quorum do better?"
-      answer={rows.length > 0 ? verdictOf(rows, isApart) : unknown}
+      answer={rows.length > 0 ? verdictOf(rows, availabilityDiffersSignificantly) : unknown}
       isAwaited={isAwaited}
       {...studied({ state, startLabel: `Simulate ${formatCount(runs, 'run')}`, begin: more, stop })}
       tried={
@@ -134,7 +134,7 @@ export function RulesFrame({ used, shown, children }: RulesFrameProps) {
   );
 }
 
-const triedOf = ({ setup, done }: StudyState<RulesSetup, RulesResult>): string =>
+const triedOf = ({ setup, done }: ExperimentState<RulesExperimentSetup, ResultsByRule>): string =>
   setup
-    ? `Simulated: ${formatCount(done, 'run')} of ${durationText(conditionsOf(setup).untilUs)}.`
+    ? `Simulated: ${formatCount(done, 'run')} of ${durationText(runConditionsFor(setup).untilUs)}.`
     : '';

@@ -1,4 +1,4 @@
-import type { Estimate } from '../../../../../analysis/experiments/rules/figures.ts';
+import type { IntervalEstimate } from '../../../../../analysis/experiments/rules/figures.ts';
 import type { RuleRow } from '../../../../../graphics/scene/experiments/icicles.ts';
 import type { OfferedRows } from '../../../hooks/offer.ts';
 
@@ -21,7 +21,7 @@ const COLUMNS: OfferedRows['columns'] = [
   ...estimate('p999Us', '99.9 % within', 'µs'),
 ];
 
-const cells = ({ value, low, high }: Estimate) => [value, low, high];
+const cells = ({ value, low, high }: IntervalEstimate) => [value, low, high];
 
 /** The comparison as data; empty where nobody was answered, or nobody waited longer. */
 export const rulesRows = (rows: readonly RuleRow[]): OfferedRows | null =>

@@ -1,25 +1,25 @@
 import { useEffect, useMemo } from 'react';
-import { dotsOf } from '../../../../../analysis/experiments/rules/dots.ts';
-import { ruleFigures } from '../../../../../analysis/experiments/rules/figures.ts';
+import { latencyPercentileDots } from '../../../../../analysis/experiments/rules/dots.ts';
+import { computeRuleStatistics } from '../../../../../analysis/experiments/rules/figures.ts';
 import {
-  comparedRule,
-  type RuleId,
+  findQuorumRule,
+  type QuorumRuleId,
   slotsForRule,
 } from '../../../../../analysis/experiments/rules/rule.ts';
 import {
-  type Example,
-  RULES_EXPERIMENT,
-  type RulesResult,
-  runUnder,
+  createRunForRule,
+  QUORUM_RULES_EXPERIMENT,
+  type ResultsByRule,
+  type SampledCommit,
 } from '../../../../../analysis/experiments/rules/rules-experiment.ts';
 import {
-  conditionsOf,
-  isSameQuestion,
+  isSameExceptRunCount,
+  parseRulesParams,
   type RulesExperimentParams,
-  type RulesSetup,
-  readRules,
+  type RulesExperimentSetup,
+  runConditionsFor,
 } from '../../../../../analysis/experiments/rules/rules-settings.ts';
-import type { StudyState } from '../../../../../analysis/experiments/study.ts';
+import type { ExperimentState } from '../../../../../analysis/experiments/study.ts';
 import type { RuleRow } from '../../../../../graphics/scene/experiments/icicles.ts';
 import { isFault } from '../../../../../scenario/acts/acts.ts';
 import type { Run } from '../../../../../scenario/run.ts';
@@ -30,7 +30,7 @@ import { useExcursion } from '../use-excursion.ts';
 
 export interface UsedRules {
   readonly params: RulesExperimentParams;
-  readonly state: StudyState<RulesSetup, RulesResult>;
+  readonly state: ExperimentState<RulesExperimentSetup, ResultsByRule>;
   /** What has come so far, a row for each rule; empty before there is enough. */
   readonly rows: readonly RuleRow[];
   /** The run that is asked about. */
@@ -39,7 +39,7 @@ export interface UsedRules {
   begin(runs: number): void;
   stop(): void;
   /** Opens a run where the waiting begins. */
-  open(rule: string, example: Pick<Example, 'seed' | 'queuedUs'>): void;
+  open(rule: string, example: Pick<SampledCommit, 'seed' | 'queuedUs'>): void;
 }
 
 /** As many as give a first answer. */
@@ -53,12 +53,12 @@ export function useRules(): UsedRules {
   const { player, announce } = usePage();
   const { settings, change } = useExperimentSettings('rules');
   const { isAway, open } = useExcursion();
-  const [state, study] = useStudy(RULES_EXPERIMENT, (made) =>
+  const [state, study] = useStudy(QUORUM_RULES_EXPERIMENT, (made) =>
     whenOver(made, ({ done }) => {
       if (done > FIRST_RUNS) announce('The experiment has finished.');
     }),
   );
-  const params = readRules(settings);
+  const params = parseRulesParams(settings);
   // Told anew when another run is opened.
   useSummary((summary) => summary.view);
   const { setup, result } = state;
@@ -70,14 +70,17 @@ export function useRules(): UsedRules {
     rows,
     run,
     change,
-    begin: (runs) => study.begin({ run, asked: { ...params, runs } }),
+    begin: (runs) => study.start({ run, asked: { ...params, runs } }),
     stop: () => study.stop(),
     open: (rule, { seed, queuedUs }) => {
       if (setup === null) return;
       const tab = rule === 'mysql' ? 'compare' : 'cluster';
-      const toastText = `Opened seed ${seed} with ${comparedRule(rule)?.name ?? rule}.`;
+      const toastText = `Opened seed ${seed} with ${findQuorumRule(rule)?.name ?? rule}.`;
       const at = { timeUs: queuedUs, n: 0 };
-      open(runUnder(conditionsOf(setup), rule as RuleId, seed), at, { tab, toastText });
+      open(createRunForRule(runConditionsFor(setup), rule as QuorumRuleId, seed), at, {
+        tab,
+        toastText,
+      });
     },
   };
 }
@@ -94,7 +97,7 @@ export function useAutoStartExperiment({
   begin,
 }: UsedRules): void {
   const isUnasked = useApp(({ lab }) => lab === '');
-  const isNew = setup === null || !isSameQuestion(setup.asked, params);
+  const isNew = setup === null || !isSameExceptRunCount(setup.asked, params);
   const text = JSON.stringify({ ...params, runs: 0 });
   // biome-ignore lint/correctness/useExhaustiveDependencies: the others are new with every run.
   useEffect(() => {
@@ -104,17 +107,28 @@ export function useAutoStartExperiment({
   }, [isNew, text]);
 }
 
-function rowsOf(setup: RulesSetup | null, result: RulesResult | null): readonly RuleRow[] {
+function rowsOf(
+  setup: RulesExperimentSetup | null,
+  result: ResultsByRule | null,
+): readonly RuleRow[] {
   if (setup === null || result === null) return [];
-  const { untilUs } = conditionsOf(setup);
+  const { untilUs } = runConditionsFor(setup);
   return setup.asked.rules.flatMap((id): RuleRow[] => {
     const ruleResult = result[id];
-    const figures = ruleResult && ruleFigures(ruleResult, untilUs);
+    const figures = ruleResult && computeRuleStatistics(ruleResult, untilUs);
     if (!ruleResult || !figures) return [];
     const { worst, standstills } = ruleResult;
-    const name = comparedRule(id)?.name ?? id;
+    const name = findQuorumRule(id)?.name ?? id;
     return [
-      { id, name, slots: slotsForRule(id), figures, dots: dotsOf(ruleResult), worst, standstills },
+      {
+        id,
+        name,
+        slots: slotsForRule(id),
+        figures,
+        dots: latencyPercentileDots(ruleResult),
+        worst,
+        standstills,
+      },
     ];
   });
 }

@@ -8,7 +8,7 @@ const LEFT: HitTarget = {
   ...{ x: 50, y: 100, w: 60, h: 40 },
 };
 /** It has no button as long as nobody has turned to the picture. */
-const RIGHT: HitTarget = { ...LEFT, id: 'right', name: 'Right', x: 290, comesLater: true };
+const RIGHT: HitTarget = { ...LEFT, id: 'right', name: 'Right', x: 290, isDeferred: true };
 
 const picture = ({ widthPx: width, heightPx: height }: Viewport) => ({
   scene: { width, height, background: 'white', ground: [], actors: [], front: [] },
@@ -24,8 +24,8 @@ const reportInTitle = (what: string): void => {
   document.title = what;
 };
 const host = new PictureHost(container, {
-  changed: () => host.show(picture),
-  press: ({ name }) => reportInTitle(`pressed ${name}`),
+  onInvalidate: () => host.show(picture),
+  activate: ({ name }) => reportInTitle(`pressed ${name}`),
   openMenu: ({ kind, id }) => reportInTitle(`menu of ${kind} ${id}`),
 });
 host.show(picture);

@@ -7,7 +7,7 @@ import {
   failureTimesFromParams,
   parseQuorumParams,
 } from '../../src/analysis/experiments/quorum/quorum-settings.ts';
-import { timesText } from '../../src/graphics/scene/experiments/quorum-words.ts';
+import { formatSignificantDigits } from '../../src/graphics/scene/experiments/quorum-words.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import { expect, expectAccessible, soon, test } from '../fixtures.ts';
@@ -78,14 +78,16 @@ test('the table has the figures that Node gives, and the file has every bit of t
     Object.values(row.risks),
   );
   expect(await columnOf(page, 'Times per year (calculated)')).toEqual(
-    risks.map(({ perYear }) => timesText(perYear)),
+    risks.map(({ perYear }) => formatSignificantDigits(perYear)),
   );
   const simulated = 'Times per year (simulated, 95% confidence interval)';
   await soon
     .poll(() => columnOf(page, simulated))
     .toEqual(
       risks.map(({ simulated: range }) =>
-        range ? `${timesText(range.low)} to ${timesText(range.high)}` : '–',
+        range
+          ? `${formatSignificantDigits(range.low)} to ${formatSignificantDigits(range.high)}`
+          : '–',
       ),
     );
   await expectAccessible(page);

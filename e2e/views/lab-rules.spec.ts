@@ -7,7 +7,10 @@ import {
   parseRulesParams,
   runConditionsFor,
 } from '../../src/analysis/experiments/rules/rules-settings.ts';
-import { shareEstimate, waitEstimate } from '../../src/graphics/scene/experiments/rules-words.ts';
+import {
+  formatLatencyWithInterval,
+  formatPercentWithInterval,
+} from '../../src/graphics/scene/experiments/rules-words.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import type { Run } from '../../src/scenario/run.ts';
@@ -56,10 +59,10 @@ test('a link asks the same, a few runs answer at once, and all give the figures 
     (rule) => computeRuleStatistics(result[rule]!, untilUs)!,
   );
   expect(await columnOf(page, 'Write availability')).toEqual(
-    figures.map(({ writable }) => shareEstimate(writable)),
+    figures.map(({ writable }) => formatPercentWithInterval(writable)),
   );
   expect(await columnOf(page, 'p99 latency')).toEqual(
-    figures.map(({ p99Us }) => waitEstimate(p99Us)),
+    figures.map(({ p99Us }) => formatLatencyWithInterval(p99Us)),
   );
   await expectAccessible(page);
   await page.getByRole('button', { name: 'Share' }).click();

@@ -1,10 +1,13 @@
 /** The page that `plates.ts` photographs: one fixture through the real canvas painter. */
-import { createSurface } from '../../src/graphics/render/surface.ts';
+import { createCanvasSurface } from '../../src/graphics/render/surface.ts';
 import type { Scene } from '../../src/graphics/scene/drawing/display.ts';
-import { flight, restingView } from '../../src/graphics/scene/fixtures.testkit.ts';
-import { layoutCluster, topologyOf } from '../../src/graphics/scene/layout/layout.ts';
+import { idleClusterView, makeFlightView } from '../../src/graphics/scene/fixtures.testkit.ts';
+import { clusterTopologyOf, layoutCluster } from '../../src/graphics/scene/layout/layout.ts';
 import { referenceFrames } from '../../src/graphics/scene/plates.testkit.ts';
-import { clusterScene, createSceneBuilder } from '../../src/graphics/scene/stage/cluster-scene.ts';
+import {
+  createClusterSceneBuilder,
+  renderClusterScene,
+} from '../../src/graphics/scene/stage/cluster-scene.ts';
 import type { Theme } from '../../src/graphics/scene/theme/palettes.ts';
 
 const ALL = { ground: true, actors: true, front: true };
@@ -32,7 +35,7 @@ function stage(widthPx: number, heightPx: number) {
     height: `${heightPx}px`,
   });
   document.body.append(box);
-  const surface = createSurface(box);
+  const surface = createCanvasSurface(box);
   surface.resize(widthPx, heightPx);
   return surface;
 }
@@ -46,11 +49,11 @@ window.draw = async ({ frameName, theme, widthPx, heightPx }) => {
   );
   const surface = stage(widthPx, heightPx);
   const layout = layoutCluster(
-    topologyOf(found.view),
+    clusterTopologyOf(found.view),
     { widthPx, heightPx },
-    { coarse: widthPx < 560, focusGroup: 0 },
+    { coarsePointer: widthPx < 560, focusGroup: 0 },
   );
-  const scene = clusterScene(
+  const scene = renderClusterScene(
     found.view,
     found.shownUs,
     layout,
@@ -64,13 +67,13 @@ window.draw = async ({ frameName, theme, widthPx, heightPx }) => {
 /** Milliseconds of script a frame, median of many: between two events, or with an event in each. */
 window.time = async (flights, events) => {
   const surface = stage(792, 640);
-  const base = restingView();
+  const base = idleClusterView();
   const view = {
     ...base,
     flights: Array.from({ length: flights }, (_, k) => {
       const segments = base.groups.flatMap((group) => group.segments);
       const to = segments[k % segments.length]!;
-      return flight({
+      return makeFlightView({
         id: k,
         kind: k % 3 === 0 ? 'ack' : 'redo',
         ...(k % 3 === 0
@@ -82,15 +85,15 @@ window.time = async (flights, events) => {
     }),
   };
   const layout = layoutCluster(
-    topologyOf(view),
+    clusterTopologyOf(view),
     { widthPx: 792, heightPx: 640 },
-    { coarse: false, focusGroup: 0 },
+    { coarsePointer: false, focusGroup: 0 },
   );
   const options = {
     ...referenceFrames()[0]!.look,
     lod: flights > 60 ? (1 as const) : (0 as const),
   };
-  const builder = createSceneBuilder(surface.measure);
+  const builder = createClusterSceneBuilder(surface.measure);
   const built: number[] = [];
   const painted: number[] = [];
   for (let k = 0; k < 240; k++) {

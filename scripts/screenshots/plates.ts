@@ -8,7 +8,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { chromium, type Page } from '@playwright/test';
 import { build } from 'vite';
-import { paintSvg } from '../../src/graphics/render/svg-painter.ts';
+import { renderSceneSvg } from '../../src/graphics/render/svg-painter.ts';
 import { findBrowser } from '../setup/browser.mjs';
 
 const SIZES = [
@@ -94,7 +94,7 @@ async function shoot(page: Page, nameFilter: string, every: boolean): Promise<vo
     const scene = await page.evaluate((what) => window.draw(what), order);
     await page.setViewportSize({ width: widthPx, height: heightPx });
     await page.screenshot({ path: join(OUT, `${name}.png`) });
-    writeFileSync(join(OUT, `${name}.svg`), paintSvg(scene));
+    writeFileSync(join(OUT, `${name}.svg`), renderSceneSvg(scene));
     console.log(name);
   }
 }

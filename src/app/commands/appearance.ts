@@ -1,4 +1,4 @@
-import { PALETTES, paletteTitles } from '../../graphics/scene/theme/palettes.ts';
+import { PALETTE_NAMES, paletteTitles } from '../../graphics/scene/theme/palettes.ts';
 import { always } from './always.ts';
 import type { Command, CommandContext } from './command.ts';
 
@@ -34,7 +34,7 @@ export function appearanceCommands({ store }: CommandContext): readonly Command[
         change({ labels: settings.labels === 'few' ? 'usual' : 'few' });
       },
     },
-    ...PALETTES.map(
+    ...PALETTE_NAMES.map(
       (palette): Command => ({
         id: `colours-${palette}`,
         group: 'Page',

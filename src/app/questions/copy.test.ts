@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { TextItem } from '../../graphics/scene/drawing/display.ts';
 import { encloses } from '../../graphics/scene/drawing/geometry.ts';
-import { measure } from '../../graphics/scene/measure.testkit.ts';
-import { illegibleIn } from '../../graphics/scene/texts.testkit.ts';
+import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
+import { findIllegibleTexts } from '../../graphics/scene/texts.testkit.ts';
 import { createQuestionViewport } from '../../graphics/scene/world/question-room.ts';
 import { createSegmentRenderer } from '../../lessons/questions/copy/copy-picture.ts';
 import { PRESETS } from '../../scenario/presets.ts';
@@ -32,9 +32,9 @@ it.each(PRESETS.map(({ id }) => id))('draws a copy of "%s", and each of its page
   );
   for (const page of [null, ...pages])
     for (const room of ROOMS) {
-      const draw = createSegmentRenderer(measure, () => ({ segment: segment.id, page }));
+      const draw = createSegmentRenderer(estimateTextWidth, () => ({ segment: segment.id, page }));
       const { scene, places, description } = draw(moment, room, LOOK);
-      expect(illegibleIn(scene)).toEqual([]);
+      expect(findIllegibleTexts(scene)).toEqual([]);
       const texts = scene.actors.filter((item): item is TextItem => item.kind === 'text');
       expect(Math.min(...texts.map(({ size }) => size))).toBeGreaterThanOrEqual(13);
       const frame = places[segment.host];

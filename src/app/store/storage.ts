@@ -1,5 +1,5 @@
 import { LABEL_DENSITIES, type LabelDensity } from '../../graphics/scene/drawing/labels.ts';
-import { PALETTES, type PaletteName } from '../../graphics/scene/theme/palettes.ts';
+import { PALETTE_NAMES, type PaletteName } from '../../graphics/scene/theme/palettes.ts';
 import { type StopName, stopNamed } from '../../lessons/questions/names.ts';
 import { readPlace } from '../../lessons/steps/place.ts';
 import type { PaceName } from '../player/guided-pace.ts';
@@ -131,7 +131,7 @@ function checked(value: unknown): Settings {
     // Whoever kept settings before there was a choice knows all tools.
     simple: fields['simple'] === true,
     theme: choice(THEMES, theme),
-    palette: choice(PALETTES, palette),
+    palette: choice(PALETTE_NAMES, palette),
     labels: choice(LABEL_DENSITIES, labels),
     motion: choice(MOTIONS, motion),
     singleKeys: singleKeys !== false,

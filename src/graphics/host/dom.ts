@@ -1,5 +1,5 @@
 /** Outlines on a 24-unit square, like the icons of the workbench. */
-const ICONS = {
+const ICON_PATHS = {
   share:
     'M18 8a3 3 0 1 0 0-6a3 3 0 0 0 0 6M6 15a3 3 0 1 0 0-6a3 3 0 0 0 0 6M18 22a3 3 0 1 0 0-6a3 3 0 0 0 0 6M8.6 13.5l6.8 4M15.4 6.5l-6.8 4',
   tools:
@@ -13,46 +13,47 @@ const ICONS = {
   done: 'M4 12.5l5.5 5.5L20 7',
 } as const;
 
-export type DomIconName = keyof typeof ICONS;
+export type DomIconName = keyof typeof ICON_PATHS;
 
-const SVG = 'http://www.w3.org/2000/svg';
+const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 
-export function svg(viewBox: string, ...paths: readonly string[]): SVGSVGElement {
-  const root = document.createElementNS(SVG, 'svg');
+export function createSvg(viewBox: string, ...paths: readonly string[]): SVGSVGElement {
+  const root = document.createElementNS(SVG_NAMESPACE, 'svg');
   root.setAttribute('viewBox', viewBox);
   root.setAttribute('aria-hidden', 'true');
   for (const d of paths) {
-    const path = document.createElementNS(SVG, 'path');
+    const path = document.createElementNS(SVG_NAMESPACE, 'path');
     path.setAttribute('d', d);
     root.append(path);
   }
   return root;
 }
 
-export const iconSvg = (name: DomIconName): SVGSVGElement => svg('0 0 24 24', ICONS[name]);
+export const createIcon = (name: DomIconName): SVGSVGElement =>
+  createSvg('0 0 24 24', ICON_PATHS[name]);
 
 type Content = Node | string;
 
 /** An element of a class, with what is in it. Text stays text. */
-export function element<K extends keyof HTMLElementTagNameMap>(
+export function createElement<K extends keyof HTMLElementTagNameMap>(
   tag: K,
   className: string | undefined,
   ...content: readonly Content[]
 ): HTMLElementTagNameMap[K] {
-  const made = document.createElement(tag);
-  if (className) made.className = className;
-  made.append(...content);
-  return made;
+  const node = document.createElement(tag);
+  if (className) node.className = className;
+  node.append(...content);
+  return node;
 }
 
 /** A button that does something, with an icon, a word or both. */
-export function button(
+export function createButton(
   className: string | undefined,
-  press: () => void,
+  onClick: () => void,
   ...content: readonly Content[]
 ): HTMLButtonElement {
-  const made = element('button', className, ...content);
-  made.type = 'button';
-  made.addEventListener('click', press);
-  return made;
+  const node = createElement('button', className, ...content);
+  node.type = 'button';
+  node.addEventListener('click', onClick);
+  return node;
 }

@@ -1,18 +1,18 @@
-import { button, element } from './dom.ts';
+import { createButton, createElement } from './dom.ts';
 import styles from './picture.module.css';
 
 /** Stands in place of a picture that could not be drawn. */
-export function faultNote(again: () => void): HTMLElement {
-  const note = element(
+export function createRenderErrorAlert(onRetry: () => void): HTMLElement {
+  const notice = createElement(
     'div',
     styles['fault'],
-    element(
+    createElement(
       'p',
       undefined,
       'This frame could not be drawn because of a bug in Redoscope. The simulation is not affected.',
     ),
-    button(undefined, again, 'Try again'),
+    createButton(undefined, onRetry, 'Try again'),
   );
-  note.role = 'alert';
-  return note;
+  notice.role = 'alert';
+  return notice;
 }

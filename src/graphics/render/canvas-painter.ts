@@ -6,34 +6,34 @@ import type {
   LinesItem,
   PaintStyle,
   PathItem,
+  PatternItem,
   PolyItem,
   RectItem,
-  TailItem,
   TextItem,
-  WeaveItem,
+  TrailItem,
 } from '../scene/drawing/display.ts';
-import type { Sprites } from './sprites.ts';
-import { TAPERS, taper } from './taper.ts';
+import type { SpriteCache } from './sprites.ts';
+import { TRAIL_TAPERS, taperedOutline } from './taper.ts';
 
 /** Of a canvas on the page, or of one that is not. */
-export type Brush = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
+export type CanvasContext = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
 
 const NO_DASH: number[] = [];
-const num = (list: readonly number[], k: number): number => list[k] ?? 0;
-const paths = new Map<string, Path2D>();
+const numberAt = (list: readonly number[], k: number): number => list[k] ?? 0;
+const pathCache = new Map<string, Path2D>();
 
-function parsed(d: string): Path2D {
-  const cached = paths.get(d);
+function cachedPath(d: string): Path2D {
+  const cached = pathCache.get(d);
   if (cached) return cached;
   // Paths differ by size of stage; a window dragged for long makes many.
-  if (paths.size > 600) paths.clear();
-  const fresh = new Path2D(d);
-  paths.set(d, fresh);
-  return fresh;
+  if (pathCache.size > 600) pathCache.clear();
+  const path = new Path2D(d);
+  pathCache.set(d, path);
+  return path;
 }
 
 /** Sets a stroke and says whether there is one. */
-function stroked(context: Brush, { stroke, width, dash }: PaintStyle): boolean {
+function applyStrokeStyle(context: CanvasContext, { stroke, width, dash }: PaintStyle): boolean {
   if (!stroke) return false;
   context.strokeStyle = stroke;
   context.lineWidth = width ?? 1;
@@ -41,15 +41,15 @@ function stroked(context: Brush, { stroke, width, dash }: PaintStyle): boolean {
   return true;
 }
 
-function fillAndStroke(context: Brush, item: PaintStyle): void {
+function fillAndStroke(context: CanvasContext, item: PaintStyle): void {
   if (item.fill) {
     context.fillStyle = item.fill;
     context.fill();
   }
-  if (stroked(context, item)) context.stroke();
+  if (applyStrokeStyle(context, item)) context.stroke();
 }
 
-function paintRect(context: Brush, item: RectItem): void {
+function paintRect(context: CanvasContext, item: RectItem): void {
   if (!item.r && !item.stroke && item.fill) {
     context.fillStyle = item.fill;
     context.fillRect(item.x, item.y, item.w, item.h);
@@ -60,14 +60,14 @@ function paintRect(context: Brush, item: RectItem): void {
   fillAndStroke(context, item);
 }
 
-function paintCircle(context: Brush, item: CircleItem): void {
+function paintCircle(context: CanvasContext, item: CircleItem): void {
   context.beginPath();
   context.arc(item.x, item.y, item.r, 0, 2 * Math.PI);
   fillAndStroke(context, item);
 }
 
-function paintPath(context: Brush, item: Omit<PathItem, 'kind' | 'id' | 'role'>): void {
-  const path = parsed(item.d);
+function paintPath(context: CanvasContext, item: Omit<PathItem, 'kind' | 'id' | 'role'>): void {
+  const path = cachedPath(item.d);
   context.save();
   if (item.clip) {
     const { x, y, w, h } = item.clip;
@@ -81,28 +81,29 @@ function paintPath(context: Brush, item: Omit<PathItem, 'kind' | 'id' | 'role'>)
     context.fillStyle = item.fill;
     context.fill(path);
   }
-  if (stroked(context, item)) {
+  if (applyStrokeStyle(context, item)) {
     context.lineWidth = (item.width ?? 1) / item.scale;
     context.stroke(path);
   }
   context.restore();
 }
 
-function paintLines(context: Brush, item: LinesItem): void {
+function paintLines(context: CanvasContext, item: LinesItem): void {
   const { points } = item;
   context.beginPath();
   for (let k = 0; k < points.length; k += 4) {
-    context.moveTo(num(points, k), num(points, k + 1));
-    context.lineTo(num(points, k + 2), num(points, k + 3));
+    context.moveTo(numberAt(points, k), numberAt(points, k + 1));
+    context.lineTo(numberAt(points, k + 2), numberAt(points, k + 3));
   }
-  if (stroked(context, item)) context.stroke();
+  if (applyStrokeStyle(context, item)) context.stroke();
 }
 
-function paintPoly(context: Brush, item: PolyItem): void {
+function paintPoly(context: CanvasContext, item: PolyItem): void {
   const { points } = item;
   context.beginPath();
-  context.moveTo(num(points, 0), num(points, 1));
-  for (let k = 2; k < points.length; k += 2) context.lineTo(num(points, k), num(points, k + 1));
+  context.moveTo(numberAt(points, 0), numberAt(points, 1));
+  for (let k = 2; k < points.length; k += 2)
+    context.lineTo(numberAt(points, k), numberAt(points, k + 1));
   if (item.closed) context.closePath();
   if (item.dashOffset !== undefined) context.lineDashOffset = item.dashOffset;
   if (item.fill && item.fade) {
@@ -116,26 +117,26 @@ function paintPoly(context: Brush, item: PolyItem): void {
   if (item.dashOffset !== undefined) context.lineDashOffset = 0;
 }
 
-function paintTail(context: Brush, item: TailItem, alpha: number): void {
+function paintTrail(context: CanvasContext, item: TrailItem, alpha: number): void {
   context.fillStyle = item.stroke;
-  for (const { share, strength } of TAPERS) {
-    const outline = taper(item.points, item.width, share);
+  for (const { lengthRatio, opacity } of TRAIL_TAPERS) {
+    const outline = taperedOutline(item.points, item.width, lengthRatio);
     if (outline.length === 0) return;
-    context.globalAlpha = alpha * strength;
+    context.globalAlpha = alpha * opacity;
     context.beginPath();
-    context.moveTo(num(outline, 0), num(outline, 1));
+    context.moveTo(numberAt(outline, 0), numberAt(outline, 1));
     for (let k = 2; k < outline.length; k += 2)
-      context.lineTo(num(outline, k), num(outline, k + 1));
+      context.lineTo(numberAt(outline, k), numberAt(outline, k + 1));
     context.fill();
   }
 }
 
-function paintGlow(context: Brush, item: GlowItem, sprites: Sprites): void {
+function paintGlow(context: CanvasContext, item: GlowItem, sprites: SpriteCache): void {
   const { x, y, r } = item;
   context.drawImage(sprites.glow(item.fill), x - r, y - r, 2 * r, 2 * r);
 }
 
-function paintHatch(context: Brush, item: HatchItem): void {
+function paintHatch(context: CanvasContext, item: HatchItem): void {
   const { x, y, w, h, pitch } = item;
   context.save();
   context.beginPath();
@@ -148,7 +149,7 @@ function paintHatch(context: Brush, item: HatchItem): void {
     context.moveTo(at - y, y);
     context.lineTo(at - y - h, y + h);
   }
-  stroked(context, item);
+  applyStrokeStyle(context, item);
   context.stroke();
   context.restore();
 }
@@ -157,47 +158,54 @@ function paintHatch(context: Brush, item: HatchItem): void {
 const MAX_TILE_PX = 96;
 
 /** How many tiles side by side come closest to a whole number of pixels. */
-function tilesTo(px: number): number {
-  const off = (count: number): number => Math.abs(count * px - Math.round(count * px)) / count;
+function pixelAlignedTileCount(px: number): number {
+  const roundingError = (count: number): number =>
+    Math.abs(count * px - Math.round(count * px)) / count;
   let best = 1;
   for (let count = 2; count < 4 || count * px < MAX_TILE_PX; count++)
-    if (off(count) < off(best)) best = count;
+    if (roundingError(count) < roundingError(best)) best = count;
   return best;
 }
 
 /** Lays tiles pixel by pixel: stretching them would take several times as long, and blur them. */
-function paintWeave(context: Brush, { x, y, w, h, at, tileW, tileH, parts }: WeaveItem): void {
+function paintPattern(
+  context: CanvasContext,
+  { x, y, w, h, at, tileW, tileH, parts }: PatternItem,
+): void {
   const transform = context.getTransform();
-  const { a: density, e, f } = transform;
-  const [across, down] = [tilesTo(tileW * density), tilesTo(tileH * density)];
-  const [left, top] = [e + at.x * density, f + at.y * density];
+  const { a: pixelRatio, e, f } = transform;
+  const [columns, rows] = [
+    pixelAlignedTileCount(tileW * pixelRatio),
+    pixelAlignedTileCount(tileH * pixelRatio),
+  ];
+  const [left, top] = [e + at.x * pixelRatio, f + at.y * pixelRatio];
   const tile = new OffscreenCanvas(
-    Math.round(across * tileW * density),
-    Math.round(down * tileH * density),
+    Math.round(columns * tileW * pixelRatio),
+    Math.round(rows * tileH * pixelRatio),
   );
-  const inside = tile.getContext('2d');
-  if (!inside) return;
-  for (let i = -1; i < across; i++)
-    for (let j = -1; j < down; j++) {
-      const [dx, dy] = [(i * tile.width) / across, (j * tile.height) / down];
-      inside.setTransform(density, 0, 0, density, dx + (left % 1), dy + (top % 1));
-      for (const part of parts) paintPath(inside, { x: 0, y: 0, scale: 1, ...part });
+  const tileContext = tile.getContext('2d');
+  if (!tileContext) return;
+  for (let i = -1; i < columns; i++)
+    for (let j = -1; j < rows; j++) {
+      const [dx, dy] = [(i * tile.width) / columns, (j * tile.height) / rows];
+      tileContext.setTransform(pixelRatio, 0, 0, pixelRatio, dx + (left % 1), dy + (top % 1));
+      for (const part of parts) paintPath(tileContext, { x: 0, y: 0, scale: 1, ...part });
     }
   const pattern = context.createPattern(tile, 'repeat');
   pattern?.setTransform(new DOMMatrix([1, 0, 0, 1, Math.trunc(left), Math.trunc(top)]));
   context.resetTransform();
   context.fillStyle = pattern ?? '';
-  context.fillRect(e + x * density, f + y * density, w * density, h * density);
+  context.fillRect(e + x * pixelRatio, f + y * pixelRatio, w * pixelRatio, h * pixelRatio);
   context.setTransform(transform);
 }
 
-function paintText(context: Brush, item: TextItem): void {
+function paintText(context: CanvasContext, item: TextItem): void {
   context.textAlign = item.align;
   context.fillStyle = item.fill;
   context.fillText(item.text, item.x, item.y);
 }
 
-function paintItem(context: Brush, item: DisplayItem, sprites: Sprites): void {
+function paintItem(context: CanvasContext, item: DisplayItem, sprites: SpriteCache): void {
   switch (item.kind) {
     case 'rect':
       paintRect(context, item);
@@ -215,7 +223,7 @@ function paintItem(context: Brush, item: DisplayItem, sprites: Sprites): void {
       paintPoly(context, item);
       break;
     case 'tail':
-      paintTail(context, item, item.alpha ?? 1);
+      paintTrail(context, item, item.alpha ?? 1);
       break;
     case 'glow':
       paintGlow(context, item, sprites);
@@ -224,7 +232,7 @@ function paintItem(context: Brush, item: DisplayItem, sprites: Sprites): void {
       paintHatch(context, item);
       break;
     case 'weave':
-      paintWeave(context, item);
+      paintPattern(context, item);
       break;
     case 'text':
       paintText(context, item);
@@ -233,7 +241,11 @@ function paintItem(context: Brush, item: DisplayItem, sprites: Sprites): void {
 }
 
 /** Paints a display list in order, in the context's present transform. */
-export function paintItems(context: Brush, items: readonly DisplayItem[], sprites: Sprites): void {
+export function paintItems(
+  context: CanvasContext,
+  items: readonly DisplayItem[],
+  sprites: SpriteCache,
+): void {
   context.lineCap = 'round';
   context.lineJoin = 'round';
   context.textBaseline = 'alphabetic';

@@ -1,34 +1,34 @@
-import type { Surface } from './surface.ts';
+import type { CanvasSurface } from './surface.ts';
 
 /** What was there goes as what is there now comes. */
 const FADE_MS = 120;
 
 export interface CrossFade {
   /** What the surface shows now goes away above whatever it is painted with next. */
-  begin(surface: Surface): void;
+  start(surface: CanvasSurface): void;
   destroy(): void;
 }
 
 /** Fades between two pictures without a single frame of ours: the browser does it by itself. */
 export function createCrossFade(): CrossFade {
   // One for all fades: to make a canvas costs more than to paint it.
-  let before: HTMLCanvasElement | null = null;
-  let fading: Animation | null = null;
+  let snapshot: HTMLCanvasElement | null = null;
+  let animation: Animation | null = null;
   const end = (): void => {
-    fading?.cancel();
-    fading = null;
-    before?.remove();
+    animation?.cancel();
+    animation = null;
+    snapshot?.remove();
   };
   return {
-    begin({ canvas, print }) {
+    start({ canvas, paintTo }) {
       end();
-      before ??= document.createElement('canvas');
-      before.setAttribute('aria-hidden', 'true');
-      before.style.cssText = canvas.style.cssText;
-      print(before);
-      canvas.after(before);
-      fading = before.animate([{ opacity: 1 }, { opacity: 0 }], { duration: FADE_MS });
-      fading.onfinish = end;
+      snapshot ??= document.createElement('canvas');
+      snapshot.setAttribute('aria-hidden', 'true');
+      snapshot.style.cssText = canvas.style.cssText;
+      paintTo(snapshot);
+      canvas.after(snapshot);
+      animation = snapshot.animate([{ opacity: 1 }, { opacity: 0 }], { duration: FADE_MS });
+      animation.onfinish = end;
     },
     destroy: end,
   };

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { escaped } from './escaped.ts';
+import { escapeXml } from './escaped.ts';
 
 it('keeps text as text', () => {
-  expect(escaped('<b>&"]]> é 👍')).toBe('&lt;b&gt;&amp;&quot;]]&gt; é 👍');
+  expect(escapeXml('<b>&"]]> é 👍')).toBe('&lt;b&gt;&amp;&quot;]]&gt; é 👍');
 });
 
 it('writes nothing that XML forbids', () => {
-  expect(escaped('a\0b\u001bc\ud800d\uffffe\tf\n')).toBe('a\ufffdb\ufffdc\ufffdd\ufffde\tf\n');
+  expect(escapeXml('a\0b\u001bc\ud800d\uffffe\tf\n')).toBe('a\ufffdb\ufffdc\ufffdd\ufffde\tf\n');
 });

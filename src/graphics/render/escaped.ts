@@ -1,10 +1,10 @@
 /** What XML takes in no form: control characters, and halves of characters. */
-const UNWRITABLE = /[^\t\n\r\x20-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu;
+const INVALID_XML_CHARS = /[^\t\n\r\x20-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu;
 
 /** A text as it stands in markup, between tags or in quotes. */
-export const escaped = (text: string): string =>
+export const escapeXml = (text: string): string =>
   text
-    .replace(UNWRITABLE, '\ufffd')
+    .replace(INVALID_XML_CHARS, '\ufffd')
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')
     .replaceAll('>', '&gt;')

@@ -1,17 +1,23 @@
-import type { Dirty, DisplayItem, PaintPatch, Rect, Scene } from '../scene/drawing/display.ts';
-import { type Brush, paintItems } from './canvas-painter.ts';
-import { createSprites } from './sprites.ts';
+import type {
+  DirtyLayers,
+  DisplayItem,
+  PaintPatch,
+  Rect,
+  Scene,
+} from '../scene/drawing/display.ts';
+import { type CanvasContext, paintItems } from './canvas-painter.ts';
+import { createSpriteCache } from './sprites.ts';
 
 /** A canvas and what paints on it. */
 export interface CanvasBuffer<Canvas = HTMLCanvasElement | OffscreenCanvas> {
   readonly canvas: Canvas;
-  readonly context: Brush;
+  readonly context: CanvasContext;
 }
 
 export function createCanvasBuffer<Canvas extends HTMLCanvasElement | OffscreenCanvas>(
   canvas: Canvas,
 ): CanvasBuffer<Canvas> {
-  const context = canvas.getContext('2d', { alpha: false }) as Brush | null;
+  const context = canvas.getContext('2d', { alpha: false }) as CanvasContext | null;
   if (!context) throw new Error('This browser cannot draw on a canvas.');
   return { canvas, context };
 }
@@ -39,14 +45,14 @@ function blit(from: CanvasBuffer, { context }: CanvasBuffer): void {
  * things only move is a copy and what moves: of canvases one above another the browser hands each to the display at
  * every frame. A sheet takes memory when it is first needed.
  */
-export class Layers {
+export class LayerCompositor {
   readonly #screen: CanvasBuffer;
-  readonly #sprites = createSprites();
+  readonly #sprites = createSpriteCache();
   /** Ground and actors. Off the page, since a canvas that could be on it costs five times as much to copy. */
-  readonly #still = createCanvasBuffer(new OffscreenCanvas(1, 1));
+  readonly #staticCache = createCanvasBuffer(new OffscreenCanvas(1, 1));
   /** The ground alone, to lay patches on; pictures without patches have none. */
   readonly #backgroundCache = createCanvasBuffer(new OffscreenCanvas(1, 1));
-  #keepsStill = false;
+  #isStaticCached = false;
   #isBackgroundCached = false;
   /** Where the scene lies on the screen. */
   transform = new DOMMatrix();
@@ -55,30 +61,30 @@ export class Layers {
     this.#screen = screen;
   }
 
-  paint(scene: Scene, { ground, actors, front, patches }: Dirty): void {
+  paint(scene: Scene, { ground, actors, front, patches }: DirtyLayers): void {
     if (!ground && !actors && !front) return;
     if (ground) {
-      this.#paintBelow(scene, front);
+      this.#paintUncached(scene, front);
     } else {
-      if (actors && patches && this.#keepsStill) this.#patch(scene, patches);
-      else if (actors || !this.#keepsStill) this.#keepStill(scene);
-      blit(this.#still, this.#screen);
+      if (actors && patches && this.#isStaticCached) this.#applyPatches(scene, patches);
+      else if (actors || !this.#isStaticCached) this.#updateStaticCache(scene);
+      blit(this.#staticCache, this.#screen);
     }
-    if (front || !scene.scrolls) this.#put(this.#screen, scene.front);
+    if (front || !scene.scrollArea) this.#paintItems(this.#screen, scene.front);
   }
 
   /** Whoever moves the camera has all of it painted at every frame: nothing is worth keeping yet. */
-  #paintBelow(scene: Scene, isFullRepaint: boolean): void {
-    this.#keepsStill = false;
+  #paintUncached(scene: Scene, isFullRepaint: boolean): void {
+    this.#isStaticCached = false;
     this.#isBackgroundCached = false;
-    if (scene.scrolls) {
+    if (scene.scrollArea) {
       // The ground shows between the front and what scrolls.
       if (isFullRepaint) this.#paintBackground(this.#screen, scene);
       // Also where all is painted: lines that are cut come out a shade different.
-      this.#clip(this.#screen, scene.scrolls);
+      this.#clip(this.#screen, scene.scrollArea);
     }
     this.#paintBackground(this.#screen, scene);
-    this.#put(this.#screen, scene.actors);
+    this.#paintItems(this.#screen, scene.actors);
     this.#screen.context.restore();
   }
 
@@ -94,14 +100,14 @@ export class Layers {
   }
 
   /** The same picture on another canvas: to paint it again costs a tenth of copying the screen. */
-  print(scene: Scene, canvas: HTMLCanvasElement): void {
+  paintTo(scene: Scene, canvas: HTMLCanvasElement): void {
     const buffer = createCanvasBuffer(canvas);
     this.#paintBackground(buffer, scene);
-    this.#put(buffer, scene.actors);
-    this.#put(buffer, scene.front);
+    this.#paintItems(buffer, scene.actors);
+    this.#paintItems(buffer, scene.front);
   }
 
-  #put({ context }: CanvasBuffer, items: readonly DisplayItem[]): void {
+  #paintItems({ context }: CanvasBuffer, items: readonly DisplayItem[]): void {
     context.setTransform(this.transform);
     paintItems(context, items, this.#sprites);
   }
@@ -114,32 +120,32 @@ export class Layers {
     context.resetTransform();
     context.fillStyle = scene.background;
     context.fillRect(0, 0, width, height);
-    this.#put(buffer, scene.ground);
+    this.#paintItems(buffer, scene.ground);
   }
 
-  #keepStill(scene: Scene): void {
-    if (this.#isBackgroundCached) blit(this.#backgroundCache, this.#still);
-    else this.#paintBackground(this.#still, scene);
-    this.#put(this.#still, scene.actors);
-    this.#keepsStill = true;
+  #updateStaticCache(scene: Scene): void {
+    if (this.#isBackgroundCached) blit(this.#backgroundCache, this.#staticCache);
+    else this.#paintBackground(this.#staticCache, scene);
+    this.#paintItems(this.#staticCache, scene.actors);
+    this.#isStaticCached = true;
   }
 
-  #patch(scene: Scene, patches: readonly PaintPatch[]): void {
+  #applyPatches(scene: Scene, patches: readonly PaintPatch[]): void {
     if (!this.#isBackgroundCached) {
       this.#paintBackground(this.#backgroundCache, scene);
       this.#isBackgroundCached = true;
     }
     for (const { area, items } of patches) {
-      this.#clip(this.#still, area);
-      blit(this.#backgroundCache, this.#still);
-      this.#put(this.#still, items);
-      this.#still.context.restore();
+      this.#clip(this.#staticCache, area);
+      blit(this.#backgroundCache, this.#staticCache);
+      this.#paintItems(this.#staticCache, items);
+      this.#staticCache.context.restore();
     }
   }
 
   /** Calls when the browser gives back what it took of any sheet. */
-  whenRestored(call: () => void, signal: AbortSignal): void {
-    for (const { canvas } of [this.#screen, this.#still, this.#backgroundCache])
-      canvas.addEventListener('contextrestored', call, { signal });
+  onContextRestored(listener: () => void, signal: AbortSignal): void {
+    for (const { canvas } of [this.#screen, this.#staticCache, this.#backgroundCache])
+      canvas.addEventListener('contextrestored', listener, { signal });
   }
 }

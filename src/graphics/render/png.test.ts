@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { withTexts } from './png.ts';
+import { addPngTextChunks } from './png.ts';
 
 /** The smallest PNG there is: one transparent pixel. */
 const PIXEL = new Uint8Array(
@@ -26,7 +26,10 @@ function chunksOf(png: Uint8Array): readonly { type: string; body: string; sound
 }
 
 describe('a PNG with texts', () => {
-  const png = withTexts(PIXEL, { Source: 'https://example.test/#v1', Title: 'Zwölf Kopien' });
+  const png = addPngTextChunks(PIXEL, {
+    Source: 'https://example.test/#v1',
+    Title: 'Zwölf Kopien',
+  });
   it('has them after its header, each with a sound check sum, and loses nothing', () => {
     const chunks = chunksOf(png);
     expect(chunks.map(({ type }) => type)).toEqual(['IHDR', 'tEXt', 'iTXt', 'IDAT', 'IEND']);

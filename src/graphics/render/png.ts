@@ -1,12 +1,12 @@
 import type { ExportFigure } from '../scene/drawing/plate.ts';
 import { paintItems } from './canvas-painter.ts';
-import { createSprites } from './sprites.ts';
+import { createSpriteCache } from './sprites.ts';
 
 /** Display lists, each at its place, as a PNG of so many pixels to one, with words in it about itself. */
-export async function paintPng(
+export async function renderPng(
   { width, height, background, parts }: ExportFigure,
   scale: number,
-  about: Readonly<Record<string, string>>,
+  metadata: Readonly<Record<string, string>>,
 ): Promise<Blob> {
   const canvas = document.createElement('canvas');
   canvas.width = Math.round(width * scale);
@@ -17,7 +17,7 @@ export async function paintPng(
     context.fillStyle = background;
     context.fillRect(0, 0, canvas.width, canvas.height);
   }
-  const sprites = createSprites();
+  const sprites = createSpriteCache();
   for (const { x, y, w, h, items } of parts) {
     context.save();
     context.setTransform(scale, 0, 0, scale, x * scale, y * scale);
@@ -29,32 +29,32 @@ export async function paintPng(
   }
   const blob = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, 'image/png'));
   if (!blob) throw new Error('This picture is too large for this browser.');
-  const bytes = withTexts(new Uint8Array(await blob.arrayBuffer()), about);
+  const bytes = addPngTextChunks(new Uint8Array(await blob.arrayBuffer()), metadata);
   return new Blob([bytes], { type: 'image/png' });
 }
 
 /** Signature and the header chunk, whose length never differs: what comes next may be a text. */
-const AFTER_HEADER = 8 + 25;
+const PNG_HEADER_BYTES = 8 + 25;
 
 /** A PNG with texts about itself (`tEXt` chunks, or `iTXt` where letters ask for it). */
-export function withTexts(
+export function addPngTextChunks(
   png: Uint8Array<ArrayBuffer>,
   texts: Readonly<Record<string, string>>,
 ): Uint8Array<ArrayBuffer> {
-  const chunks = Object.entries(texts).map(([keyword, text]) => chunkOf(keyword, text));
-  const parts = [png.subarray(0, AFTER_HEADER), ...chunks, png.subarray(AFTER_HEADER)];
+  const chunks = Object.entries(texts).map(([keyword, text]) => encodeTextChunk(keyword, text));
+  const parts = [png.subarray(0, PNG_HEADER_BYTES), ...chunks, png.subarray(PNG_HEADER_BYTES)];
   const output = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
-  let at = 0;
+  let offset = 0;
   for (const part of parts) {
-    output.set(part, at);
-    at += part.length;
+    output.set(part, offset);
+    offset += part.length;
   }
   return output;
 }
 
 const encoder = new TextEncoder();
 
-function chunkOf(keyword: string, text: string): Uint8Array {
+function encodeTextChunk(keyword: string, text: string): Uint8Array {
   const isAscii = /^[\x20-\x7e]*$/.test(text);
   const body = isAscii
     ? encoder.encode(`tEXt${keyword}\0${text}`)

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Scene } from '../scene/drawing/display.ts';
 import { isZoomGesture } from './camera.ts';
-import { Definitions, paintSvg } from './svg-painter.ts';
-import { taper } from './taper.ts';
+import { renderSceneSvg, SvgDefinitions } from './svg-painter.ts';
+import { taperedOutline } from './taper.ts';
 
 describe('the camera', () => {
   it.each([
@@ -26,11 +26,11 @@ describe('the camera', () => {
 
 describe('a tail', () => {
   it('is as wide as its head at one end and a point at the other', () => {
-    const outline = taper([0, 0, 10, 0, 20, 0], 4, 1);
+    const outline = taperedOutline([0, 0, 10, 0, 20, 0], 4, 1);
     expect(outline).toEqual([0, 2, 10, 1, 20, 0, 20, 0, 10, -1, 0, -2]);
   });
   it('is nothing while it has no length', () => {
-    expect(taper([5, 5], 4, 1)).toEqual([]);
+    expect(taperedOutline([5, 5], 4, 1)).toEqual([]);
   });
 });
 
@@ -99,14 +99,14 @@ describe('the SVG painter', () => {
     ],
   };
   it('draws every kind of item, in order', () => {
-    expect(paintSvg(scene, { title: 'A <title>' })).toMatchSnapshot();
+    expect(renderSceneSvg(scene, { title: 'A <title>' })).toMatchSnapshot();
   });
   it('defines a glow once for each colour', () => {
-    expect(paintSvg(scene).match(/<radialGradient/g)).toHaveLength(1);
+    expect(renderSceneSvg(scene).match(/<radialGradient/g)).toHaveLength(1);
   });
   it('shares no name with another picture in its document', () => {
     const names = (prefix: string): readonly string[] =>
-      [...paintSvg(scene, { prefix }).matchAll(/(?: id="|url\(#)([^")]+)/g)].map(
+      [...renderSceneSvg(scene, { prefix }).matchAll(/(?: id="|url\(#)([^")]+)/g)].map(
         ([, name]) => name!,
       );
     const [one, other] = [names('one-'), names('other-')];
@@ -115,18 +115,21 @@ describe('the SVG painter', () => {
   });
   it('leaves nothing out where a document shares what its pictures show alike', () => {
     const parts: string[] = [];
-    const part = (markup: string): string => {
+    const addFragment = (markup: string): string => {
       parts.push(markup);
       return markup;
     };
     const owned = scene.ground.map((item, k) => ({ ...item, ...(k === 1 ? { of: 'A1' } : {}) }));
-    const definitions = new Definitions('');
-    const together = paintSvg({ ...scene, ground: owned }, { shared: { definitions, part } });
-    const alone = paintSvg(scene);
+    const definitions = new SvgDefinitions('');
+    const together = renderSceneSvg(
+      { ...scene, ground: owned },
+      { shared: { definitions, addFragment } },
+    );
+    const alone = renderSceneSvg(scene);
     expect(parts.length).toBeGreaterThan(2);
     expect(together).toBe(alone.replace(String(definitions), ''));
   });
   it('lets no text become markup', () => {
-    expect(paintSvg(scene)).toContain('a &lt; b &amp; &quot;c&quot;');
+    expect(renderSceneSvg(scene)).toContain('a &lt; b &amp; &quot;c&quot;');
   });
 });

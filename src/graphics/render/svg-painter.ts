@@ -5,31 +5,31 @@ import type {
   LinesItem,
   PaintStyle,
   PathItem,
+  PatternItem,
   PolyItem,
   RectItem,
   Scene,
-  TailItem,
   TextItem,
-  WeaveItem,
+  TrailItem,
 } from '../scene/drawing/display.ts';
 import type { ExportFigure } from '../scene/drawing/plate.ts';
-import { escaped } from './escaped.ts';
-import { TAPERS, taper } from './taper.ts';
+import { escapeXml } from './escaped.ts';
+import { TRAIL_TAPERS, taperedOutline } from './taper.ts';
 
-const num = (list: readonly number[], k: number): number => list[k] ?? 0;
-const short = (value: number): string => String(Math.round(value * 100) / 100);
+const numberAt = (list: readonly number[], k: number): number => list[k] ?? 0;
+const formatNumber = (value: number): string => String(Math.round(value * 100) / 100);
 
 type Attributes = Readonly<Record<string, string | number | undefined>>;
 
-function element(name: string, attributes: Attributes, content = ''): string {
-  const written = Object.entries(attributes)
+function xmlElement(name: string, attributes: Attributes, content = ''): string {
+  const attributeText = Object.entries(attributes)
     .filter(([, value]) => value !== undefined)
     .map(
       ([key, value]) =>
-        ` ${key}="${typeof value === 'number' ? short(value) : escaped(value ?? '')}"`,
+        ` ${key}="${typeof value === 'number' ? formatNumber(value) : escapeXml(value ?? '')}"`,
     )
     .join('');
-  return content ? `<${name}${written}>${content}</${name}>` : `<${name}${written}/>`;
+  return content ? `<${name}${attributeText}>${content}</${name}>` : `<${name}${attributeText}/>`;
 }
 
 const paintAttributes = ({ fill, stroke, width, dash }: PaintStyle): Attributes => ({
@@ -39,98 +39,105 @@ const paintAttributes = ({ fill, stroke, width, dash }: PaintStyle): Attributes 
   'stroke-dasharray': stroke && dash ? dash.join(' ') : undefined,
 });
 
-const faded = ({ alpha }: DisplayItem): Attributes => ({ opacity: alpha });
+const opacityAttribute = ({ alpha }: DisplayItem): Attributes => ({ opacity: alpha });
 
 function rectSvg(item: RectItem): string {
   const { x, y, w, h, r } = item;
-  return element('rect', {
+  return xmlElement('rect', {
     x,
     y,
     width: w,
     height: h,
     rx: r,
     ...paintAttributes(item),
-    ...faded(item),
+    ...opacityAttribute(item),
   });
 }
 
 function circleSvg(item: CircleItem): string {
-  return element('circle', {
+  return xmlElement('circle', {
     cx: item.x,
     cy: item.y,
     r: item.r,
     ...paintAttributes(item),
-    ...faded(item),
+    ...opacityAttribute(item),
   });
 }
 
 function pathSvg(item: PathItem): string {
-  const transform = `translate(${short(item.x)} ${short(item.y)}) scale(${short(item.scale)})`;
+  const transform = `translate(${formatNumber(item.x)} ${formatNumber(item.y)}) scale(${formatNumber(item.scale)})`;
   const width = item.width === undefined ? {} : { width: item.width / item.scale };
-  const path = element('path', {
+  const path = xmlElement('path', {
     d: item.d,
     transform,
     ...paintAttributes({ ...item, ...width }),
-    ...faded(item),
+    ...opacityAttribute(item),
   });
   if (!item.clip) return path;
   // A picture inside the picture shows nothing outside of itself.
   const { x, y, w, h } = item.clip;
-  return element('svg', { x, y, width: w, height: h, viewBox: [x, y, w, h].join(' ') }, path);
+  return xmlElement('svg', { x, y, width: w, height: h, viewBox: [x, y, w, h].join(' ') }, path);
 }
 
 function linesSvg(item: LinesItem): string {
   const { points } = item;
   let d = '';
   for (let k = 0; k < points.length; k += 4) {
-    const [x1, y1, x2, y2] = [0, 1, 2, 3].map((step) => short(num(points, k + step)));
+    const [x1, y1, x2, y2] = [0, 1, 2, 3].map((step) => formatNumber(numberAt(points, k + step)));
     d += `M${x1} ${y1}L${x2} ${y2}`;
   }
-  return element('path', { d, ...paintAttributes(item), ...faded(item) });
+  return xmlElement('path', { d, ...paintAttributes(item), ...opacityAttribute(item) });
 }
 
-function polySvg(item: PolyItem, definitions: Definitions): string {
+function polySvg(item: PolyItem, definitions: SvgDefinitions): string {
   const { fill, fade } = item;
-  return element(item.closed ? 'polygon' : 'polyline', {
-    points: item.points.map(short).join(' '),
+  return xmlElement(item.closed ? 'polygon' : 'polyline', {
+    points: item.points.map(formatNumber).join(' '),
     'stroke-dashoffset': item.dashOffset,
     ...paintAttributes(fill && fade ? { fill: `url(#${definitions.fade(fill, fade)})` } : item),
-    ...faded(item),
+    ...opacityAttribute(item),
   });
 }
 
-function tailSvg(item: TailItem): string {
-  return TAPERS.map(({ share, strength }) =>
-    element('polygon', {
-      points: taper(item.points, item.width, share).map(short).join(' '),
+function trailSvg(item: TrailItem): string {
+  return TRAIL_TAPERS.map(({ lengthRatio, opacity }) =>
+    xmlElement('polygon', {
+      points: taperedOutline(item.points, item.width, lengthRatio).map(formatNumber).join(' '),
       fill: item.stroke,
-      opacity: (item.alpha ?? 1) * strength,
+      opacity: (item.alpha ?? 1) * opacity,
     }),
   ).join('');
 }
 
-function hatchSvg(item: HatchItem, definitions: Definitions): string {
+function hatchSvg(item: HatchItem, definitions: SvgDefinitions): string {
   const { x, y, w, h, r, pitch, stroke, width } = item;
-  const line = element('line', { x1: 0, y1: 0, x2: 0, y2: pitch, stroke, 'stroke-width': width });
+  const line = xmlElement('line', {
+    x1: 0,
+    y1: 0,
+    x2: 0,
+    y2: pitch,
+    stroke,
+    'stroke-width': width,
+  });
   const tile = { width: pitch, height: pitch, patternTransform: 'rotate(45)' };
   const fill = `url(#${definitions.pattern(tile, line)})`;
-  return element('rect', { x, y, width: w, height: h, rx: r, fill, ...faded(item) });
+  return xmlElement('rect', { x, y, width: w, height: h, rx: r, fill, ...opacityAttribute(item) });
 }
 
-function weaveSvg(item: WeaveItem, definitions: Definitions): string {
+function patternSvg(item: PatternItem, definitions: SvgDefinitions): string {
   const { x, y, w, h, at, tileW, tileH, parts } = item;
-  const drawn = parts
-    .map(({ d, ...how }) => element('path', { d, ...paintAttributes(how) }))
+  const markup = parts
+    .map(({ d, ...style }) => xmlElement('path', { d, ...paintAttributes(style) }))
     .join('');
   const tile = { x: at.x, y: at.y, width: tileW, height: tileH };
-  const fill = `url(#${definitions.pattern(tile, drawn)})`;
-  return element('rect', { x, y, width: w, height: h, fill, ...faded(item) });
+  const fill = `url(#${definitions.pattern(tile, markup)})`;
+  return xmlElement('rect', { x, y, width: w, height: h, fill, ...opacityAttribute(item) });
 }
 
-const ANCHOR = { left: 'start', center: 'middle', right: 'end' } as const;
+const TEXT_ANCHORS = { left: 'start', center: 'middle', right: 'end' } as const;
 
 function textSvg(item: TextItem): string {
-  return element(
+  return xmlElement(
     'text',
     {
       x: item.x,
@@ -140,15 +147,15 @@ function textSvg(item: TextItem): string {
       // The width it was laid out with, whatever fonts the reader has.
       textLength: item.w,
       lengthAdjust: 'spacingAndGlyphs',
-      'text-anchor': ANCHOR[item.align],
-      ...faded(item),
+      'text-anchor': TEXT_ANCHORS[item.align],
+      ...opacityAttribute(item),
     },
-    escaped(item.text),
+    escapeXml(item.text),
   );
 }
 
 /** Gradients of glows, one a colour, fades and patterns, each once: what shapes refer to by name. */
-export class Definitions {
+export class SvgDefinitions {
   readonly #glows = new Map<string, string>();
   readonly #fades = new Map<string, string>();
   readonly #patterns = new Map<string, string>();
@@ -159,33 +166,33 @@ export class Definitions {
   }
 
   /** The name of a tile that fills an area by being repeated. */
-  pattern(tile: Attributes, drawn: string): string {
-    const content = element('pattern', { ...tile, patternUnits: 'userSpaceOnUse' }, drawn);
-    return named(this.#patterns, content, `${this.#prefix}p`);
+  pattern(tile: Attributes, markup: string): string {
+    const content = xmlElement('pattern', { ...tile, patternUnits: 'userSpaceOnUse' }, markup);
+    return internId(this.#patterns, content, `${this.#prefix}p`);
   }
 
   /** The name of a fill that turns from one colour into another. */
   fade(from: string, to: string): string {
     const stops = [from, to].map((color, offset) =>
-      element('stop', { offset, 'stop-color': color }),
+      xmlElement('stop', { offset, 'stop-color': color }),
     );
-    return named(this.#fades, stops.join(''), `${this.#prefix}f`);
+    return internId(this.#fades, stops.join(''), `${this.#prefix}f`);
   }
 
   glow(color: string): string {
-    return named(this.#glows, color, `${this.#prefix}g`);
+    return internId(this.#glows, color, `${this.#prefix}g`);
   }
 
   toString(): string {
     const stops = [0.85, 0.5, 0.2, 0.05, 0];
-    const places = [0, 0.18, 0.4, 0.7, 1];
+    const offsets = [0, 0.18, 0.4, 0.7, 1];
     const gradients = [...this.#glows].map(([color, id]) =>
-      element(
+      xmlElement(
         'radialGradient',
         { id },
-        places
+        offsets
           .map((offset, k) =>
-            element('stop', { offset, 'stop-color': color, 'stop-opacity': stops[k] }),
+            xmlElement('stop', { offset, 'stop-color': color, 'stop-opacity': stops[k] }),
           )
           .join(''),
       ),
@@ -193,20 +200,22 @@ export class Definitions {
     const patterns = [...this.#patterns].map(([content, id]) =>
       content.replace('<pattern', `<pattern id="${id}"`),
     );
-    const fades = [...this.#fades].map(([stops, id]) => element('linearGradient', { id }, stops));
+    const fades = [...this.#fades].map(([stops, id]) =>
+      xmlElement('linearGradient', { id }, stops),
+    );
     const all = [...gradients, ...fades, ...patterns].join('');
     return all && `<defs>${all}</defs>`;
   }
 }
 
 /** The name that something has, or is given now. */
-function named(names: Map<string, string>, of: string, prefix: string): string {
-  const name = names.get(of) ?? `${prefix}${names.size + 1}`;
-  names.set(of, name);
-  return name;
+function internId(ids: Map<string, string>, key: string, prefix: string): string {
+  const id = ids.get(key) ?? `${prefix}${ids.size + 1}`;
+  ids.set(key, id);
+  return id;
 }
 
-function itemSvg(item: DisplayItem, definitions: Definitions): string {
+function itemSvg(item: DisplayItem, definitions: SvgDefinitions): string {
   switch (item.kind) {
     case 'rect':
       return rectSvg(item);
@@ -219,22 +228,28 @@ function itemSvg(item: DisplayItem, definitions: Definitions): string {
     case 'poly':
       return polySvg(item, definitions);
     case 'tail':
-      return tailSvg(item);
+      return trailSvg(item);
     case 'glow': {
       const fill = `url(#${definitions.glow(item.fill)})`;
-      return element('circle', { cx: item.x, cy: item.y, r: item.r, fill, ...faded(item) });
+      return xmlElement('circle', {
+        cx: item.x,
+        cy: item.y,
+        r: item.r,
+        fill,
+        ...opacityAttribute(item),
+      });
     }
     case 'hatch':
       return hatchSvg(item, definitions);
     case 'weave':
-      return weaveSvg(item, definitions);
+      return patternSvg(item, definitions);
     case 'text':
       return textSvg(item);
   }
 }
 
 /** What a picture says of itself to programs, and to people who do not see it. */
-interface About {
+interface SvgOptions {
   readonly title?: string;
   readonly description?: string;
   /** Where it came from. */
@@ -242,35 +257,35 @@ interface About {
   /** Begins its names, which tells them from those of other pictures in one document. */
   readonly prefix?: string;
   /** What it has in common with the others of one document, which has their definitions. */
-  readonly shared?: Shared;
+  readonly shared?: SharedSvgContent;
 }
 
 /** Pictures of one document have definitions together, and what several of them show the same. */
-export interface Shared {
-  readonly definitions: Definitions;
+export interface SharedSvgContent {
+  readonly definitions: SvgDefinitions;
   /** Stands for all items of one thing on the stage. */
-  part(markup: string): string;
+  addFragment(markup: string): string;
 }
 
 /** Display lists, each at its place, as one standalone SVG picture. */
 export function renderFigureSvg(
   figure: ExportFigure,
-  { title, description, source, prefix = '', shared }: About = {},
+  { title, description, source, prefix = '', shared }: SvgOptions = {},
 ): string {
   const { width, height, background } = figure;
-  const definitions = shared?.definitions ?? new Definitions(prefix);
+  const definitions = shared?.definitions ?? new SvgDefinitions(prefix);
   const parts = figure.parts.map(({ x, y, w, h, items }) => {
     const body = shared
-      ? inParts(items, shared)
+      ? sharedFragmentsSvg(items, shared)
       : items.map((item) => itemSvg(item, definitions)).join('');
-    const isAll = w === width && h === height;
-    return isAll ? body : element('svg', { x, y, width: w, height: h }, body);
+    const fillsFigure = w === width && h === height;
+    return fillsFigure ? body : xmlElement('svg', { x, y, width: w, height: h }, body);
   });
-  const called = title ? element('title', {}, escaped(title)) : '';
-  const descTag = description ? element('desc', {}, escaped(description)) : '';
-  const from = source ? element('metadata', {}, sourceXml(source)) : '';
-  const backgroundRect = background ? element('rect', { width, height, fill: background }) : '';
-  return element(
+  const titleTag = title ? xmlElement('title', {}, escapeXml(title)) : '';
+  const descTag = description ? xmlElement('desc', {}, escapeXml(description)) : '';
+  const metadataTag = source ? xmlElement('metadata', {}, sourceXml(source)) : '';
+  const backgroundRect = background ? xmlElement('rect', { width, height, fill: background }) : '';
+  return xmlElement(
     'svg',
     {
       xmlns: 'http://www.w3.org/2000/svg',
@@ -280,19 +295,24 @@ export function renderFigureSvg(
       'stroke-linecap': 'round',
       'stroke-linejoin': 'round',
     },
-    called + descTag + from + (shared ? '' : String(definitions)) + backgroundRect + parts.join(''),
+    titleTag +
+      descTag +
+      metadataTag +
+      (shared ? '' : String(definitions)) +
+      backgroundRect +
+      parts.join(''),
   );
 }
 
 /** Items of one thing, one after another, are one part. */
-function inParts(items: readonly DisplayItem[], shared: Shared): string {
+function sharedFragmentsSvg(items: readonly DisplayItem[], shared: SharedSvgContent): string {
   let body = '';
   let markup = '';
   items.forEach((item, k) => {
     markup += itemSvg(item, shared.definitions);
     const next = items[k + 1];
     if (next && next.of === item.of) return;
-    body += shared.part(markup);
+    body += shared.addFragment(markup);
     markup = '';
   });
   return body;
@@ -300,16 +320,16 @@ function inParts(items: readonly DisplayItem[], shared: Shared): string {
 
 /** As Dublin Core, which drawing programs show among a document's properties. */
 const sourceXml = (source: string): string =>
-  element('dc:source', { 'xmlns:dc': 'http://purl.org/dc/elements/1.1/' }, escaped(source));
+  xmlElement('dc:source', { 'xmlns:dc': 'http://purl.org/dc/elements/1.1/' }, escapeXml(source));
 
 /** A display list as a standalone SVG picture. */
-export function paintSvg(
+export function renderSceneSvg(
   { width, height, background, ...scene }: Scene,
-  about: Pick<About, 'title' | 'prefix' | 'shared'> = {},
+  options: Pick<SvgOptions, 'title' | 'prefix' | 'shared'> = {},
 ): string {
   const items = [...scene.ground, ...scene.actors, ...scene.front];
   return renderFigureSvg(
     { width, height, background, parts: [{ x: 0, y: 0, w: width, h: height, items }] },
-    about,
+    options,
   );
 }

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { DisplayItem, Rect, Scene, TextItem } from './drawing/display.ts';
-import { encloses, inset, overlaps, rect } from './drawing/geometry.ts';
-import { restingView } from './fixtures.testkit.ts';
-import { layoutCluster, topologyOf } from './layout/layout.ts';
-import { measure } from './measure.testkit.ts';
-import { type ReferenceFrame, referenceFrames, still } from './plates.testkit.ts';
-import { clusterScene, createSceneBuilder } from './stage/cluster-scene.ts';
-import { shapeOf } from './world/copies.ts';
-import { changes, unlike, written } from './written.testkit.ts';
+import { encloses, insetRect, overlaps, rect } from './drawing/geometry.ts';
+import { idleClusterView } from './fixtures.testkit.ts';
+import { clusterTopologyOf, layoutCluster } from './layout/layout.ts';
+import { estimateTextWidth } from './measure.testkit.ts';
+import { type ReferenceFrame, referenceFrames, stillFrame } from './plates.testkit.ts';
+import { createClusterSceneBuilder, renderClusterScene } from './stage/cluster-scene.ts';
+import { hexagonShapeFor } from './world/copies.ts';
+import { diffScenes, findThemeMismatches, serializeScene } from './written.testkit.ts';
 
 const SIZES = [
   [320, 300],
@@ -18,10 +18,20 @@ const SIZES = [
 ] as const;
 
 const layoutOf = ({ view }: ReferenceFrame, [widthPx, heightPx]: readonly [number, number]) =>
-  layoutCluster(topologyOf(view), { widthPx, heightPx }, { coarse: widthPx < 560, focusGroup: 0 });
+  layoutCluster(
+    clusterTopologyOf(view),
+    { widthPx, heightPx },
+    { coarsePointer: widthPx < 560, focusGroup: 0 },
+  );
 
 const sceneOf = (plate: ReferenceFrame, size: readonly [number, number]): Scene =>
-  clusterScene(plate.view, plate.shownUs, layoutOf(plate, size), plate.look, measure);
+  renderClusterScene(
+    plate.view,
+    plate.shownUs,
+    layoutOf(plate, size),
+    plate.look,
+    estimateTextWidth,
+  );
 
 const all = ({ ground, actors, front }: Scene): readonly DisplayItem[] => [
   ...ground,
@@ -76,14 +86,14 @@ describe.each(every)('$name', ({ plate, size }) => {
       const place = text.id.endsWith('.name') ? layout.instances.get(text.of ?? '') : undefined;
       const box = (node ?? place)?.rect;
       if (!box) continue;
-      expect(encloses(inset(box, -1), boxOf(text)), `${text.of}: ${text.text}`).toBe(true);
+      expect(encloses(insetRect(box, -1), boxOf(text)), `${text.of}: ${text.text}`).toBe(true);
     }
   });
 
   it('keeps the word in the middle of the group off its copies', () => {
     const { x, y, r } = layoutOf(plate, size).hexagon;
     for (const text of texts(scene.actors).filter(({ id }) => id.endsWith('.counted'))) {
-      const room = (shapeOf(r).r * shapeOf(r).hole - (text.y - y)) * Math.sqrt(3);
+      const room = (hexagonShapeFor(r).r * hexagonShapeFor(r).hole - (text.y - y)) * Math.sqrt(3);
       expect(Math.abs(text.x - x) + text.w / 2, text.text).toBeLessThan(room - 2);
     }
   });
@@ -111,21 +121,21 @@ describe('the display list of', () => {
     .flatMap((plate) => SIZES.slice(1, 4).map((size) => ({ plate, size })));
   it.each(kept)('$plate.name at $size', ({ plate, size }) => {
     const scene = sceneOf(plate, size);
-    expect(written(scene)).toMatchSnapshot();
+    expect(serializeScene(scene)).toMatchSnapshot();
   });
 
-  const rest = sceneOf(still('rest', restingView()), [1088, 692]);
+  const rest = sceneOf(stillFrame('rest', idleClusterView()), [1088, 692]);
   const states = referenceFrames().filter(({ name }) =>
     /states|recovering|promoting|zombie|membership|troubles/.test(name),
   );
   it.each(states)('$name, as far as it is not at rest', (plate) => {
-    expect(changes(rest, sceneOf(plate, [1088, 692]))).toMatchSnapshot();
+    expect(diffScenes(rest, sceneOf(plate, [1088, 692]))).toMatchSnapshot();
   });
 
   it('every plate is the same on a light ground, but for these items', () => {
     const others = referenceFrames().map((plate) => {
       const light = { ...plate, look: { ...plate.look, theme: 'light' } } as const;
-      const ids = unlike(sceneOf(plate, [1088, 692]), sceneOf(light, [1088, 692]));
+      const ids = findThemeMismatches(sceneOf(plate, [1088, 692]), sceneOf(light, [1088, 692]));
       return `${plate.name}: ${ids.join(', ')}`;
     });
     expect(others.join('\n')).toMatchSnapshot();
@@ -138,9 +148,12 @@ describe('a builder', () => {
   const layout = layoutOf(first, [1088, 692]);
 
   it('keeps ground and actors between two events', () => {
-    const builder = createSceneBuilder(measure);
+    const builder = createClusterSceneBuilder(estimateTextWidth);
     const a = builder.frame(first.view, first.shownUs, layout, first.look);
-    const b = builder.frame(first.view, first.shownUs + 16, layout, { ...first.look, dashPx: 3 });
+    const b = builder.frame(first.view, first.shownUs + 16, layout, {
+      ...first.look,
+      dashOffsetPx: 3,
+    });
     expect(a.dirty).toEqual({ ground: true, actors: true, front: true, patches: null });
     expect(b.dirty).toEqual({ ground: false, actors: false, front: true, patches: null });
     expect(b.scene.actors).toBe(a.scene.actors);
@@ -148,7 +161,7 @@ describe('a builder', () => {
   });
 
   it('paints again only the node that an event changed, with what reaches into it', () => {
-    const builder = createSceneBuilder(measure);
+    const builder = createClusterSceneBuilder(estimateTextWidth);
     builder.frame(first.view, first.shownUs, layout, first.look);
     const hosts = first.view.hosts.map((h) => (h.id === 'B4' ? { ...h, slow: true } : h));
     const { scene, dirty } = builder.frame({ ...first.view, hosts }, 12_900, layout, first.look);
@@ -156,25 +169,33 @@ describe('a builder', () => {
     expect(dirty.patches).toHaveLength(1);
     const owners = new Set(dirty.patches?.[0]?.items.map(({ of }) => of));
     expect([owners.has('B4'), owners.has('B3'), owners.has('A1')]).toEqual([true, true, false]);
-    const whole = clusterScene({ ...first.view, hosts }, 12_900, layout, first.look, measure);
+    const whole = renderClusterScene(
+      { ...first.view, hosts },
+      12_900,
+      layout,
+      first.look,
+      estimateTextWidth,
+    );
     expect(scene.actors).toEqual(whole.actors);
   });
 
   it('paints nothing again when an event changed nothing one sees', () => {
-    const builder = createSceneBuilder(measure);
+    const builder = createClusterSceneBuilder(estimateTextWidth);
     builder.frame(first.view, first.shownUs, layout, first.look);
     const { dirty } = builder.frame({ ...first.view }, 12_900, layout, first.look);
     expect(dirty).toEqual({ ground: false, actors: false, front: true, patches: [] });
   });
 
   it('takes nothing over that has changed, whatever follows upon what', () => {
-    const builder = createSceneBuilder(measure);
+    const builder = createClusterSceneBuilder(estimateTextWidth);
     const views = referenceFrames()
       .slice(0, 4)
       .map((each) => each.view);
     for (const view of [...views, ...views.toReversed()]) {
       const { scene } = builder.frame(view, view.timeUs, layout, first.look);
-      expect(scene).toEqual(clusterScene(view, view.timeUs, layout, first.look, measure));
+      expect(scene).toEqual(
+        renderClusterScene(view, view.timeUs, layout, first.look, estimateTextWidth),
+      );
     }
   });
 
@@ -182,24 +203,24 @@ describe('a builder', () => {
     const out = first.view.hosts.flatMap(({ id }) => {
       const place = layout.hosts.get(id)!;
       const items = sceneOf(first, [1088, 692]).actors.filter(({ of }) => of === id);
-      return items.filter((i) => i.kind === 'rect' && !encloses(inset(place.rect, -13), i));
+      return items.filter((i) => i.kind === 'rect' && !encloses(insetRect(place.rect, -13), i));
     });
     expect(out).toEqual([]);
   });
 
   it('gives what the pure function gives', () => {
-    const builder = createSceneBuilder(measure);
+    const builder = createClusterSceneBuilder(estimateTextWidth);
     builder.frame(first.view, first.shownUs, layout, first.look);
     const { scene } = builder.frame(first.view, first.shownUs + 40, layout, first.look);
     expect(scene).toEqual(
-      clusterScene(first.view, first.shownUs + 40, layout, first.look, measure),
+      renderClusterScene(first.view, first.shownUs + 40, layout, first.look, estimateTextWidth),
     );
   });
 
   it('starts anew when told that fonts have arrived', () => {
-    const builder = createSceneBuilder(measure);
+    const builder = createClusterSceneBuilder(estimateTextWidth);
     builder.frame(first.view, first.shownUs, layout, first.look);
-    builder.forget();
+    builder.clearCache();
     expect(builder.frame(first.view, first.shownUs, layout, first.look).dirty.actors).toBe(true);
   });
 });

@@ -2,20 +2,20 @@
 import { describe, expect, it } from 'vitest';
 import type { FlightKind, HostView, QuorumMeterView } from '../../sim/aurora/view/view.ts';
 import type { DisplayItem } from './drawing/display.ts';
-import { glyphs } from './drawing/glyphs.ts';
-import { hexagonMark } from './drawing/hexagon.ts';
+import { MESSAGE_GLYPHS } from './drawing/glyphs.ts';
+import { hexagonLogoPaths } from './drawing/hexagon.ts';
 import { DEFAULT_DISPLAY_OPTIONS } from './drawing/look.ts';
-import { flight, restingView } from './fixtures.testkit.ts';
-import { layoutCluster, topologyOf } from './layout/layout.ts';
-import { measure } from './measure.testkit.ts';
-import { clusterScene } from './stage/cluster-scene.ts';
-import { airborne } from './travel/flight-path.ts';
+import { idleClusterView, makeFlightView } from './fixtures.testkit.ts';
+import { clusterTopologyOf, layoutCluster } from './layout/layout.ts';
+import { estimateTextWidth } from './measure.testkit.ts';
+import { renderClusterScene } from './stage/cluster-scene.ts';
+import { flightPositionAt } from './travel/flight-path.ts';
 
-const base = restingView();
+const base = idleClusterView();
 const layout = layoutCluster(
-  topologyOf(base),
+  clusterTopologyOf(base),
   { widthPx: 792, heightPx: 640 },
-  { coarse: false, focusGroup: 0 },
+  { coarsePointer: false, focusGroup: 0 },
 );
 
 /** An item without its colours: where there is a fill or a stroke is form, which one is colour. */
@@ -48,12 +48,12 @@ describe('without colour one can tell', () => {
     };
     const shown = Object.entries(states).map(([name, patch]) => {
       const hosts = base.hosts.map((host) => (host.id === 'A1' ? { ...host, ...patch } : host));
-      const { actors } = clusterScene(
+      const { actors } = renderClusterScene(
         { ...base, hosts },
         base.timeUs,
         layout,
         DEFAULT_DISPLAY_OPTIONS,
-        measure,
+        estimateTextWidth,
       );
       return [name, forms(actors.filter(({ of }) => of === 'A1'))] as const;
     });
@@ -76,12 +76,12 @@ describe('without colour one can tell', () => {
           slots: group.meter.slots.map((copy) => (copy.slot === 'c' ? { ...copy, state } : copy)),
         },
       }));
-      const { actors } = clusterScene(
+      const { actors } = renderClusterScene(
         { ...base, groups },
         base.timeUs,
         layout,
         DEFAULT_DISPLAY_OPTIONS,
-        measure,
+        estimateTextWidth,
       );
       return [
         state,
@@ -93,12 +93,12 @@ describe('without colour one can tell', () => {
 
   it('a zone that is gone and an instance that is down', () => {
     const shown = (patch: Partial<typeof base>) => {
-      const scene = clusterScene(
+      const scene = renderClusterScene(
         { ...base, ...patch },
         base.timeUs,
         layout,
         DEFAULT_DISPLAY_OPTIONS,
-        measure,
+        estimateTextWidth,
       );
       return forms([...scene.ground, ...scene.actors]);
     };
@@ -120,16 +120,16 @@ describe('without colour one can tell', () => {
   });
 
   it('the kinds of message, each by its shape or its line', () => {
-    const kinds = Object.keys(glyphs) as FlightKind[];
+    const kinds = Object.keys(MESSAGE_GLYPHS) as FlightKind[];
     const shown = kinds.map((kind) => {
-      const { shape, filled, line } = glyphs[kind];
+      const { shape, filled, line } = MESSAGE_GLYPHS[kind];
       return [kind, `${shape} ${filled ? 'filled' : 'hollow'} ${line}`] as const;
     });
     expectDistinct(new Map(shown));
   });
 
   it('a lost message: it ends in a cross', () => {
-    const lost = flight({
+    const lost = makeFlightView({
       id: 9,
       kind: 'redo',
       from: 'W',
@@ -138,22 +138,22 @@ describe('without colour one can tell', () => {
       lost: 'C1 is down',
       reach: 0.5,
     });
-    const scene = clusterScene(
+    const scene = renderClusterScene(
       { ...base, flights: [lost] },
       lost.dueUs,
       layout,
       DEFAULT_DISPLAY_OPTIONS,
-      measure,
+      estimateTextWidth,
     );
     const cross = scene.front.find(({ id }) => id === '9.cross');
-    const { at } = airborne(lost, layout, lost.dueUs);
+    const { at } = flightPositionAt(lost, layout, lost.dueUs);
     expect(cross?.kind === 'lines' && cross.points[0]).toBeCloseTo(at.x - 5.5);
   });
 });
 
 describe('the mark', () => {
   it('has six sectors in three pairs, A at the left, B below, C at the right', () => {
-    const { lit, unlit } = hexagonMark(['a', 'b', 'c', 'd']);
+    const { lit, unlit } = hexagonLogoPaths(['a', 'b', 'c', 'd']);
     expect([lit.length, unlit.length]).toEqual([4, 2]);
     const middle = (d: string | undefined): readonly number[] => {
       const numbers = (d?.match(/-?[\d.]+/g) ?? []).map(Number);

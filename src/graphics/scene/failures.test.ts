@@ -5,29 +5,29 @@ import type { FailoverPhase, RecoveryPhase } from '../../sim/aurora/volume/view-
 import type { DisplayItem } from './drawing/display.ts';
 import { DEFAULT_DISPLAY_OPTIONS, type DisplayOptions } from './drawing/look.ts';
 import {
-  membershipChange,
-  promoting,
-  recovering,
-  troubles,
+  membershipChangeView,
+  mixedFaultsView,
+  promotingView,
+  recoveringView,
   withGroup,
   withInstance,
-  zombie,
+  zombieWriterView,
 } from './failures.testkit.ts';
-import { flight, restingView } from './fixtures.testkit.ts';
-import { layoutCluster, topologyOf } from './layout/layout.ts';
-import { measure } from './measure.testkit.ts';
-import { clusterScene } from './stage/cluster-scene.ts';
-import { routeOf } from './travel/routes.ts';
+import { idleClusterView, makeFlightView } from './fixtures.testkit.ts';
+import { clusterTopologyOf, layoutCluster } from './layout/layout.ts';
+import { estimateTextWidth } from './measure.testkit.ts';
+import { renderClusterScene } from './stage/cluster-scene.ts';
+import { messageRoute } from './travel/routes.ts';
 
-const base = restingView();
+const base = idleClusterView();
 
 function draw(view: ClusterView, look: DisplayOptions = DEFAULT_DISPLAY_OPTIONS) {
   const layout = layoutCluster(
-    topologyOf(view),
+    clusterTopologyOf(view),
     { widthPx: 1088, heightPx: 692 },
-    { coarse: false, focusGroup: look.focusGroup, selected: look.selection?.id ?? null },
+    { coarsePointer: false, focusGroup: look.focusGroup, selected: look.selection?.id ?? null },
   );
-  return clusterScene(view, view.timeUs, layout, look, measure);
+  return renderClusterScene(view, view.timeUs, layout, look, estimateTextWidth);
 }
 
 /** Items of one owner without colours, so that only form is left. */
@@ -112,7 +112,7 @@ describe('without colour one can tell', () => {
   });
 
   it('a full copy from a tail, once they are told apart', () => {
-    const { actors } = draw(troubles());
+    const { actors } = draw(mixedFaultsView());
     expect(wordsOf(actors, '0/a')).toContain('F');
     expect(wordsOf(actors, '0/b')).toContain('T');
     expect(wordsOf(draw(base).actors, '0/a')).not.toContain('F');
@@ -121,7 +121,7 @@ describe('without colour one can tell', () => {
 
 describe('an instance that opens the volume', () => {
   const at = (phase: RecoveryPhase) => {
-    const view = recovering();
+    const view = recoveringView();
     const [writer] = view.instances;
     const recovery = writer?.recovery ? { ...writer.recovery, phase } : null;
     return draw(withInstance(view, 'W', { recovery }));
@@ -158,7 +158,7 @@ describe('an instance that opens the volume', () => {
     expect(wordsOf(at('polling').actors, 'W')).toEqual(expect.arrayContaining(['2', 'of 3']));
     const outline = (focusGroup: number) => {
       const item = find(
-        draw(recovering(), { ...DEFAULT_DISPLAY_OPTIONS, focusGroup }).actors,
+        draw(recoveringView(), { ...DEFAULT_DISPLAY_OPTIONS, focusGroup }).actors,
         'W.outline',
       );
       return item?.kind === 'path' ? item.width : 0;
@@ -175,7 +175,7 @@ describe('a failover', () => {
     ['recovering', 'waiting for recovery'],
     ['reconnecting', 'updating the endpoint'],
   ] as const)('that is %s is told by the control plane', (phase, words) => {
-    const view = promoting();
+    const view = promotingView();
     const failover = view.control.failover && {
       ...view.control.failover,
       phase: phase as FailoverPhase,
@@ -185,19 +185,19 @@ describe('a failover', () => {
   });
 
   it('moves the group and the client to whoever takes over, and lets that wait', () => {
-    const view = promoting();
+    const view = promotingView();
     const { actors } = draw(view);
     const [client, name] = [find(actors, 'clients.client'), find(actors, 'R1.name')];
     const [x, at] = [client, name].map((item) => (item && 'x' in item ? item.x : 0));
     expect(Math.abs(Number(x) - Number(at))).toBeLessThan(30);
     expect(client?.kind === 'circle' && client.width).toBe(2.5);
-    const served = find(draw(zombie()).actors, 'clients.client');
+    const served = find(draw(zombieWriterView()).actors, 'clients.client');
     expect(served?.kind === 'circle' && served.width).toBeUndefined();
   });
 });
 
 describe('after a failover', () => {
-  const { actors, front } = draw(zombie());
+  const { actors, front } = draw(zombieWriterView());
   it('the promoted replica is drawn as the writer, and what is left to undo is counted', () => {
     const capsule = (id: string) => {
       const item = find(actors, `${id}.capsule`);
@@ -231,7 +231,15 @@ describe('an instance', () => {
 describe('redo that takes a change back', () => {
   const sent = (undoes: number) => {
     const toHost = base.groups[0]?.segments[0]?.host ?? '';
-    const redo = flight({ toHost, id: 7, kind: 'redo', from: 'W', to: '0/a', count: 1, undoes });
+    const redo = makeFlightView({
+      toHost,
+      id: 7,
+      kind: 'redo',
+      from: 'W',
+      to: '0/a',
+      count: 1,
+      undoes,
+    });
     const scene = draw({ ...base, flights: [redo] });
     return scene.front.find(({ id }) => id === '7.glyph')?.kind;
   };
@@ -254,7 +262,7 @@ describe('redo that takes a change back', () => {
 });
 
 describe('cancelled numbers', () => {
-  const { actors } = draw(zombie());
+  const { actors } = draw(zombieWriterView());
   it('are hatched on the copies that know, and only outlined where one still holds them', () => {
     expect(find(actors, '0/a.cancelled-4-hatch')).toBeDefined();
     expect(find(actors, '0/f.cancelled-4-hatch')).toBeUndefined();
@@ -267,7 +275,7 @@ describe('cancelled numbers', () => {
 });
 
 describe('a change of members', () => {
-  const { actors } = draw(membershipChange());
+  const { actors } = draw(membershipChangeView());
   it('shows both quorum sets as hexagons joined by "and", the old member dashed, the new one dotted', () => {
     expect(wordsOf(actors, 'W')).toContain('and');
     const dash = (id: string) => {
@@ -280,7 +288,7 @@ describe('a change of members', () => {
   });
   it('shows four sets when a second member fails meanwhile', () => {
     const look = { ...DEFAULT_DISPLAY_OPTIONS, focusGroup: 1 };
-    const seals = draw(membershipChange(), look).actors.filter(({ id }) =>
+    const seals = draw(membershipChangeView(), look).actors.filter(({ id }) =>
       /^W\.\w+\.outline$/.test(id),
     );
     expect(seals).toHaveLength(4);
@@ -289,7 +297,7 @@ describe('a change of members', () => {
     expect(wordsOf(actors, '0/g@C3')).toContain('38%');
   });
   it('draws what fills the new copy, from its source, for as long as it is filled', () => {
-    const { front } = draw(membershipChange());
+    const { front } = draw(membershipChangeView());
     expect(find(front, 'fill:0/g@C3.glyph')).toBeDefined();
     expect(find(front, 'fill:0/g@C3.way')).toBeDefined();
     expect(draw(base).front.filter(({ id }) => id.startsWith('fill:'))).toEqual([]);
@@ -306,12 +314,12 @@ describe('what stands beside the cluster', () => {
     expect(actors.filter(({ of }) => ['control', 'S3', 'restored'].includes(of ?? ''))).toEqual([]);
   });
   it('is crossed out when it is down', () => {
-    const { actors } = draw(troubles());
+    const { actors } = draw(mixedFaultsView());
     expect(find(actors, 'control.off')).toBeDefined();
     expect(wordsOf(actors, 'control')).toEqual(['control plane down']);
   });
   it('tells how far the backup is behind when that is much, and what was restored', () => {
-    const { actors } = draw(troubles());
+    const { actors } = draw(mixedFaultsView());
     expect(wordsOf(actors, 'S3')).toEqual(['S3 backup is 7 s behind']);
     expect(wordsOf(actors, 'restored')).toEqual([expect.stringMatching(/^restored/)]);
   });
@@ -319,7 +327,7 @@ describe('what stands beside the cluster', () => {
 
 describe('three of four', () => {
   it('leaves the two places that count no more empty', () => {
-    const { actors } = draw(troubles(), { ...DEFAULT_DISPLAY_OPTIONS, focusGroup: 1 });
+    const { actors } = draw(mixedFaultsView(), { ...DEFAULT_DISPLAY_OPTIONS, focusGroup: 1 });
     const dotted = (slot: string) => {
       const sector = find(actors, `1/${slot}.sector`);
       return sector?.kind === 'path' && sector.dash !== undefined;
@@ -330,8 +338,8 @@ describe('three of four', () => {
 
 describe('background traffic', () => {
   const messages = [
-    flight({ id: 1, kind: 'backup', from: '0/a', fromHost: 'A1', to: 'S3', toHost: 'S3' }),
-    flight({ id: 2, kind: 'heartbeat', from: 'W', to: 'control' }),
+    makeFlightView({ id: 1, kind: 'backup', from: '0/a', fromHost: 'A1', to: 'S3', toHost: 'S3' }),
+    makeFlightView({ id: 2, kind: 'heartbeat', from: 'W', to: 'control' }),
   ];
   const view: ClusterView = {
     ...base,
@@ -355,15 +363,15 @@ describe('background traffic', () => {
     expect(drawn({ ...DEFAULT_DISPLAY_OPTIONS, lod: 1 }, told)).toEqual(new Set());
   });
   it('ends below the words that it is told to', () => {
-    const told = promoting();
+    const told = promotingView();
     const { actors } = draw(told);
     const layout = layoutCluster(
-      topologyOf(told),
+      clusterTopologyOf(told),
       { widthPx: 1088, heightPx: 692 },
-      { coarse: false, focusGroup: 0 },
+      { coarsePointer: false, focusGroup: 0 },
     );
     const ends = { from: 'R1', to: 'control', fromHost: 'R1', toHost: 'control' };
-    const [, y = 0] = routeOf(layout, ends).samples.slice(-2);
+    const [, y = 0] = messageRoute(layout, ends).samples.slice(-2);
     const words = find(actors, 'control.state');
     expect(words && 'y' in words && words.y + 10).toBeLessThan(y);
   });

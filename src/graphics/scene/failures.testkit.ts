@@ -7,9 +7,15 @@ import type {
   RecoveryView,
   TruncationRangeView,
 } from '../../sim/aurora/volume/view-change.ts';
-import { flight, hostOf, restingView, SHAPE, segment } from './fixtures.testkit.ts';
+import {
+  DEFAULT_CLUSTER_SHAPE,
+  hostOfSlot,
+  idleClusterView,
+  makeFlightView,
+  makeSegmentView,
+} from './fixtures.testkit.ts';
 
-const RANGE: TruncationRangeView = { epoch: 4, above: 1039, upTo: 2039 };
+const TRUNCATION_RANGE: TruncationRangeView = { epoch: 4, above: 1039, upTo: 2039 };
 
 export const withInstance = (
   view: ClusterView,
@@ -29,14 +35,17 @@ export const withGroup = (
   groups: view.groups.map((each) => (each.id === id ? { ...each, ...change(each) } : each)),
 });
 
-const polling = (phase: RecoveryView['phase'], replyCounts: readonly number[]): RecoveryView => ({
+const recoveryState = (
+  phase: RecoveryView['phase'],
+  replyCounts: readonly number[],
+): RecoveryView => ({
   phase,
   sinceUs: 12_000,
   epoch: 4,
   groups: replyCounts.map((count, id) => ({
     id,
     answered:
-      restingView()
+      idleClusterView()
         .groups[id]?.segments.slice(1, 1 + count)
         .map((s) => s.id) ?? [],
     needed: phase === 'polling' ? 3 : 4,
@@ -45,27 +54,27 @@ const polling = (phase: RecoveryView['phase'], replyCounts: readonly number[]): 
   hangs: false,
   vcl: phase === 'polling' ? null : 1041,
   vdl: phase === 'polling' ? null : 1039,
-  range: phase === 'polling' ? null : RANGE,
+  range: phase === 'polling' ? null : TRUNCATION_RANGE,
 });
 
 /** The writer came back after a crash and asks a read quorum of every group. */
-export function recovering(): ClusterView {
-  const view = withInstance(restingView(), 'W', {
+export function recoveringView(): ClusterView {
+  const view = withInstance(idleClusterView(), 'W', {
     state: 'recovering',
     chart: 'recovering › polling',
-    recovery: polling('polling', [2, 3, 3, 1]),
+    recovery: recoveryState('polling', [2, 3, 3, 1]),
     cache: [],
     epoch: 4,
   });
-  const question = { kind: 'recovery', from: 'W', first: null, last: null, count: 0 } as const;
+  const request = { kind: 'recovery', from: 'W', first: null, last: null, count: 0 } as const;
   return {
     ...view,
     endpoint: { writer: 'W', sinceUs: 0, moving: true },
     clients: view.clients.map((client) => ({ ...client, waitingSinceUs: 12_000 })),
     flights: [
-      flight({ ...question, id: 700, to: '0/f', toHost: 'C2', label: 'epoch 4' }),
-      flight({
-        ...question,
+      makeFlightView({ ...request, id: 700, to: '0/f', toHost: 'C2', label: 'epoch 4' }),
+      makeFlightView({
+        ...request,
         id: 701,
         kind: 'recovery-answer',
         from: '0/d',
@@ -78,7 +87,7 @@ export function recovering(): ClusterView {
   };
 }
 
-const failover = (patch: Partial<FailoverView>): FailoverView => ({
+const failoverState = (patch: Partial<FailoverView>): FailoverView => ({
   phase: 'detecting',
   from: 'W',
   target: null,
@@ -88,22 +97,29 @@ const failover = (patch: Partial<FailoverView>): FailoverView => ({
 });
 
 /** The old writer is gone; R1 truncates the log and will be the writer. */
-export function promoting(): ClusterView {
-  const dead = withInstance(restingView(), 'W', { state: 'down', role: 'replica', cache: [] });
+export function promotingView(): ClusterView {
+  const dead = withInstance(idleClusterView(), 'W', { state: 'down', role: 'replica', cache: [] });
   const view = withInstance(dead, 'R1', {
     role: 'writer',
     state: 'recovering',
     chart: 'recovering › truncating',
-    recovery: polling('truncating', [4, 3, 2, 4]),
+    recovery: recoveryState('truncating', [4, 3, 2, 4]),
     epoch: 4,
   });
   return {
     ...view,
-    volume: { ...view.volume, epoch: 4, vdl: 1039, vcl: 1041, allocated: 1041, ranges: [RANGE] },
+    volume: {
+      ...view.volume,
+      epoch: 4,
+      vdl: 1039,
+      vcl: 1041,
+      allocated: 1041,
+      ranges: [TRUNCATION_RANGE],
+    },
     endpoint: { writer: 'R1', sinceUs: 12_000, moving: true },
     control: {
       ...view.control,
-      failover: failover({ phase: 'recovering', target: 'R1' }),
+      failover: failoverState({ phase: 'recovering', target: 'R1' }),
       suspects: ['W'],
     },
     clients: view.clients.map((client, k) => ({
@@ -114,8 +130,8 @@ export function promoting(): ClusterView {
 }
 
 /** R1 writes in epoch 4; the old writer still thinks that it is one, and two transactions are being undone. */
-export function zombie(): ClusterView {
-  const old = withInstance(restingView(), 'W', {
+export function zombieWriterView(): ClusterView {
+  const old = withInstance(idleClusterView(), 'W', {
     role: 'zombie',
     refusedBy: 4,
     cutFrom: ['control'],
@@ -131,7 +147,7 @@ export function zombie(): ClusterView {
       vdl: 2042,
       vcl: 2042,
       allocated: 2043,
-      ranges: [RANGE],
+      ranges: [TRUNCATION_RANGE],
     },
     endpoint: { writer: 'R1', sinceUs: 12_000, moving: false },
     groups: view.groups.map((group) => ({
@@ -139,7 +155,7 @@ export function zombie(): ClusterView {
       tail: 2042,
       segments: group.segments.map((one) => ({
         ...one,
-        ranges: one.slot === 'f' ? [] : [RANGE],
+        ranges: one.slot === 'f' ? [] : [TRUNCATION_RANGE],
         recent:
           one.slot === 'f'
             ? [...one.recent.slice(-7), 1041]
@@ -150,7 +166,7 @@ export function zombie(): ClusterView {
     })),
     clients: view.clients.map((client, k) => ({ ...client, endpoint: k === 0 ? 'W' : 'R1' })),
     flights: [
-      flight({
+      makeFlightView({
         id: 710,
         kind: 'refusal',
         from: '0/c',
@@ -165,16 +181,16 @@ export function zombie(): ClusterView {
 }
 
 /** F is suspected and G is being filled on C3; in group 1, E fails too and H comes in. */
-export function membershipChange(): ClusterView {
-  const view = restingView();
-  const joined = (
+export function membershipChangeView(): ClusterView {
+  const view = idleClusterView();
+  const newSegment = (
     group: number,
     slot: 'e' | 'f',
     member: string,
     host: string,
     percent: number,
   ) => ({
-    ...segment(group, slot, SHAPE, 6),
+    ...makeSegmentView(group, slot, DEFAULT_CLUSTER_SHAPE, 6),
     id: `${group}/${member}@${host}` as `${number}/f`,
     member,
     host,
@@ -182,23 +198,26 @@ export function membershipChange(): ClusterView {
     state: 'hydrating' as const,
     chart: 'hydrating',
   });
-  const g = joined(0, 'f', 'g', 'C3', 38);
-  const h = joined(1, 'e', 'h', 'C1', 5);
-  const g1 = joined(1, 'f', 'g', 'C2', 71);
-  const replacing = (made: typeof g) => ({
-    member: made.member,
-    segment: made.id,
-    host: made.host,
-    percent: made.percent,
+  const g = newSegment(0, 'f', 'g', 'C3', 38);
+  const h = newSegment(1, 'e', 'h', 'C1', 5);
+  const g1 = newSegment(1, 'f', 'g', 'C2', 71);
+  const toReplacement = (newMember: typeof g) => ({
+    member: newMember.member,
+    segment: newMember.id,
+    host: newMember.host,
+    percent: newMember.percent,
     hydrated: false,
     doneAtUs: 5_000_000,
-    source: segmentId(made.group, 'd'),
+    source: segmentId(newMember.group, 'd'),
   });
-  const changed = (group: GroupView, added: readonly (typeof g)[]): Partial<GroupView> => ({
+  const withReplacements = (
+    group: GroupView,
+    added: readonly (typeof g)[],
+  ): Partial<GroupView> => ({
     membershipEpoch: 1 + added.length,
     places: group.places.map((place) => {
-      const made = added.find(({ slot }) => slot === place.slot);
-      return made ? { ...place, replacement: replacing(made) } : place;
+      const newMember = added.find(({ slot }) => slot === place.slot);
+      return newMember ? { ...place, replacement: toReplacement(newMember) } : place;
     }),
     segments: [
       ...group.segments.map((one) =>
@@ -225,29 +244,39 @@ export function membershipChange(): ClusterView {
       acked: 4,
     },
   });
-  const four = (of: string) => ({ k: 4, of: [...of] });
+  const quorumOfFour = (members: string) => ({ k: 4, of: [...members] });
   const one = withGroup(view, 0, (group) => ({
-    ...changed(group, [g]),
-    write: { and: [four('abcdef'), four('abcdeg')] },
+    ...withReplacements(group, [g]),
+    write: { and: [quorumOfFour('abcdef'), quorumOfFour('abcdeg')] },
     writeText: '4/6 of abcdef AND 4/6 of abcdeg',
     readText: '3/6 of abcdef',
   }));
   const two = withGroup(one, 1, (group) => ({
-    ...changed(group, [h, g1]),
-    write: { and: [four('abcdef'), four('abcdeg'), four('abcdhf'), four('abcdhg')] },
+    ...withReplacements(group, [h, g1]),
+    write: {
+      and: [
+        quorumOfFour('abcdef'),
+        quorumOfFour('abcdeg'),
+        quorumOfFour('abcdhf'),
+        quorumOfFour('abcdhg'),
+      ],
+    },
     writeText: '4/6 of abcdef AND 4/6 of abcdeg AND 4/6 of abcdhf AND 4/6 of abcdhg',
   }));
-  const news = [g, h, g1];
+  const newSegments = [g, h, g1];
   return {
     ...two,
     hosts: two.hosts.map((host) => ({
       ...host,
-      segments: [...host.segments, ...news.filter((s) => s.host === host.id).map((s) => s.id)],
-      state: host.id === hostOf(0, 'f', SHAPE) ? ('down' as const) : host.state,
+      segments: [
+        ...host.segments,
+        ...newSegments.filter((s) => s.host === host.id).map((s) => s.id),
+      ],
+      state: host.id === hostOfSlot(0, 'f', DEFAULT_CLUSTER_SHAPE) ? ('down' as const) : host.state,
     })),
     control: { ...two.control, suspects: ['C2'] },
     flights: [
-      flight({
+      makeFlightView({
         id: 720,
         kind: 'hydration',
         from: '0/e',
@@ -263,8 +292,8 @@ export function membershipChange(): ClusterView {
 }
 
 /** Full and tail copies, a damaged page, a zone given up, a backup behind, and no control plane. */
-export function troubles(): ClusterView {
-  const view = restingView();
+export function mixedFaultsView(): ClusterView {
+  const view = idleClusterView();
   const first = withGroup(view, 0, (group) => ({
     write: {
       or: [

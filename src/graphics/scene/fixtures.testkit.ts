@@ -17,34 +17,39 @@ import {
   segmentId,
 } from '../../sim/aurora/volume/topology.ts';
 
-export interface Shape {
+export interface ClusterShape {
   readonly hostsPerZone: number;
   readonly replicas: number;
   readonly groups: number;
 }
 
-export const SHAPE: Shape = { hostsPerZone: 4, replicas: 2, groups: 4 };
+export const DEFAULT_CLUSTER_SHAPE: ClusterShape = { hostsPerZone: 4, replicas: 2, groups: 4 };
 
 /** Where a group's slot lives: two neighbours in its zone, the next two for the next group. */
-export function hostOf(group: number, slot: Slot, { hostsPerZone }: Shape): string {
+export function hostOfSlot(group: number, slot: Slot, { hostsPerZone }: ClusterShape): string {
   const second = SLOTS.indexOf(slot) % 2;
   return `${azOfSlot(slot)}${((group * 2 + second) % hostsPerZone) + 1}`;
 }
 
-export const NEWEST = 1042;
+export const LATEST_LSN = 1042;
 
-export function segment(group: number, slot: Slot, shape: Shape, behind = 0): SegmentView {
+export function makeSegmentView(
+  group: number,
+  slot: Slot,
+  shape: ClusterShape,
+  missingRecords = 0,
+): SegmentView {
   // Groups take turns in the log: each has every record whose number it gets.
-  const newest = group === 0 ? NEWEST : NEWEST - 3 - group;
+  const newest = group === 0 ? LATEST_LSN : LATEST_LSN - 3 - group;
   const groupLsns = Array.from({ length: 14 }, (_, k) => newest - (13 - k) * (group === 0 ? 1 : 3));
-  const held = groupLsns.slice(0, groupLsns.length - behind).slice(-12);
-  const scl = held[held.length - 1] ?? 0;
+  const storedLsns = groupLsns.slice(0, groupLsns.length - missingRecords).slice(-12);
+  const scl = storedLsns[storedLsns.length - 1] ?? 0;
   return {
     id: segmentId(group, slot),
     group,
     slot,
     member: slot,
-    host: hostOf(group, slot, shape),
+    host: hostOfSlot(group, slot, shape),
     az: azOfSlot(slot),
     state: 'complete',
     chart: 'complete',
@@ -59,7 +64,7 @@ export function segment(group: number, slot: Slot, shape: Shape, behind = 0): Se
     floor: 1000,
     highest: scl,
     ahead: [],
-    recent: held,
+    recent: storedLsns,
     undoes: [],
     hotRecords: 12,
     ackedScl: scl,
@@ -69,8 +74,8 @@ export function segment(group: number, slot: Slot, shape: Shape, behind = 0): Se
   };
 }
 
-function group(id: number, shape: Shape): GroupView {
-  const segments = SLOTS.map((slot) => segment(id, slot, shape));
+function makeGroupView(id: number, shape: ClusterShape): GroupView {
+  const segments = SLOTS.map((slot) => makeSegmentView(id, slot, shape));
   return {
     id,
     pgcl: segments[0]?.scl ?? 0,
@@ -110,7 +115,7 @@ function group(id: number, shape: Shape): GroupView {
   };
 }
 
-function instance(id: string, az: Az, patch: Partial<InstanceView>): InstanceView {
+function makeInstanceView(id: string, az: Az, patch: Partial<InstanceView>): InstanceView {
   const pages = [7, 3, 1, 12, 18];
   return {
     id,
@@ -130,7 +135,7 @@ function instance(id: string, az: Az, patch: Partial<InstanceView>): InstanceVie
     cache: pages.map((page, k) => ({
       page,
       group: 0,
-      lsn: NEWEST - k * 3,
+      lsn: LATEST_LSN - k * 3,
       durable: id !== 'W' || k > 0,
       kind: 'leaf',
     })),
@@ -150,7 +155,7 @@ function instance(id: string, az: Az, patch: Partial<InstanceView>): InstanceVie
   };
 }
 
-function hosts(shape: Shape, groups: readonly GroupView[]): readonly HostView[] {
+function makeHostViews(shape: ClusterShape, groups: readonly GroupView[]): readonly HostView[] {
   const segments = groups.flatMap((each) => each.segments);
   return AZS.flatMap((az) =>
     Array.from({ length: shape.hostsPerZone }, (_, k): HostView => {
@@ -173,17 +178,17 @@ function hosts(shape: Shape, groups: readonly GroupView[]): readonly HostView[] 
 }
 
 /** A cluster in which nothing moves. */
-export function restingView(shape: Shape = SHAPE): ClusterView {
-  const groups = Array.from({ length: shape.groups }, (_, id) => group(id, shape));
+export function idleClusterView(shape: ClusterShape = DEFAULT_CLUSTER_SHAPE): ClusterView {
+  const groups = Array.from({ length: shape.groups }, (_, id) => makeGroupView(id, shape));
   const replicas = Array.from({ length: shape.replicas }, (_, k) =>
-    instance(`R${k + 1}`, AZS[(k + 1) % 3] ?? 'B', {}),
+    makeInstanceView(`R${k + 1}`, AZS[(k + 1) % 3] ?? 'B', {}),
   );
   return {
     timeUs: 12_850,
     volume: {
-      allocated: NEWEST,
-      vcl: NEWEST,
-      vdl: NEWEST,
+      allocated: LATEST_LSN,
+      vcl: LATEST_LSN,
+      vdl: LATEST_LSN,
       allocationLimit: 2041,
       epoch: 3,
       geometryEpoch: 1,
@@ -192,8 +197,8 @@ export function restingView(shape: Shape = SHAPE): ClusterView {
       pgmrpl: 1030,
     },
     zones: AZS.map((az) => ({ az, state: 'up' })),
-    instances: [instance('W', 'A', { readPoint: NEWEST }), ...replicas],
-    hosts: hosts(shape, groups),
+    instances: [makeInstanceView('W', 'A', { readPoint: LATEST_LSN }), ...replicas],
+    hosts: makeHostViews(shape, groups),
     groups,
     flights: [],
     transactions: [],
@@ -227,7 +232,7 @@ export function restingView(shape: Shape = SHAPE): ClusterView {
 }
 
 /** A message with what a test does not care about filled in. */
-export function flight(
+export function makeFlightView(
   patch: Partial<FlightView> & Pick<FlightView, 'id' | 'kind' | 'from' | 'to'>,
 ): FlightView {
   return {
@@ -238,8 +243,8 @@ export function flight(
     lost: null,
     reach: 1,
     group: 0,
-    first: NEWEST,
-    last: NEWEST,
+    first: LATEST_LSN,
+    last: LATEST_LSN,
     count: 1,
     undoes: 0,
     txns: [17],

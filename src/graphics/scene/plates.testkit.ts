@@ -14,35 +14,53 @@ import {
   segmentId,
 } from '../../sim/aurora/volume/topology.ts';
 import { DEFAULT_DISPLAY_OPTIONS, type DisplayOptions } from './drawing/look.ts';
-import { membershipChange, promoting, recovering, troubles, zombie } from './failures.testkit.ts';
-import { flight, hostOf, NEWEST, restingView, SHAPE, segment } from './fixtures.testkit.ts';
-import { crowd, everyState } from './states.testkit.ts';
+import {
+  membershipChangeView,
+  mixedFaultsView,
+  promotingView,
+  recoveringView,
+  zombieWriterView,
+} from './failures.testkit.ts';
+import {
+  DEFAULT_CLUSTER_SHAPE,
+  hostOfSlot,
+  idleClusterView,
+  LATEST_LSN,
+  makeFlightView,
+  makeSegmentView,
+} from './fixtures.testkit.ts';
+import { allStatesView, largeClusterView } from './states.testkit.ts';
 
 interface SlotProgress {
   readonly slot: Slot;
   readonly state: 'acked' | 'stored' | 'sent' | 'down';
   /** Message in flight: its kind, and the share of its way at the view's time. */
-  readonly air: readonly ['redo' | 'ack', number] | null;
+  readonly inFlight: readonly ['redo' | 'ack', number] | null;
 }
 
-const SENT = 12_400;
-const HOP: Readonly<Record<Az, number>> = { A: 250, B: 800, C: 860 };
+const SENT_US = 12_400;
+const HOP_US: Readonly<Record<Az, number>> = { A: 250, B: 800, C: 860 };
 
-function inTheAir(view: ClusterView, slots: readonly SlotProgress[]): readonly FlightView[] {
-  return slots.flatMap(({ slot, air }, k) => {
-    if (!air) return [];
-    const [kind, share] = air;
+function inFlightMessages(
+  view: ClusterView,
+  slots: readonly SlotProgress[],
+): readonly FlightView[] {
+  return slots.flatMap(({ slot, inFlight }, k) => {
+    if (!inFlight) return [];
+    const [kind, fraction] = inFlight;
     // All six leave together; what differs is how long each takes.
-    const sentUs = kind === 'redo' ? SENT : Math.round(view.timeUs - share * HOP[azOfSlot(slot)]);
-    const hop = kind === 'redo' ? Math.round((view.timeUs - SENT) / share) : HOP[azOfSlot(slot)];
+    const sentUs =
+      kind === 'redo' ? SENT_US : Math.round(view.timeUs - fraction * HOP_US[azOfSlot(slot)]);
+    const hop =
+      kind === 'redo' ? Math.round((view.timeUs - SENT_US) / fraction) : HOP_US[azOfSlot(slot)];
     const id: SegmentId = segmentId(0, slot);
-    const host = hostOf(0, slot, SHAPE);
+    const host = hostOfSlot(0, slot, DEFAULT_CLUSTER_SHAPE);
     const ends =
       kind === 'redo'
         ? { from: 'W', to: id, fromHost: 'W', toHost: host }
         : { from: id, to: 'W', fromHost: host, toHost: 'W' };
     return [
-      flight({
+      makeFlightView({
         id: 100 + k,
         kind,
         ...ends,
@@ -61,16 +79,16 @@ function withRecord(view: ClusterView, slots: readonly SlotProgress[]): ClusterV
     if (each.id !== 0) return each;
     return {
       ...each,
-      pgcl: acked >= 4 ? NEWEST : 1039,
-      tail: NEWEST,
+      pgcl: acked >= 4 ? LATEST_LSN : 1039,
+      tail: LATEST_LSN,
       healthy: slots.filter(({ state }) => state !== 'down').length,
       segments: each.segments.map((one) => {
         const progress = slots.find(({ slot }) => slot === one.slot);
-        const has = progress?.state === 'acked' || progress?.state === 'stored';
-        return has ? one : segment(0, one.slot, SHAPE, 3);
+        const isStored = progress?.state === 'acked' || progress?.state === 'stored';
+        return isStored ? one : makeSegmentView(0, one.slot, DEFAULT_CLUSTER_SHAPE, 3);
       }),
       meter: {
-        lsn: NEWEST,
+        lsn: LATEST_LSN,
         slots: each.segments.map(({ slot, member, host }) => ({
           slot,
           member,
@@ -83,32 +101,32 @@ function withRecord(view: ClusterView, slots: readonly SlotProgress[]): ClusterV
       },
     };
   });
-  const vdl = acked >= 4 ? NEWEST : 1039;
+  const vdl = acked >= 4 ? LATEST_LSN : 1039;
   return {
     ...view,
     groups,
     volume: { ...view.volume, vcl: vdl, vdl },
-    flights: [...view.flights, ...inTheAir(view, slots)],
+    flights: [...view.flights, ...inFlightMessages(view, slots)],
   };
 }
 
-const WAITING = [{ txn: 17, lsn: NEWEST, sinceUs: 12_400 }];
+const WAITING_COMMITS = [{ txn: 17, lsn: LATEST_LSN, sinceUs: 12_400 }];
 
 /** Plate 1: a full write crossing the air, three acknowledgements home, the fourth about to land. */
-export function firstWrite(): ClusterView {
-  const view = withRecord(restingView(), [
-    { slot: 'a', state: 'acked', air: null },
-    { slot: 'b', state: 'acked', air: null },
-    { slot: 'c', state: 'acked', air: null },
-    { slot: 'd', state: 'stored', air: ['ack', 0.8] },
-    { slot: 'e', state: 'sent', air: ['redo', 0.72] },
-    { slot: 'f', state: 'sent', air: ['redo', 0.5] },
+export function firstWriteView(): ClusterView {
+  const view = withRecord(idleClusterView(), [
+    { slot: 'a', state: 'acked', inFlight: null },
+    { slot: 'b', state: 'acked', inFlight: null },
+    { slot: 'c', state: 'acked', inFlight: null },
+    { slot: 'd', state: 'stored', inFlight: ['ack', 0.8] },
+    { slot: 'e', state: 'sent', inFlight: ['redo', 0.72] },
+    { slot: 'f', state: 'sent', inFlight: ['redo', 0.5] },
   ]);
   return {
     ...view,
     instances: view.instances.map((each) =>
       each.id === 'W'
-        ? { ...each, waitingCommits: WAITING, readPoint: 1039 }
+        ? { ...each, waitingCommits: WAITING_COMMITS, readPoint: 1039 }
         : {
             ...each,
             readPoint: each.id === 'R1' ? 1039 : 1036,
@@ -124,14 +142,14 @@ export function firstWrite(): ClusterView {
         session: 1,
         state: 'waiting for durability',
         first: 1040,
-        last: NEWEST,
-        commitLsn: NEWEST,
+        last: LATEST_LSN,
+        commitLsn: LATEST_LSN,
         groups: [0],
       },
     ],
     flights: [
       ...view.flights,
-      flight({
+      makeFlightView({
         id: 300,
         kind: 'stream',
         from: 'W',
@@ -141,7 +159,7 @@ export function firstWrite(): ClusterView {
         first: 1040,
         count: 3,
       }),
-      flight({
+      makeFlightView({
         id: 301,
         kind: 'stream',
         from: 'W',
@@ -155,34 +173,41 @@ export function firstWrite(): ClusterView {
   };
 }
 
-const to = (slot: Slot) => {
+const destinationOf = (slot: Slot) => {
   const id = segmentId(0, slot);
-  return { to: id, toHost: hostOf(0, slot, SHAPE) };
+  return { to: id, toHost: hostOfSlot(0, slot, DEFAULT_CLUSTER_SHAPE) };
 };
 
 /** What is in the air while zone C is gone: a commit on its way back, the next record on its way out. */
-function flightsWithoutC(): readonly FlightView[] {
+function flightsWithZoneDown(): readonly FlightView[] {
   const next = { kind: 'redo', from: 'W', first: 1043, last: 1043, sentUs: 12_480 } as const;
   const dead = { lost: 'the host is down', dueUs: 12_866 };
   return [
-    flight({ id: 400, kind: 'reply', from: 'W', to: 'app2', sentUs: 12_600, dueUs: 13_000 }),
-    flight({ ...next, ...to('a'), id: 401, sentUs: 12_730, dueUs: 12_980 }),
-    flight({ ...next, ...to('b'), id: 402, sentUs: 12_730, dueUs: 12_990 }),
-    flight({ ...next, ...to('c'), id: 403, dueUs: 13_080 }),
-    flight({ ...next, ...to('d'), id: 404, dueUs: 13_280 }),
-    flight({ ...next, ...to('e'), ...dead, id: 405, reach: 0.62 }),
-    flight({ ...next, ...to('f'), ...dead, id: 406, reach: 0.6 }),
+    makeFlightView({
+      id: 400,
+      kind: 'reply',
+      from: 'W',
+      to: 'app2',
+      sentUs: 12_600,
+      dueUs: 13_000,
+    }),
+    makeFlightView({ ...next, ...destinationOf('a'), id: 401, sentUs: 12_730, dueUs: 12_980 }),
+    makeFlightView({ ...next, ...destinationOf('b'), id: 402, sentUs: 12_730, dueUs: 12_990 }),
+    makeFlightView({ ...next, ...destinationOf('c'), id: 403, dueUs: 13_080 }),
+    makeFlightView({ ...next, ...destinationOf('d'), id: 404, dueUs: 13_280 }),
+    makeFlightView({ ...next, ...destinationOf('e'), ...dead, id: 405, reach: 0.62 }),
+    makeFlightView({ ...next, ...destinationOf('f'), ...dead, id: 406, reach: 0.6 }),
   ];
 }
 
 /** Plate 2: zone C is gone, four acknowledgements still make a quorum, commits return. */
-function zoneDown(): ClusterView {
+function zoneDownView(): ClusterView {
   const slots = [...'abcdef'].map((slot, k) => ({
     slot: slot as Slot,
     state: k < 4 ? ('acked' as const) : ('down' as const),
-    air: null,
+    inFlight: null,
   }));
-  const view = withRecord(restingView(), slots);
+  const view = withRecord(idleClusterView(), slots);
   const inC = <T extends { readonly az: Az }>(list: readonly T[], patch: Partial<T>) =>
     list.map((each) => (each.az === 'C' ? { ...each, ...patch } : each));
   return {
@@ -199,12 +224,12 @@ function zoneDown(): ClusterView {
     clients: view.clients.map((client, k) =>
       k === 1 ? { ...client, waitingSinceUs: 12_100, chart: 'waiting' } : client,
     ),
-    flights: flightsWithoutC(),
+    flights: flightsWithZoneDown(),
     counters: { ...view.counters, commits: 141, lost: 2 },
   };
 }
 
-const row = (key: number, item: string) => ({
+const makeRow = (key: number, item: string) => ({
   key,
   values: [key, item],
   txn: 9,
@@ -213,8 +238,8 @@ const row = (key: number, item: string) => ({
 });
 
 /** Plate 3: R1 lacks page 7; B2 builds it from an old version and the records since. */
-export function pageRebuild(): ClusterView {
-  const view = restingView();
+export function pageRebuildView(): ClusterView {
+  const view = idleClusterView();
   const rebuild: PageRebuildView = {
     segment: '0/d',
     host: 'B2',
@@ -236,7 +261,12 @@ export function pageRebuild(): ClusterView {
       { lsn: 1036, what: 'row 102 put', rowKey: 102 },
     ],
     pageLsn: 1036,
-    rows: [row(101, 'lamp'), row(102, 'blue kettle'), row(104, 'chair'), row(105, 'desk')],
+    rows: [
+      makeRow(101, 'lamp'),
+      makeRow(102, 'blue kettle'),
+      makeRow(104, 'chair'),
+      makeRow(105, 'desk'),
+    ],
     kind: 'leaf',
   };
   return {
@@ -248,7 +278,7 @@ export function pageRebuild(): ClusterView {
     ),
     rebuilds: [rebuild],
     flights: [
-      flight({
+      makeFlightView({
         id: 500,
         kind: 'stream',
         from: 'W',
@@ -257,7 +287,7 @@ export function pageRebuild(): ClusterView {
         dueUs: 13_100,
         first: 1042,
       }),
-      flight({
+      makeFlightView({
         id: 501,
         kind: 'gossip',
         from: '2/b',
@@ -280,7 +310,7 @@ export interface ReferenceFrame {
   readonly look: DisplayOptions;
 }
 
-export const still = (name: string, view: ClusterView): ReferenceFrame => ({
+export const stillFrame = (name: string, view: ClusterView): ReferenceFrame => ({
   name,
   view,
   shownUs: view.timeUs,
@@ -289,9 +319,9 @@ export const still = (name: string, view: ClusterView): ReferenceFrame => ({
 
 /** All plates by name; the first three are the ones to get right. */
 export function referenceFrames(): readonly ReferenceFrame[] {
-  const first = firstWrite();
-  const zoneOutage = zoneDown();
-  const page = pageRebuild();
+  const first = firstWriteView();
+  const zoneOutage = zoneDownView();
+  const page = pageRebuildView();
   return [
     {
       name: '1-first-write',
@@ -311,15 +341,15 @@ export function referenceFrames(): readonly ReferenceFrame[] {
       shownUs: page.timeUs + 6,
       look: { ...DEFAULT_DISPLAY_OPTIONS, followedRead: { instance: 'R1', page: 7 } },
     },
-    still('4-states', everyState()),
-    still('5-crowd', crowd()),
-    still('6-recovering', recovering()),
-    still('7-promoting', promoting()),
-    still('8-zombie', zombie()),
-    still('9-membership', membershipChange()),
-    still('10-troubles', troubles()),
+    stillFrame('4-states', allStatesView()),
+    stillFrame('5-crowd', largeClusterView()),
+    stillFrame('6-recovering', recoveringView()),
+    stillFrame('7-promoting', promotingView()),
+    stillFrame('8-zombie', zombieWriterView()),
+    stillFrame('9-membership', membershipChangeView()),
+    stillFrame('10-troubles', mixedFaultsView()),
     {
-      ...still('11-all-groups', troubles()),
+      ...stillFrame('11-all-groups', mixedFaultsView()),
       look: { ...DEFAULT_DISPLAY_OPTIONS, focusGroup: 'all' },
     },
   ];

@@ -6,10 +6,10 @@ import { interventionAt, recordRun } from '../../analysis/history/messages/playe
 import { MetricsHistory } from '../../analysis/history/metrics/metrics-history.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import { describeFleet } from './fleet/fleet-words.ts';
-import { logPicture } from './log/log-picture.ts';
+import { renderLogPicture } from './log/log-picture.ts';
 import { lateAcksPlot } from './metrics/answers.ts';
-import { timeRange } from './metrics/range.ts';
-import { diagramOf } from './spacetime/diagram.ts';
+import { computeTimeRange } from './metrics/range.ts';
+import { renderSpacetimeDiagram } from './spacetime/diagram.ts';
 import { testViewport } from './texts.testkit.ts';
 
 const TROUBLES = [
@@ -38,8 +38,8 @@ describe('what a view says first is what the run did, in sixty seeds', () => {
       const log = new LogHistory();
       for (const event of events) log.read(event);
       for (const { id, segments } of view.groups) {
-        const look = { ...UNTOUCHED, group: id, hovered: null, columnPx: null, back: 0 };
-        const { description } = logPicture(view, log.entries, look, testViewport());
+        const look = { ...UNTOUCHED, group: id, hovered: null, columnPx: null, scrollColumns: 0 };
+        const { description } = renderLogPicture(view, log.entries, look, testViewport());
         const safe = log.entries.filter(({ group, lsn }) => group === id && lsn <= view.volume.vdl);
         const have = segments.filter((copy) => safe.every(({ stored }) => stored.has(copy.id)));
         expect(have.length).toBeGreaterThanOrEqual(4);
@@ -53,18 +53,18 @@ describe('what a view says first is what the run did, in sixty seeds', () => {
   it('Space-time: the fourth answer came in the very microsecond, and before it a write waits', () => {
     const said = RUNS.flatMap(({ history, view }) =>
       view.groups.flatMap(({ id: group }) => {
-        const axis = { pxPerMs: 30, folds: true, endUs: null, nowUs: view.timeUs };
+        const axis = { pxPerMs: 30, collapseIdle: true, endUs: null, nowUs: view.timeUs };
         const look = {
           ...UNTOUCHED,
           ...axis,
           group,
           labels: 'usual',
-          pointed: null,
-          opened: null,
+          hoveredMarkId: null,
+          expandedStreak: null,
         } as const;
-        const { description, plan } = diagramOf(view, history, look, testViewport());
-        if (!plan.write) return [];
-        const { lsn, durableUs } = plan.write.commit;
+        const { description, layout } = renderSpacetimeDiagram(view, history, look, testViewport());
+        if (!layout.write) return [];
+        const { lsn, durableUs } = layout.write.commit;
         const answers = history.messages.filter(
           ({ kind, from, last, lost }) =>
             kind === 'ack' && from.startsWith(`${group}/`) && last! >= lsn && lost === null,
@@ -115,10 +115,10 @@ describe('what a view says first is what the run did, in sixty seeds', () => {
     const checked = RUNS.filter(({ events, history, view: { timeUs } }) => {
       const metrics = new MetricsHistory(DEFAULT_RUN.scenario.config);
       for (const event of events) metrics.read(event);
-      const all = timeRange(metrics, { nowUs: timeUs, edgeUs: timeUs }, 'all');
-      const { finding } = lateAcksPlot(metrics, all, timeUs, []);
+      const all = computeTimeRange(metrics, { nowUs: timeUs, edgeUs: timeUs }, 'all');
+      const { summary } = lateAcksPlot(metrics, all, timeUs, []);
       const [, figure, unit] =
-        /(?:Commits took|commits only|slow, taking up to) ([\d.]+) (ms|µs)/.exec(finding) ?? [];
+        /(?:Commits took|commits only|slow, taking up to) ([\d.]+) (ms|µs)/.exec(summary) ?? [];
       if (!figure) return false;
       const longestUs = max(
         history.commits,

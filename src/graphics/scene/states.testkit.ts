@@ -1,8 +1,13 @@
 /** Two moments for a close look: every state and every kind of message at once, and a crowd. */
 import type { ClusterView, HostView } from '../../sim/aurora/view/view.ts';
-import { flight, restingView, SHAPE, segment } from './fixtures.testkit.ts';
+import {
+  DEFAULT_CLUSTER_SHAPE,
+  idleClusterView,
+  makeFlightView,
+  makeSegmentView,
+} from './fixtures.testkit.ts';
 
-const troubles: Readonly<Record<string, Partial<HostView>>> = {
+const HOST_FAULTS: Readonly<Record<string, Partial<HostView>>> = {
   A2: { slow: true },
   B1: { isolated: true },
   B2: { state: 'down' },
@@ -11,8 +16,8 @@ const troubles: Readonly<Record<string, Partial<HostView>>> = {
 };
 
 /** Every state of a node and every kind of message at once. */
-export function everyState(): ClusterView {
-  const view = restingView();
+export function allStatesView(): ClusterView {
+  const view = idleClusterView();
   const kinds = [
     ['redo', 'W', 'W', '0/a', 'A1'],
     ['ack', '0/b', 'A2', 'W', 'W'],
@@ -34,22 +39,26 @@ export function everyState(): ClusterView {
   ] as const;
   return {
     ...view,
-    hosts: view.hosts.map((host) => ({ ...host, ...troubles[host.id] })),
+    hosts: view.hosts.map((host) => ({ ...host, ...HOST_FAULTS[host.id] })),
     groups: view.groups.map((each) => ({
       ...each,
       segments: each.segments.map((one) => {
         if (one.id === '1/f')
-          return { ...segment(1, 'f', SHAPE, 4), state: 'catching up' as const };
+          return {
+            ...makeSegmentView(1, 'f', DEFAULT_CLUSTER_SHAPE, 4),
+            state: 'catching up' as const,
+          };
         if (one.id !== '0/f') return one;
-        const behind = segment(0, 'f', SHAPE, 5);
+        const behind = makeSegmentView(0, 'f', DEFAULT_CLUSTER_SHAPE, 5);
         return { ...behind, ahead: [{ first: 1039, last: 1041 }] };
       }),
     })),
     flights: kinds.map(([kind, from, fromHost, end, toHost], k) =>
-      flight({ id: 600 + k, kind, from, fromHost, to: end, toHost, page: 18, label: kind }),
+      makeFlightView({ id: 600 + k, kind, from, fromHost, to: end, toHost, page: 18, label: kind }),
     ),
   };
 }
 
 /** Eight hosts a zone and fifteen replicas. */
-export const crowd = (): ClusterView => restingView({ hostsPerZone: 8, replicas: 15, groups: 12 });
+export const largeClusterView = (): ClusterView =>
+  idleClusterView({ hostsPerZone: 8, replicas: 15, groups: 12 });

@@ -1,30 +1,30 @@
 import type { Scene, TextItem } from './drawing/display.ts';
 import { overlaps } from './drawing/geometry.ts';
 import type { PictureSize, Viewport } from './drawing/picture.ts';
-import { measure } from './measure.testkit.ts';
+import { estimateTextWidth } from './measure.testkit.ts';
 
 /** What a view's picture has of screens of 1440 × 900, 1280 × 720 and 390 × 844. */
-export const SIZES = [
+export const VIEWPORT_SIZES = [
   { widthPx: 1_016, heightPx: 560 },
   { widthPx: 856, heightPx: 390 },
   { widthPx: 358, heightPx: 380 },
 ] as const;
 
-export const testViewport = (size: PictureSize = SIZES[0]): Viewport => ({
+export const testViewport = (size: PictureSize = VIEWPORT_SIZES[0]): Viewport => ({
   ...size,
   theme: 'dark',
-  measure,
+  measure: estimateTextWidth,
 });
 
-export const itemsIn = ({ ground, actors, front }: Scene) => [...ground, ...actors, ...front];
+export const sceneItems = ({ ground, actors, front }: Scene) => [...ground, ...actors, ...front];
 
-const textsIn = (scene: Scene): readonly TextItem[] =>
-  itemsIn(scene).filter((item): item is TextItem => item.kind === 'text' && item.text !== '');
+const sceneTextItems = (scene: Scene): readonly TextItem[] =>
+  sceneItems(scene).filter((item): item is TextItem => item.kind === 'text' && item.text !== '');
 
 export const sceneTexts = (scene: Scene): readonly string[] =>
-  textsIn(scene).map(({ text }) => text);
+  sceneTextItems(scene).map(({ text }) => text);
 
-const boxOf = ({ x, y, w, size, align }: TextItem) => ({
+const textBounds = ({ x, y, w, size, align }: TextItem) => ({
   x: x - { left: 0, center: w / 2, right: w }[align],
   y: y - size * 0.72,
   w,
@@ -32,8 +32,8 @@ const boxOf = ({ x, y, w, size, align }: TextItem) => ({
 });
 
 /** Texts that lie over each other, or reach out of the picture. */
-export function illegibleIn(scene: Scene): readonly string[] {
-  const texts = textsIn(scene).map((item) => ({ ...boxOf(item), text: item.text }));
+export function findIllegibleTexts(scene: Scene): readonly string[] {
+  const texts = sceneTextItems(scene).map((item) => ({ ...textBounds(item), text: item.text }));
   return texts.flatMap((a, i) => [
     ...(a.x < 0 || a.y < 0 || a.x + a.w > scene.width || a.y + a.h > scene.height ? [a.text] : []),
     ...texts

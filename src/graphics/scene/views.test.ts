@@ -9,14 +9,14 @@ import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { Kernel } from '../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../sim/engine/time.ts';
 import type { Scene } from './drawing/display.ts';
-import { fleetSketch } from './fleet/fleet-sketch.ts';
-import { logPicture } from './log/log-picture.ts';
-import { measure } from './measure.testkit.ts';
-import { diagramOf } from './spacetime/diagram.ts';
-import { SIZES, testViewport } from './texts.testkit.ts';
-import { written } from './written.testkit.ts';
+import { buildFleetPicture } from './fleet/fleet-sketch.ts';
+import { renderLogPicture } from './log/log-picture.ts';
+import { estimateTextWidth } from './measure.testkit.ts';
+import { renderSpacetimeDiagram } from './spacetime/diagram.ts';
+import { testViewport, VIEWPORT_SIZES } from './texts.testkit.ts';
+import { serializeScene } from './written.testkit.ts';
 
-const ROOMS = [SIZES[0], SIZES[2]] as const;
+const ROOMS = [VIEWPORT_SIZES[0], VIEWPORT_SIZES[2]] as const;
 
 /** A node down and a record lost, in the middle of a write. */
 const TROUBLE: readonly Intervention[] = [
@@ -45,29 +45,39 @@ const looked = {
 type Room = (typeof ROOMS)[number];
 const SCENES: Readonly<Record<string, (room: Room) => Scene>> = {
   log: (room) =>
-    logPicture(view, log.entries, { ...looked, columnPx: null, back: 0 }, testViewport(room)).scene,
+    renderLogPicture(
+      view,
+      log.entries,
+      { ...looked, columnPx: null, scrollColumns: 0 },
+      testViewport(room),
+    ).scene,
   'space-time': (room) => {
     const look = {
       ...looked,
       pxPerMs: null,
-      folds: true,
+      collapseIdle: true,
       endUs: null,
       nowUs: millis(14),
-      pointed: null,
-      opened: null,
+      hoveredMarkId: null,
+      expandedStreak: null,
     };
-    return diagramOf(view, messages, look, testViewport(room)).scene;
+    return renderSpacetimeDiagram(view, messages, look, testViewport(room)).scene;
   },
   fleet: (room) => {
     const camera = { k: 1, x: 0, y: 0 };
     const look = { theme: 'dark', form: 'comb', camera, cursor: null, selected: null } as const;
-    return fleetSketch(fleetFromView(view), { ...look, hosts: new Set() }, room, measure).scene;
+    return buildFleetPicture(
+      fleetFromView(view),
+      { ...look, hosts: new Set() },
+      room,
+      estimateTextWidth,
+    ).scene;
   },
 };
 
 describe.each(Object.entries(SCENES))('the display list of the %s view', (_, sceneIn) => {
   it.each(ROOMS)('at $widthPx × $heightPx is as it was looked at', (room) => {
-    expect(written(sceneIn(room))).toMatchSnapshot();
+    expect(serializeScene(sceneIn(room))).toMatchSnapshot();
   });
 
   it('is the same for the same moment, however often it is drawn', () => {

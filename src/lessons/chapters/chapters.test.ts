@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { layoutCluster, topologyOf } from '../../graphics/scene/layout/layout.ts';
+import { clusterTopologyOf, layoutCluster } from '../../graphics/scene/layout/layout.ts';
 import { DEFAULT_LINK, decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { withChecker } from '../../web/transcript/checked.ts';
 import { namesOf } from '../../web/workbench/stage/spot-names.ts';
@@ -72,8 +72,8 @@ describe.each(WALKED.map((each) => [each.chapter.id, each] as const))(
       '%s points at what is in the picture',
       (_id, { step, view }) => {
         const room = { widthPx: 1_088, heightPx: 692 };
-        const options = { coarse: false, focusGroup: 'all' } as const;
-        const { hitTargets } = layoutCluster(topologyOf(view), room, options);
+        const options = { coarsePointer: false, focusGroup: 'all' } as const;
+        const { hitTargets } = layoutCluster(clusterTopologyOf(view), room, options);
         // The hexagon shows the group at hand, which is no spot where it is the only one.
         const there = [...hitTargets.flatMap(namesOf), 'group:0'];
         expect(step.focus.filter((place) => !there.includes(place))).toEqual([]);

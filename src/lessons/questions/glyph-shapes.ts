@@ -1,4 +1,4 @@
-import { outlinePath, sectorPath } from '../../graphics/scene/drawing/hexagon.ts';
+import { hexagonPath, sectorPath } from '../../graphics/scene/drawing/hexagon.ts';
 import type { QuestionName } from './names.ts';
 
 /** What a part of a small picture is: the colours and strokes that the large ones have. */
@@ -48,7 +48,7 @@ export const GLYPHS: Readonly<Record<QuestionName, Glyph>> = {
   write: {
     left: -31,
     parts: [
-      ['line', outlinePath(11)],
+      ['line', hexagonPath(11)],
       ['change', SENT.map(([x, y]) => box(x - 4, y - 4, 8, 8)).join('')],
     ],
   },
@@ -91,13 +91,13 @@ export const GLYPHS: Readonly<Record<QuestionName, Glyph>> = {
   },
   growth: {
     left: -30,
-    parts: HEX_GRID_CELLS.map(([style, at]) => [style, outlinePath(10.4), `translate(${at})`]),
+    parts: HEX_GRID_CELLS.map(([style, at]) => [style, hexagonPath(10.4), `translate(${at})`]),
   },
   row: {
     left: -27,
     parts: [
-      ['line', outlinePath(31) + outlinePath(19)],
-      ['change', outlinePath(8)],
+      ['line', hexagonPath(31) + hexagonPath(19)],
+      ['change', hexagonPath(8)],
     ],
   },
   mysql: {
@@ -111,8 +111,8 @@ export const GLYPHS: Readonly<Record<QuestionName, Glyph>> = {
     left: -34,
     parts: [
       ['line', 'M-34 20h68M-22 20V2M26 20V2'],
-      ['dead', outlinePath(11), 'translate(-22 -9)'],
-      ['full', outlinePath(11), 'translate(26 -9)'],
+      ['dead', hexagonPath(11), 'translate(-22 -9)'],
+      ['full', hexagonPath(11), 'translate(26 -9)'],
     ],
   },
   three: {

@@ -10,6 +10,6 @@ export const groupHitTargets = (places: Readonly<Record<string, Rect>>): readonl
     const id = name.slice(PLACE.length);
     const entity = { kind: 'group', id } as const;
     return [
-      { id: name, name: `Zoom in on protection group ${id}`, entity, comesLater: true, ...rect },
+      { id: name, name: `Zoom in on protection group ${id}`, entity, isDeferred: true, ...rect },
     ];
   });

@@ -1,8 +1,8 @@
-import type { DisplayItem, Measure, Rect } from '../../graphics/scene/drawing/display.ts';
+import type { DisplayItem, MeasureText, Rect } from '../../graphics/scene/drawing/display.ts';
 import { Pen } from '../../graphics/scene/drawing/pen.ts';
 import type { HitTarget } from '../../graphics/scene/drawing/picture.ts';
 import type { LandingDisplayOptions } from '../../graphics/scene/landing/simple-moment.ts';
-import { shades } from '../../graphics/scene/theme/shades.ts';
+import { sceneColors } from '../../graphics/scene/theme/shades.ts';
 import type { QuestionViewport } from '../../graphics/scene/world/question-room.ts';
 import type { DrawMoment, Moment, WorldPicture } from './question.ts';
 
@@ -32,7 +32,7 @@ interface Made<Layout> extends Pick<WorldPicture, 'hitTargets' | 'description' |
 }
 
 /** Draws a picture in three layers, bottom first. */
-export function layered<Layout>(measure: Measure, parts: Parts<Layout>): DrawMoment {
+export function layered<Layout>(measure: MeasureText, parts: Parts<Layout>): DrawMoment {
   let made: Made<Layout> | null = null;
   const make = (
     moment: Moment,
@@ -40,7 +40,7 @@ export function layered<Layout>(measure: Measure, parts: Parts<Layout>): DrawMom
     display: LandingDisplayOptions,
   ): Made<Layout> => {
     const { theme } = display;
-    const colors = shades(theme);
+    const colors = sceneColors(theme);
     const layout = parts.layout(moment, viewport);
     const isSame = made?.viewport === viewport && made.theme === theme;
     const ground = new Pen(colors, measure);
@@ -70,7 +70,7 @@ export function layered<Layout>(measure: Measure, parts: Parts<Layout>): DrawMom
       made = make(moment, viewport, display);
     }
     const now = made ?? make(moment, viewport, display);
-    const colors = shades(display.theme);
+    const colors = sceneColors(display.theme);
     const front = new Pen(colors, measure);
     parts.front(front, now.layout, moment, display);
     const { ground, actors, hitTargets, places, description } = now;

@@ -39,5 +39,5 @@ export const powerHitTargets = (
     if (kind === null) return [];
     const action = clickActionFor(view, id);
     const name = `${action.on ? 'Restart' : 'Kill'} ${nameOf(view, kind, id)}`;
-    return [{ id, name, entity: { kind, id }, action, comesLater: true, ...large(rect) }];
+    return [{ id, name, entity: { kind, id }, action, isDeferred: true, ...large(rect) }];
   });

@@ -1,21 +1,21 @@
 import { groupQuorumStatus } from '../../analysis/history/group-standing.ts';
-import type { Measure, Rect } from '../../graphics/scene/drawing/display.ts';
+import type { MeasureText, Rect } from '../../graphics/scene/drawing/display.ts';
 import type { Pen } from '../../graphics/scene/drawing/pen.ts';
-import { described } from '../../graphics/scene/landing/described.ts';
-import { drawThirds } from '../../graphics/scene/landing/ground.ts';
+import { describeLandingScene } from '../../graphics/scene/landing/described.ts';
+import { drawZones } from '../../graphics/scene/landing/ground.ts';
 import type { LandingLayout } from '../../graphics/scene/landing/layout.ts';
 import type { LandingMoment } from '../../graphics/scene/landing/simple-moment.ts';
 import {
-  actorItems,
+  buildActorLayer,
   buildLandingRoutes,
-  hostsInSlots,
+  hostsInSlotOrder,
 } from '../../graphics/scene/landing/simple-scene.ts';
-import { drawTags } from '../../graphics/scene/landing/tags.ts';
-import { drawTravellers } from '../../graphics/scene/landing/travellers.ts';
-import { travelled } from '../../graphics/scene/travel/progress.ts';
-import { drawBurnt } from '../../graphics/scene/world/burnt-zone.ts';
+import { drawMessageTags } from '../../graphics/scene/landing/tags.ts';
+import { drawVisibleFlights } from '../../graphics/scene/landing/travellers.ts';
+import { flightPathFraction } from '../../graphics/scene/travel/progress.ts';
+import { drawFailedZone } from '../../graphics/scene/world/burnt-zone.ts';
 import { layoutSixNodes, sixNodeBoxes } from '../../graphics/scene/world/six-plates.ts';
-import { drawZoneNames, zoneLabelsBetween } from '../../graphics/scene/world/zone-names.ts';
+import { drawZoneLabels, zoneLabelsBetweenNodes } from '../../graphics/scene/world/zone-names.ts';
 import { currentWriter, findRecoveringInstance } from '../../status/components/machines.ts';
 import { downZoneIds } from '../../status/components/zones.ts';
 import { layered } from './layered.ts';
@@ -37,7 +37,7 @@ export function toLandingMoment({ view, group, write }: Moment): LandingMoment {
     write,
     page: null,
     needed: writeQuorum,
-    waits: isWriteStalled,
+    isStalled: isWriteStalled,
     selectedLsn: null,
   };
 }
@@ -52,12 +52,12 @@ interface Besides {
 }
 
 /** The six machines of the first stage around their quorum; a zone without power is dark. */
-export function createSixNodeRenderer(measure: Measure, besides: Besides = {}): DrawMoment {
+export function createSixNodeRenderer(measure: MeasureText, besides: Besides = {}): DrawMoment {
   const { shown = toLandingMoment, draw, places, obstacles } = besides;
   const placesOf = ({ view, group }: Moment, layout: LandingLayout) => ({
     ...sixNodeBoxes(
       layout,
-      hostsInSlots({ group }),
+      hostsInSlotOrder({ group }),
       (findRecoveringInstance(view) ?? currentWriter(view))?.id,
     ),
     ...places?.(layout),
@@ -69,12 +69,12 @@ export function createSixNodeRenderer(measure: Measure, besides: Besides = {}): 
       return { layout, routes: buildLandingRoutes(layout), burnt, now: shown(moment) };
     },
     ground: (pen, { layout, burnt }) => {
-      drawThirds(pen, { ...layout, zones: [] });
-      for (const az of burnt) drawBurnt(pen, layout, az);
+      drawZones(pen, { ...layout, zones: [] });
+      for (const az of burnt) drawFailedZone(pen, layout, az);
     },
     actors: (pen, { layout, routes, now }, { view }, viewport) => {
-      drawZoneNames(pen, view.zones, zoneLabelsBetween(layout, viewport));
-      actorItems(now, layout, routes, pen);
+      drawZoneLabels(pen, view.zones, zoneLabelsBetweenNodes(layout, viewport));
+      buildActorLayer(now, layout, routes, pen);
       draw?.(pen, now, layout);
     },
     front: (pen, { layout, routes, now }, { view }, display) => {
@@ -83,18 +83,18 @@ export function createSixNodeRenderer(measure: Measure, besides: Besides = {}): 
       const flights = view.flights.filter(
         (flight) =>
           flight.kind !== 'gossip' &&
-          !(flight.kind === 'query' && travelled(flight, display.shownUs) < HIDDEN),
+          !(flight.kind === 'query' && flightPathFraction(flight, display.shownUs) < HIDDEN),
       );
       const filteredMoment = { ...now, view: { ...view, flights } };
-      drawTravellers(pen, filteredMoment, hostsInSlots(now), routes, layout, {
+      drawVisibleFlights(pen, filteredMoment, hostsInSlotOrder(now), routes, layout, {
         ...display,
         rateUs,
       });
       if (!now.stepping) return;
-      drawTags(
+      drawMessageTags(
         pen,
         filteredMoment,
-        hostsInSlots(now),
+        hostsInSlotOrder(now),
         routes,
         layout,
         display,
@@ -104,9 +104,9 @@ export function createSixNodeRenderer(measure: Measure, besides: Besides = {}): 
     places: ({ layout }, moment) => placesOf(moment, layout),
     hitTargets: ({ layout }, moment, viewport) =>
       powerHitTargets(moment.view, {
-        ...zoneLabelsBetween(layout, viewport),
+        ...zoneLabelsBetweenNodes(layout, viewport),
         ...placesOf(moment, layout),
       }),
-    describe: (moment) => described(shown(moment), hostsInSlots(moment)),
+    describe: (moment) => describeLandingScene(shown(moment), hostsInSlotOrder(moment)),
   });
 }

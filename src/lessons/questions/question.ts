@@ -1,6 +1,6 @@
 import type { PageReadLifecycle } from '../../analysis/history/page-tale.ts';
 import type { WriteLifecycle } from '../../analysis/history/write-tale.ts';
-import type { Measure, Rect } from '../../graphics/scene/drawing/display.ts';
+import type { MeasureText, Rect } from '../../graphics/scene/drawing/display.ts';
 import type { Picture } from '../../graphics/scene/drawing/picture.ts';
 import type { LandingDisplayOptions } from '../../graphics/scene/landing/simple-moment.ts';
 import type { QuestionViewport } from '../../graphics/scene/world/question-room.ts';
@@ -111,5 +111,5 @@ export interface Question {
   opening(run?: Run): Opening | null;
   /** Null where the question has nothing of its own to say: then what is true of any cluster is said. */
   caption(moment: Moment): QuestionCaption | null;
-  picture(measure: Measure): DrawMoment;
+  picture(measure: MeasureText): DrawMoment;
 }

@@ -1,12 +1,12 @@
-import type { Measure } from '../../graphics/scene/drawing/display.ts';
+import type { MeasureText } from '../../graphics/scene/drawing/display.ts';
 import type { HitTarget } from '../../graphics/scene/drawing/picture.ts';
 import {
-  drawGroups,
   drawVolumeCapacity,
+  drawVolumeGroups,
   type GroupAppearance,
-  type Volume,
-  volumeIn,
-  volumePlaces,
+  layoutVolume,
+  type VolumeLayout,
+  volumeBoxes,
 } from '../../graphics/scene/world/volume.ts';
 import {
   VOLUME_SIZE_LIMITS,
@@ -41,8 +41,8 @@ const looksOf = (moment: Moment): readonly GroupAppearance[] =>
   });
 
 /** Machines lie above the group that they carry. */
-function volumeHitTargets(volume: Volume, { view }: Moment): readonly HitTarget[] {
-  const places = volumePlaces(volume, view);
+function volumeHitTargets(volume: VolumeLayout, { view }: Moment): readonly HitTarget[] {
+  const places = volumeBoxes(volume, view);
   return [...groupHitTargets(places), ...powerHitTargets(view, places)];
 }
 
@@ -51,19 +51,19 @@ function volumeHitTargets(volume: Volume, { view }: Moment): readonly HitTarget[
  * the room that is left.
  */
 export const volumePicture = (
-  measure: Measure,
+  measure: MeasureText,
   largeOf: (moment: Moment) => GroupView = ({ group }) => group,
 ): DrawMoment =>
   layered(measure, {
     layout: (moment, viewport) =>
-      volumeIn(
+      layoutVolume(
         { view: moment.view, large: largeOf(moment), maxGroups: VOLUME_LIMIT.groups },
         viewport,
       ),
     ground: drawVolumeCapacity,
-    actors: (pen, volume, moment) => drawGroups(pen, volume, moment.view, looksOf(moment)),
+    actors: (pen, volume, moment) => drawVolumeGroups(pen, volume, moment.view, looksOf(moment)),
     front: () => {},
-    places: (volume, { view }) => volumePlaces(volume, view),
+    places: (volume, { view }) => volumeBoxes(volume, view),
     hitTargets: volumeHitTargets,
     describe: ({ view }) => {
       const { length } = view.groups;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { newsOf } from '../../graphics/scene/layout/service-news.ts';
+import { serviceStatusLabel } from '../../graphics/scene/layout/service-news.ts';
 import { actAt, idleConfig, TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
@@ -82,7 +82,7 @@ it('a blocked failover is not labeled as choosing a writer', () => {
   const view = buildClusterView(
     new TestCluster(idleConfig({ replicas: 0 }), acts).runTo(10).kernel,
   );
-  expect(newsOf(view, 'control')?.variants).toContain('failover blocked');
+  expect(serviceStatusLabel(view, 'control')?.variants).toContain('failover blocked');
 });
 
 it('what is cut off runs and answers nobody', () => {

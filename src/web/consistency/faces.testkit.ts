@@ -8,10 +8,10 @@ import { describeGroup, describeSegmentState } from '../../graphics/scene/fleet/
 import { layoutLanding } from '../../graphics/scene/landing/layout.ts';
 import type { LandingMoment } from '../../graphics/scene/landing/simple-moment.ts';
 import { createLandingScene } from '../../graphics/scene/landing/simple-scene.ts';
-import { leadOf } from '../../graphics/scene/landing/writer.ts';
-import { layoutCluster, topologyOf } from '../../graphics/scene/layout/layout.ts';
-import { measure } from '../../graphics/scene/measure.testkit.ts';
-import { clusterScene } from '../../graphics/scene/stage/cluster-scene.ts';
+import { layoutInstanceCard } from '../../graphics/scene/landing/writer.ts';
+import { clusterTopologyOf, layoutCluster } from '../../graphics/scene/layout/layout.ts';
+import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
+import { renderClusterScene } from '../../graphics/scene/stage/cluster-scene.ts';
 import { LIGHT_WORKLOAD } from '../../scenario/demonstrations/base-config.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import { readMoment } from '../landing/read-moment.ts';
@@ -57,8 +57,11 @@ function badgeIn(scene: Scene, id: string): string {
 }
 
 function stageScene(view: ClusterView): Scene {
-  const layout = layoutCluster(topologyOf(view), VIEWPORT, { coarse: false, focusGroup: 0 });
-  return clusterScene(view, view.timeUs, layout, DEFAULT_DISPLAY_OPTIONS, measure);
+  const layout = layoutCluster(clusterTopologyOf(view), VIEWPORT, {
+    coarsePointer: false,
+    focusGroup: 0,
+  });
+  return renderClusterScene(view, view.timeUs, layout, DEFAULT_DISPLAY_OPTIONS, estimateTextWidth);
 }
 
 export const LANDING_LAYOUT = layoutLanding(1_280, 720);
@@ -76,8 +79,11 @@ function landingScene(view: ClusterView, group = 0): Scene {
     rateUs: 500,
     reducedMotion: true,
   } as const;
-  return createLandingScene(measure).frame(landingMomentOf(view, group), LANDING_LAYOUT, options)
-    .scene;
+  return createLandingScene(estimateTextWidth).frame(
+    landingMomentOf(view, group),
+    LANDING_LAYOUT,
+    options,
+  ).scene;
 }
 
 /** The group that a node has no copy of: there it stands among the others. */
@@ -107,7 +113,7 @@ export const FACES: readonly Face[] = [
     omits: 'trifles',
     usesLabel: true,
     textFor: ({ id, view }) =>
-      leadOf(landingMomentOf(view), LANDING_LAYOUT, measure)?.id === id
+      layoutInstanceCard(landingMomentOf(view), LANDING_LAYOUT, estimateTextWidth)?.id === id
         ? textsOf(landingScene(view), (item) => ['writer-name', 'writer-detail'].includes(item.id))
         : null,
   },

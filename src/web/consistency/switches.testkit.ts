@@ -1,5 +1,5 @@
-import { hostsInSlots } from '../../graphics/scene/landing/simple-scene.ts';
-import { measure } from '../../graphics/scene/measure.testkit.ts';
+import { hostsInSlotOrder } from '../../graphics/scene/landing/simple-scene.ts';
+import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import type { Deed } from '../../scenario/acts/act-kind.ts';
 import type { GroupView } from '../../sim/aurora/view/view.ts';
 import { powerToggleTargets } from '../landing/machines.ts';
@@ -25,9 +25,9 @@ export interface Switch {
 function landingClickOutcomes({ id, view }: Subject, group: GroupView): readonly Pressed[] {
   const targets = powerToggleTargets(
     { ...landingMomentOf(view), group },
-    hostsInSlots({ group }),
+    hostsInSlotOrder({ group }),
     LANDING_LAYOUT,
-    measure,
+    estimateTextWidth,
   );
   return targets.flatMap(({ id: name, action }) => (name === id && action ? [action] : []));
 }

@@ -3,7 +3,7 @@ import { ALONE, beginPlaying, type Playing } from '../../app/player/begin-playin
 import { waitsForSomebody } from '../../app/reading/standstill.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
 import { browserAddress } from '../../app/url/browser-address.ts';
-import { element } from '../../graphics/host/dom.ts';
+import { createElement } from '../../graphics/host/dom.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import {
   createLandingRun,
@@ -97,8 +97,8 @@ function show({ link, problems }: Read, embedding: Embedding, playing: Playing):
     // What the page around it is mainly about is that page's business.
     stage:
       parent === window
-        ? element('main', undefined)
-        : Object.assign(element('div', undefined), { role: 'group' }),
+        ? createElement('main', undefined)
+        : Object.assign(createElement('div', undefined), { role: 'group' }),
     openQuestions: null,
     openMenu: select,
   });

@@ -1,4 +1,4 @@
-import { element, svg } from '../../graphics/host/dom.ts';
+import { createElement, createSvg } from '../../graphics/host/dom.ts';
 import { type LandingLayout, layoutLanding } from '../../graphics/scene/landing/layout.ts';
 import type { ExtraCaptionHeight } from '../landing/simple-stage.ts';
 import styles from './embed.module.css';
@@ -22,8 +22,8 @@ export const embedCaptionHeight =
     let captionPx = 0;
     // Where the sentence stands follows the room, but on a small phone not as on a large one.
     for (let i = 0; i < 2; i++) {
-      const { sentenceY } = laidOut(captionPx);
-      captionPx += (sentenceY - targetY) / (sentenceY - laidOut(captionPx + 1).sentenceY);
+      const { captionY } = laidOut(captionPx);
+      captionPx += (captionY - targetY) / (captionY - laidOut(captionPx + 1).captionY);
     }
     return captionPx;
   };
@@ -32,8 +32,8 @@ const ARROW = 'M9 5H5v14h14v-4M13 4h7v7M20 4l-9 9';
 
 /** The one way from here to the whole page. `link`: asked for anew whenever somebody turns to it. */
 export function createOpenInAppLink(link: () => string): HTMLElement {
-  const label = element('span', undefined, 'Open in Redoscope');
-  const out = element('a', styles['out'], label, svg('0 0 24 24', ARROW));
+  const label = createElement('span', undefined, 'Open in Redoscope');
+  const out = createElement('a', styles['out'], label, createSvg('0 0 24 24', ARROW));
   const turnedTo = (): void => {
     out.href = link();
   };
@@ -44,11 +44,11 @@ export function createOpenInAppLink(link: () => string): HTMLElement {
 
 /** What stands above an embedded run: what of its address could not be taken as it was, and the way out. */
 export function embeddedHeader(problems: readonly string[], link: () => string): HTMLElement {
-  const header = element('header', styles['header'], createOpenInAppLink(link));
+  const header = createElement('header', styles['header'], createOpenInAppLink(link));
   if (problems.length > 0) {
-    const notice = element('div', styles['problems']);
+    const notice = createElement('div', styles['problems']);
     notice.role = 'alert';
-    notice.append(...problems.map((problem) => element('p', undefined, problem)));
+    notice.append(...problems.map((problem) => createElement('p', undefined, problem)));
     header.append(notice);
   }
   return header;

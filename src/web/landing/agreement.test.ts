@@ -3,8 +3,8 @@ import { ALONE, beginPlaying } from '../../app/player/begin-playing.ts';
 import { HandFrames } from '../../app/player/player.testkit.ts';
 import { LifecycleTracker } from '../../app/reading/tales.ts';
 import { layoutLanding } from '../../graphics/scene/landing/layout.ts';
-import { measure } from '../../graphics/scene/measure.testkit.ts';
-import { shades } from '../../graphics/scene/theme/shades.ts';
+import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
+import { sceneColors } from '../../graphics/scene/theme/shades.ts';
 import { createLandingRun } from '../../scenario/first-run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
@@ -18,12 +18,12 @@ import { createStepping, type Stepping } from './stepping/stepping.ts';
 const HOSTS = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
 const SEEDS = Array.from({ length: 12 }, (_, k) => 114 + k);
 const LAYOUT = layoutLanding(1_440, 900);
-const INK = shades('light');
+const INK = sceneColors('light');
 
 /** What a viewer sees, read back from the display list alone. */
 function pictureOf({ moment, view }: Read, steps?: Stepping) {
   const look = { theme: 'light', shownUs: view.timeUs, rateUs: 500, reducedMotion: true } as const;
-  const { scene } = createLandingPicture(measure)(moment, LAYOUT, look, steps);
+  const { scene } = createLandingPicture(estimateTextWidth)(moment, LAYOUT, look, steps);
   const items = [...scene.actors, ...scene.front];
   const texts = items.filter((item) => item.kind === 'text');
   const text = (id: string): string => texts.find((item) => item.id === id)?.text ?? '';

@@ -1,5 +1,5 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
-import { element } from '../../graphics/host/dom.ts';
+import { createElement } from '../../graphics/host/dom.ts';
 import type { LandingLayout } from '../../graphics/scene/landing/layout.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
@@ -27,7 +27,7 @@ const under = (run: Run, rule: Rule): Run => ({
 
 /** The number in the middle of the quorum can be turned: the same run, at the same moment, under another rule. */
 export class Dial {
-  readonly root = element('select', styles['dial']);
+  readonly root = createElement('select', styles['dial']);
   readonly #player: RunPlayer;
   #shown: unknown = null;
   #layout: LandingLayout | null = null;

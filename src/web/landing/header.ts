@@ -1,6 +1,6 @@
 import type { EntityRef } from '../../app/store/app-store.ts';
-import { button, element, iconSvg, svg } from '../../graphics/host/dom.ts';
-import { hexagonMark } from '../../graphics/scene/drawing/hexagon.ts';
+import { createButton, createElement, createIcon, createSvg } from '../../graphics/host/dom.ts';
+import { hexagonLogoPaths } from '../../graphics/scene/drawing/hexagon.ts';
 import styles from './simple.module.css';
 import type { Surrounding } from './simple-stage.ts';
 
@@ -18,15 +18,26 @@ export interface RestOfPage {
 export const TOOLS_ID = 'all-tools';
 
 export function brand(): HTMLElement {
-  const { lit, unlit, viewBox } = hexagonMark(['a', 'b', 'c', 'd']);
-  const mark = svg(viewBox, lit.join(''), unlit.join(''));
-  const tagline = element('p', styles['tagline'], 'How Amazon Aurora stores your data');
-  return element('div', styles['brand'], mark, element('h1', undefined, 'Redoscope'), tagline);
+  const { lit, unlit, viewBox } = hexagonLogoPaths(['a', 'b', 'c', 'd']);
+  const mark = createSvg(viewBox, lit.join(''), unlit.join(''));
+  const tagline = createElement('p', styles['tagline'], 'How Amazon Aurora stores your data');
+  return createElement(
+    'div',
+    styles['brand'],
+    mark,
+    createElement('h1', undefined, 'Redoscope'),
+    tagline,
+  );
 }
 
 /** Words that a phone leaves out are the button's name all the same. */
 function named(name: string, className: string, symbol: 'share' | 'tools', press: () => void) {
-  const made = button(className, press, iconSvg(symbol), element('span', undefined, name));
+  const made = createButton(
+    className,
+    press,
+    createIcon(symbol),
+    createElement('span', undefined, name),
+  );
   made.ariaLabel = name;
   return made;
 }
@@ -40,8 +51,8 @@ export function surroundingOf(around: RestOfPage): Surrounding {
   const tools = named('All tools', buttonClass, 'tools', openTools);
   tools.id = TOOLS_ID;
   return {
-    header: element('header', styles['header'], brand(), sharing, tools),
-    stage: element('main', undefined),
+    header: createElement('header', styles['header'], brand(), sharing, tools),
+    stage: createElement('main', undefined),
     openQuestions,
     openMenu,
   };

@@ -5,32 +5,32 @@ import {
   seekProgressText,
 } from '../../app/reading/way-words.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
-import { button, element } from '../../graphics/host/dom.ts';
+import { createButton, createElement } from '../../graphics/host/dom.ts';
 import styles from './long-way.module.css';
 import landingStyles from './simple.module.css';
 
 /** A long way through a run, over any stage but the workbench: how far it has come, and a way to end it where it is. */
 export class SeekProgressBanner {
   readonly #player: RunPlayer;
-  readonly #label = element('span', undefined);
-  readonly #bar = element('progress', undefined);
-  readonly #part = element('span', styles['part']);
+  readonly #label = createElement('span', undefined);
+  readonly #bar = createElement('progress', undefined);
+  readonly #part = createElement('span', styles['part']);
   readonly #root: HTMLElement;
   /** There from the beginning: screen readers do not listen to what comes with its words in it. */
-  readonly #liveRegion = element('p', 'visually-hidden');
+  readonly #liveRegion = createElement('p', 'visually-hidden');
   #saying = 0;
   #isEnabled = false;
 
   /** Shows nothing before it is told to. */
   constructor(player: RunPlayer) {
     this.#player = player;
-    const stop = button(
+    const stop = createButton(
       `${landingStyles['button']} ${landingStyles['line']}`,
       () => player.pause(),
       STOP_SEEK_LABEL,
     );
-    const label = element('label', undefined, this.#label, this.#bar);
-    this.#root = element('section', styles['way'], label, this.#part, stop);
+    const label = createElement('label', undefined, this.#label, this.#bar);
+    this.#root = createElement('section', styles['way'], label, this.#part, stop);
     this.#root.ariaLabel = 'Seek progress';
     this.#liveRegion.ariaLive = 'polite';
     document.body.append(this.#liveRegion);

@@ -1,10 +1,10 @@
-import type { Measure, Rect } from '../../graphics/scene/drawing/display.ts';
+import type { MeasureText, Rect } from '../../graphics/scene/drawing/display.ts';
 import type { EntityKind, HitTarget } from '../../graphics/scene/drawing/picture.ts';
 import { zoneLabelWidth } from '../../graphics/scene/landing/ground.ts';
 import type { LandingLayout } from '../../graphics/scene/landing/layout.ts';
-import { otherHosts } from '../../graphics/scene/landing/others.ts';
+import { layoutOtherHosts } from '../../graphics/scene/landing/others.ts';
 import type { LandingMoment } from '../../graphics/scene/landing/simple-moment.ts';
-import { leadOf } from '../../graphics/scene/landing/writer.ts';
+import { layoutInstanceCard } from '../../graphics/scene/landing/writer.ts';
 import { type ClickAction, clickActionFor } from '../../scenario/acts/press.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 
@@ -30,15 +30,19 @@ function tallEnough(box: Rect): Rect {
   return { ...box, y: box.y - (h - box.h) / 2, h };
 }
 
-const zones = ({ zones: names }: LandingLayout, measure: Measure): readonly Place[] =>
+const zones = ({ zones: names }: LandingLayout, measure: MeasureText): readonly Place[] =>
   names.map((zone) => {
     const w = zoneLabelWidth(zone, measure) + 16;
     const rect = tallEnough({ ...zone.box, x: zone.x - w / 2, w });
     return { id: zone.az, kind: 'zone', name: `Availability Zone ${zone.az}`, rect };
   });
 
-function lead(moment: LandingMoment, layout: LandingLayout, measure: Measure): readonly Place[] {
-  const found = leadOf(moment, layout, measure);
+function lead(
+  moment: LandingMoment,
+  layout: LandingLayout,
+  measure: MeasureText,
+): readonly Place[] {
+  const found = layoutInstanceCard(moment, layout, measure);
   if (!found) return [];
   const { id, bounds } = found;
   return [{ id, kind: 'instance', name: id === 'W' ? 'the writer' : id, rect: tallEnough(bounds) }];
@@ -50,7 +54,12 @@ const others = (
   hosts: readonly string[],
   layout: LandingLayout,
 ): readonly Place[] =>
-  otherHosts(view, hosts, layout).map(({ id, box }) => ({ id, kind: 'node', name: id, rect: box }));
+  layoutOtherHosts(view, hosts, layout).map(({ id, box }) => ({
+    id,
+    kind: 'node',
+    name: id,
+    rect: box,
+  }));
 
 function verbOf({ on, act }: ClickAction): string {
   if (!on) return 'Kill';
@@ -62,7 +71,7 @@ export function powerToggleTargets(
   moment: LandingMoment,
   hosts: readonly string[],
   layout: LandingLayout,
-  measure: Measure,
+  measure: MeasureText,
 ): readonly HitTarget[] {
   const { view } = moment;
   const named = [...zones(layout, measure), ...lead(moment, layout, measure)];
@@ -75,7 +84,7 @@ export function powerToggleTargets(
       name: `${verbOf(action)} ${name}`,
       entity: { kind, id },
       action,
-      comesLater: kind === 'zone',
+      isDeferred: kind === 'zone',
       ...rect,
     };
   });

@@ -7,7 +7,7 @@ import type { RunPlayer } from '../../app/run/run-player.ts';
 import type { DisplayItem, Rect } from '../../graphics/scene/drawing/display.ts';
 import { bottom, right } from '../../graphics/scene/drawing/geometry.ts';
 import { layoutLanding } from '../../graphics/scene/landing/layout.ts';
-import { measure } from '../../graphics/scene/measure.testkit.ts';
+import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { createLandingRun } from '../../scenario/first-run.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { type Micros, millis, seconds } from '../../sim/engine/time.ts';
@@ -46,7 +46,7 @@ function pictureOf(
     selectedLsn: null,
   });
   const look = { theme: 'light', shownUs: 0, rateUs: 500, reducedMotion: true } as const;
-  const { scene, hitTargets } = createLandingPicture(measure)(
+  const { scene, hitTargets } = createLandingPicture(estimateTextWidth)(
     read.moment,
     layoutLanding(widthPx, heightPx),
     look,
@@ -64,7 +64,7 @@ function extent(items: readonly DisplayItem[], ids: readonly string[]): Rect {
     if (!ids.includes(item.id)) return [];
     if (item.kind === 'path') return [{ x: item.x, y: item.y, w: 13, h: 13 }];
     if (item.kind !== 'text') return [];
-    const w = measure(item.text, item.font);
+    const w = estimateTextWidth(item.text, item.font);
     return [{ x: item.x - (item.align === 'right' ? w : 0), y: item.y - 10, w, h: 12 }];
   });
   expect(boxes).toHaveLength(ids.length);

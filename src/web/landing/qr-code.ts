@@ -1,5 +1,5 @@
 import { encode } from 'uqr';
-import { svg } from '../../graphics/host/dom.ts';
+import { createSvg } from '../../graphics/host/dom.ts';
 
 /** Light around the code: readers need so many of its squares. */
 const BORDER = 4;
@@ -13,5 +13,5 @@ export function qrCode(text: string): SVGSVGElement | null {
   const dark = data.flatMap((row, y) =>
     row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')),
   );
-  return svg(`0 0 ${size} ${size}`, dark.join(''));
+  return createSvg(`0 0 ${size} ${size}`, dark.join(''));
 }

@@ -29,6 +29,6 @@ export function readMoment(
   const { write } = lifecycles;
   const quorumStatus = groupQuorumStatus(view, group, write);
   const { writeQuorum, isWriteStalled } = quorumStatus;
-  const moment = { view, group, write, needed: writeQuorum, waits: isWriteStalled, ...details };
+  const moment = { view, group, write, needed: writeQuorum, isStalled: isWriteStalled, ...details };
   return { view, group, lifecycles, quorumStatus, moment };
 }

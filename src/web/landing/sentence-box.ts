@@ -1,5 +1,5 @@
-import { button, element, iconSvg } from '../../graphics/host/dom.ts';
-import { withTerms } from '../../graphics/host/terms.ts';
+import { createButton, createElement, createIcon } from '../../graphics/host/dom.ts';
+import { markGlossaryTerms } from '../../graphics/host/terms.ts';
 import type { CaptionTerm } from '../../text/terms.ts';
 import type { Caption } from './sentence.ts';
 import styles from './simple.module.css';
@@ -9,11 +9,11 @@ export type CaptionLink = readonly [label: string, follow: () => void];
 
 /** The headline and the line under it. Each part is replaced only when its text changes, so it keeps the focus. */
 export class SentenceBox {
-  readonly root = element('section', styles['words']);
-  readonly #headline = element('h2', styles['says']);
-  readonly #detail = element('span', undefined);
-  readonly #prompt = element('span', undefined);
-  readonly #link = button(styles['link'], () => this.#follow?.());
+  readonly root = createElement('section', styles['words']);
+  readonly #headline = createElement('h2', styles['says']);
+  readonly #detail = createElement('span', undefined);
+  readonly #prompt = createElement('span', undefined);
+  readonly #link = createButton(styles['link'], () => this.#follow?.());
   #follow: (() => void) | undefined;
   #shown = '';
 
@@ -21,8 +21,8 @@ export class SentenceBox {
     this.#headline.ariaLive = 'polite';
     this.#headline.id = 'says';
     this.#headline.tabIndex = -1;
-    const action = element('span', styles['prompt'], this.#prompt, ' ', this.#link);
-    this.root.append(this.#headline, element('p', styles['act'], this.#detail, ' ', action));
+    const action = createElement('span', styles['prompt'], this.#prompt, ' ', this.#link);
+    this.root.append(this.#headline, createElement('p', styles['act'], this.#detail, ' ', action));
   }
 
   get says(): string {
@@ -37,12 +37,12 @@ export class SentenceBox {
     this.#shown = key;
     const focused = this.root.querySelector(':focus');
     const seen = new Set<CaptionTerm>();
-    const put = (line: HTMLElement, text: string, parts = withTerms(text, seen)): void => {
+    const put = (line: HTMLElement, text: string, parts = markGlossaryTerms(text, seen)): void => {
       if (line.textContent !== text) line.replaceChildren(...parts);
     };
     put(this.#headline, headline);
     put(this.#detail, detail);
-    put(this.#prompt, prompt, prompt ? [iconSvg('power'), prompt] : []);
+    put(this.#prompt, prompt, prompt ? [createIcon('power'), prompt] : []);
     put(this.#link, label, [label]);
     this.#link.hidden = link === null;
     if (focused?.matches('[hidden]') || focused?.isConnected === false) this.#headline.focus();

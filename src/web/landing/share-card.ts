@@ -1,6 +1,6 @@
 import type { ShareTab } from '../../app/store/look.ts';
 import type { CopiedLink } from '../../app/url/link.ts';
-import { button, element, iconSvg } from '../../graphics/host/dom.ts';
+import { createButton, createElement, createIcon } from '../../graphics/host/dom.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { currentWriter, isDownOrDestroyed } from '../../status/components/machines.ts';
 import { formatList } from '../../text/format.ts';
@@ -32,7 +32,7 @@ const CHOICES: readonly (readonly [ShareTab, string])[] = [
 
 /** Shows the link that has just been copied as a code for cameras, says what it opens, and what else can be taken away. */
 export class ShareCard {
-  readonly root = element('section', styles['card']);
+  readonly root = createElement('section', styles['card']);
   readonly #sharing: Sharing;
   #open = new AbortController();
   /** Where keys were before the card opened. */
@@ -87,7 +87,7 @@ export class ShareCard {
     const moment = isQuestion
       ? 'The link opens this question.'
       : `The link opens the simulation at this moment${dead ? `, with ${dead} down` : ''}.`;
-    const address = element('input', styles['address']);
+    const address = createElement('input', styles['address']);
     address.readOnly = true;
     address.value = link;
     // Short enough to be read from a board.
@@ -95,16 +95,16 @@ export class ShareCard {
     address.setAttribute('aria-label', 'Link');
     address.addEventListener('focus', () => address.select());
     const choices = CHOICES.map(([tab, label]) =>
-      button(styles['link'], () => this.#choose(() => this.#sharing.share(tab)), label),
+      createButton(styles['link'], () => this.#choose(() => this.#sharing.share(tab)), label),
     );
     const closeClass = `${styles['button']} ${styles['line']} ${styles['close']}`;
     this.root.replaceChildren(
-      element('div', styles['code'], code ?? 'This link is too long for a QR code.'),
-      element('h2', undefined, ...(copied ? [iconSvg('done')] : []), title),
-      element('p', undefined, moment),
+      createElement('div', styles['code'], code ?? 'This link is too long for a QR code.'),
+      createElement('h2', undefined, ...(copied ? [createIcon('done')] : []), title),
+      createElement('p', undefined, moment),
       address,
-      element('div', styles['choices'], ...this.#sendOn(link), ...choices),
-      button(closeClass, () => this.close(), iconSvg('close'), 'Close'),
+      createElement('div', styles['choices'], ...this.#sendOn(link), ...choices),
+      createButton(closeClass, () => this.close(), createIcon('close'), 'Close'),
     );
   }
 
@@ -115,7 +115,7 @@ export class ShareCard {
       // Whoever closes the system's sheet has changed their mind.
       navigator.share({ title: 'Redoscope', url }).catch(() => {});
     };
-    return [button(styles['link'], () => this.#choose(send), 'Send to…')];
+    return [createButton(styles['link'], () => this.#choose(send), 'Send to…')];
   }
 
   #choose(then: () => void): void {

@@ -2,7 +2,7 @@ import type { Playing } from '../../app/player/begin-playing.ts';
 import { faultSentence } from '../../app/player/fault-sentence.ts';
 import { LifecycleTracker } from '../../app/reading/tales.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
-import { element } from '../../graphics/host/dom.ts';
+import { createElement } from '../../graphics/host/dom.ts';
 import { PictureHost } from '../../graphics/host/picture-host.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display.ts';
 import { type LandingLayout, layoutLanding } from '../../graphics/scene/landing/layout.ts';
@@ -64,8 +64,8 @@ export class LandingPage {
   readonly #bar: TimeBar;
   readonly #dial: Dial;
   /** Where whoever has the story puts it. */
-  readonly #story = element('section', styles['story']);
-  readonly #fade = element('div', styles['fade']);
+  readonly #story = createElement('section', styles['story']);
+  readonly #fade = createElement('div', styles['fade']);
   readonly #reader: LifecycleTracker;
   readonly #marks: TrackMarks;
   readonly #fastForward: AutoFastForward;
@@ -108,11 +108,11 @@ export class LandingPage {
     // Where keys lead that go from region to region, in the workbench and here.
     const regions = { header, stage, playback: this.#bar.root };
     for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });
-    this.root = element('div', styles['simple'], ...Object.values(regions));
+    this.root = createElement('div', styles['simple'], ...Object.values(regions));
     container.append(this.root);
     this.#host = new PictureHost(stage, {
-      changed: () => this.#arrange(),
-      press: (target) => this.#press(target),
+      onInvalidate: () => this.#arrange(),
+      activate: (target) => this.#press(target),
       openMenu,
     });
     this.#host.drawing.after(this.#fade);
@@ -163,12 +163,12 @@ export class LandingPage {
   /** Puts what lies upon the picture to where the picture has its places. */
   #arrange(): void {
     this.#layout = this.#laidOut();
-    const { narrow, short, sentenceY, heightPx } = this.#layout;
+    const { narrow, short, captionY, heightPx } = this.#layout;
     this.root.toggleAttribute('data-narrow', narrow);
     this.root.toggleAttribute('data-short', short);
-    this.#captionBox.root.style.insetBlockStart = `${sentenceY}px`;
-    this.#story.style.insetBlockStart = `${sentenceY}px`;
-    this.#fade.style.blockSize = `${heightPx - sentenceY + 20}px`;
+    this.#captionBox.root.style.insetBlockStart = `${captionY}px`;
+    this.#story.style.insetBlockStart = `${captionY}px`;
+    this.#fade.style.blockSize = `${heightPx - captionY + 20}px`;
     this.#refresh();
   }
 
@@ -309,7 +309,7 @@ export class LandingPage {
   snapshot(theme: Theme): Scene | null {
     const scene = this.#host.snapshot(theme);
     // Words begin there.
-    return scene && { ...scene, height: this.#layout.sentenceY };
+    return scene && { ...scene, height: this.#layout.captionY };
   }
 
   /** Everything drawn last, bottom first. */

@@ -1,5 +1,5 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
-import { button, element, iconSvg, svg } from '../../graphics/host/dom.ts';
+import { createButton, createElement, createIcon, createSvg } from '../../graphics/host/dom.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import styles from './simple.module.css';
 import type { StepState } from './stepping/stepping.ts';
@@ -28,17 +28,17 @@ const buttonClass = (isMain: boolean): string =>
 
 /** Play, step and time: what happened is spread evenly, however long it took. */
 export class TimeBar {
-  readonly root = element('footer', styles['bar']);
+  readonly root = createElement('footer', styles['bar']);
   readonly #player: RunPlayer;
   readonly #play: HTMLButtonElement;
   readonly #back: HTMLButtonElement;
   readonly #step: HTMLButtonElement;
   readonly #questions: HTMLButtonElement;
-  readonly #rail = element('ol', styles['rail']);
-  readonly #slider = element('input', undefined);
+  readonly #rail = createElement('ol', styles['rail']);
+  readonly #slider = createElement('input', undefined);
   readonly #time = new Text();
-  readonly #clock = element('output', styles['clock'], this.#time);
-  readonly #marks = svg('0 0 1000 24', '', '');
+  readonly #clock = createElement('output', styles['clock'], this.#time);
+  readonly #marks = createSvg('0 0 1000 24', '', '');
   #shown = '';
   #playing: boolean | null = null;
   #shownAt = '';
@@ -48,15 +48,15 @@ export class TimeBar {
   constructor(player: RunPlayer, acts: TimeBarActs) {
     this.#player = player;
     const round = `${styles['button']} ${styles['line']} ${styles['round']}`;
-    this.#play = button(round, acts.play);
-    this.#back = button(`${round} ${styles['back']}`, acts.back, iconSvg('back'));
+    this.#play = createButton(round, acts.play);
+    this.#back = createButton(`${round} ${styles['back']}`, acts.back, createIcon('back'));
     this.#back.ariaLabel = 'Previous step';
-    this.#step = button(undefined, acts.forward);
-    this.#questions = button(
+    this.#step = createButton(undefined, acts.forward);
+    this.#questions = createButton(
       undefined,
       () => acts.openQuestions?.(),
       '12 questions',
-      iconSvg('next'),
+      createIcon('next'),
     );
     this.#questions.hidden = acts.openQuestions === null;
     this.#questions.dataset['questions'] = '';
@@ -67,7 +67,7 @@ export class TimeBar {
     this.#marks.children[0]?.setAttribute('class', styles['broke'] ?? '');
     this.#marks.children[1]?.setAttribute('class', styles['committed'] ?? '');
     this.#marks.setAttribute('preserveAspectRatio', 'none');
-    const time = element('div', styles['time'], this.#marks, this.#slider);
+    const time = createElement('div', styles['time'], this.#marks, this.#slider);
     this.root.ariaLabel = 'Playback';
     this.root.append(
       this.#play,
@@ -97,12 +97,12 @@ export class TimeBar {
     const { names = [], reached = 0, next, status = 'done' } = steps ?? {};
     this.root.toggleAttribute('data-stepping', steps !== undefined);
     this.#back.hidden = this.#rail.hidden = !steps;
-    this.#step.replaceChildren(...(next ? [next, iconSvg('next')] : ['Step through a write']));
+    this.#step.replaceChildren(...(next ? [next, createIcon('next')] : ['Step through a write']));
     this.#step.ariaDisabled = String(status === 'stuck');
     this.#step.className = `${buttonClass(status === 'ready')} ${styles['step']}`;
     this.#questions.className = buttonClass(status !== 'ready');
     const items = names.map((name, k) => {
-      const item = element('li', undefined, name);
+      const item = createElement('li', undefined, name);
       item.dataset['state'] = k < reached ? 'reached' : 'ahead';
       if (k === reached - 1) item.ariaCurrent = 'step';
       return item;
@@ -115,7 +115,7 @@ export class TimeBar {
     if (playing !== this.#playing) {
       this.#playing = playing;
       this.#play.ariaLabel = playing ? 'Pause' : 'Play';
-      this.#play.replaceChildren(iconSvg(playing ? 'pause' : 'play'));
+      this.#play.replaceChildren(createIcon(playing ? 'pause' : 'play'));
     }
     this.#showTime(playing);
   }

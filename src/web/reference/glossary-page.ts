@@ -1,4 +1,4 @@
-import { escaped } from '../../graphics/render/escaped.ts';
+import { escapeXml } from '../../graphics/render/escaped.ts';
 import { anchorOf, GLOSSARY, type GlossaryEntry, isTerm } from '../../lessons/glossary/glossary.ts';
 import { framed } from './frame.ts';
 import { sourceLink } from './source-link.ts';
@@ -11,11 +11,11 @@ const ENTRIES: readonly (GlossaryEntry & { readonly anchor: string })[] = Object
 type Entry = (typeof ENTRIES)[number];
 
 function entryHtml({ anchor, term, acronym, definition, source, showMe }: Entry): string {
-  const short = acronym ? ` <abbr>(${escaped(acronym)})</abbr>` : '';
+  const short = acronym ? ` <abbr>(${escapeXml(acronym)})</abbr>` : '';
   return `<div id="${anchor}">
-<dt>${escaped(term)}${short}</dt>
-<dd>${escaped(definition)}</dd>
-<dd class="source"><a class="run" href="./${showMe}" aria-label="Show me: ${escaped(term)}">Show me</a> <span>Source: ${sourceLink(source)}</span></dd>
+<dt>${escapeXml(term)}${short}</dt>
+<dd>${escapeXml(definition)}</dd>
+<dd class="source"><a class="run" href="./${showMe}" aria-label="Show me: ${escapeXml(term)}">Show me</a> <span>Source: ${sourceLink(source)}</span></dd>
 </div>`;
 }
 
@@ -24,7 +24,7 @@ export const glossaryList = (): string =>
   `<dl class="glossary">\n${ENTRIES.map(entryHtml).join('\n')}\n</dl>`;
 
 const linkTo = ({ anchor }: Entry, text: string): string =>
-  `<a href="#${anchor}">${escaped(text)}</a>`;
+  `<a href="#${anchor}">${escapeXml(text)}</a>`;
 
 /** Links to the first entry of each letter. */
 function letters(): string {

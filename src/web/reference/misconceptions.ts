@@ -1,4 +1,4 @@
-import { escaped } from '../../graphics/render/escaped.ts';
+import { escapeXml } from '../../graphics/render/escaped.ts';
 import { CORRECTIONS, type Correction } from '../../lessons/articles/corrections.ts';
 import { VERDICT_LABELS } from '../../lessons/articles/verdict.ts';
 
@@ -7,9 +7,9 @@ export function misconceptionList(hrefOf: (correction: Correction) => string): s
   const items = CORRECTIONS.map((correction) => {
     const { id, read, verdict, correction: says, source } = correction;
     return `<li id="read-${id}" data-verdict="${verdict}">
-<p class="said">“${escaped(read)}”</p>
-<p><strong>${VERDICT_LABELS[verdict]}.</strong> ${escaped(says)}</p>
-<p class="source"><a class="run" href="${hrefOf(correction)}" aria-label="Show me: misconception ${id}">Show me</a> <span>Source: ${escaped(source)}</span></p>
+<p class="said">“${escapeXml(read)}”</p>
+<p><strong>${VERDICT_LABELS[verdict]}.</strong> ${escapeXml(says)}</p>
+<p class="source"><a class="run" href="${hrefOf(correction)}" aria-label="Show me: misconception ${id}">Show me</a> <span>Source: ${escapeXml(source)}</span></p>
 </li>`;
   });
   return `<ol class="read">\n${items.join('\n')}\n</ol>`;

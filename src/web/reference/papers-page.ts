@@ -1,4 +1,4 @@
-import { escaped } from '../../graphics/render/escaped.ts';
+import { escapeXml } from '../../graphics/render/escaped.ts';
 import { LIST_TITLES, MISCONCEPTIONS_INTRO } from '../../lessons/contents.ts';
 import { SYSTEM_COMPARISONS, type SystemComparison } from '../../lessons/papers/comparisons.ts';
 import { type GuideRow, PAPER_GUIDE } from '../../lessons/papers/guide.ts';
@@ -16,10 +16,10 @@ type Linker = ReturnType<typeof termLinker>;
 
 function rowHtml(row: GuideRow, linkTerms: Linker): string {
   const { id, section, exhibits = [], claim, caveat, glyph, fragment } = row;
-  const note = caveat ? `<p class="caveat">${escaped(caveat)}</p>` : '';
+  const note = caveat ? `<p class="caveat">${escapeXml(caveat)}</p>` : '';
   return `<li id="${id}">${glyphSvg(glyph)}
 <div><p class="place">${[`§${section}`, ...exhibits].join(' · ')}</p><p class="claim">${linkTerms(claim)}</p>${note}</div>
-<a class="run" href="./${escaped(fragment)}" aria-label="Run it: ${escaped(claim)}">Run it</a></li>`;
+<a class="run" href="./${escapeXml(fragment)}" aria-label="Run it: ${escapeXml(claim)}">Run it</a></li>`;
 }
 
 function paperHtml(year: PaperYear): string {
@@ -32,13 +32,13 @@ function paperHtml(year: PaperYear): string {
 <ol class="claims">
 ${rows.map((row) => rowHtml(row, linkTerms)).join('\n')}
 </ol>
-<p class="subtitle">${escaped(notSimulated)}</p>
+<p class="subtitle">${escapeXml(notSimulated)}</p>
 </section>`;
 }
 
 const comparisonHtml = ({ id, title, text, sources }: SystemComparison): string =>
   `<article id="${id}">
-<h3>${escaped(title)}</h3>
+<h3>${escapeXml(title)}</h3>
 <p>${termLinker()(text)}</p>
 <p class="source"><span>${plural(sources.length, 'Source')}: ${sources.map(sourceLink).join('; ')}</span></p>
 </article>`;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { escaped } from '../../graphics/render/escaped.ts';
+import { escapeXml } from '../../graphics/render/escaped.ts';
 import { CORRECTIONS } from '../../lessons/articles/corrections.ts';
 import { anchorOf, GLOSSARY, isTerm } from '../../lessons/glossary/glossary.ts';
 import { SYSTEM_COMPARISONS } from '../../lessons/papers/comparisons.ts';
@@ -19,7 +19,7 @@ const elementOf = (html: string, id: string): string =>
 
 function expectEntry(html: string, id: string, texts: readonly string[]): void {
   const element = elementOf(html, id).replace(/<a class="term"[^>]*>([^<]*)<\/a>/g, '$1');
-  expect(texts.filter((text) => !element.includes(escaped(text)))).toEqual([]);
+  expect(texts.filter((text) => !element.includes(escapeXml(text)))).toEqual([]);
 }
 
 describe.each([

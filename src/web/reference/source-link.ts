@@ -1,5 +1,5 @@
-import { escaped } from '../../graphics/render/escaped.ts';
+import { escapeXml } from '../../graphics/render/escaped.ts';
 import type { Source } from '../../lessons/glossary/entry.ts';
 
 export const sourceLink = ({ label, url }: Source): string =>
-  url ? `<a href="${escaped(url)}">${escaped(label)}</a>` : escaped(label);
+  url ? `<a href="${escapeXml(url)}">${escapeXml(label)}</a>` : escapeXml(label);

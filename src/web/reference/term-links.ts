@@ -1,4 +1,4 @@
-import { escaped } from '../../graphics/render/escaped.ts';
+import { escapeXml } from '../../graphics/render/escaped.ts';
 import { anchorOf, GLOSSARY } from '../../lessons/glossary/glossary.ts';
 import { type CaptionTerm, splitAtTerms } from '../../text/terms.ts';
 
@@ -9,8 +9,8 @@ export function termLinker(): (text: string) => string {
     splitAtTerms(fullText, seen)
       .map(({ text, term }) =>
         term
-          ? `<a class="term" href="./glossary.html#${anchorOf(term)}" title="${escaped(GLOSSARY[term].definition)}">${escaped(text)}</a>`
-          : escaped(text),
+          ? `<a class="term" href="./glossary.html#${anchorOf(term)}" title="${escapeXml(GLOSSARY[term].definition)}">${escapeXml(text)}</a>`
+          : escapeXml(text),
       )
       .join('');
 }

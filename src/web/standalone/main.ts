@@ -6,7 +6,7 @@ import { installConsole } from '../../app/console/console-api.ts';
 import { PAGE_VERSION } from '../../app/console/version.ts';
 import { NOTHING_CHECKED } from '../../app/reading/verdict.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
-import { element } from '../../graphics/host/dom.ts';
+import { createElement } from '../../graphics/host/dom.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { type ParsedScenarioFile, parseScenarioFile } from '../../scenario/files/file.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
@@ -43,11 +43,11 @@ function show(saved: ParsedScenarioFile | null): void {
     player.open(run, at ?? START_POSITION);
   } else if (!prefersReducedMotion()) player.play();
   const linkHere = (): string => linkOf(player, page);
-  const header = element('header', styles['header'], brand());
+  const header = createElement('header', styles['header'], brand());
   if (page !== null && !isConfined()) header.append(createOpenInAppLink(linkHere));
   const surrounding = {
     header,
-    stage: element('main', undefined),
+    stage: createElement('main', undefined),
     openQuestions: null,
     openMenu: () => {},
   };
@@ -72,5 +72,5 @@ const file = document.getElementById('run')?.textContent ?? '';
 const opened = file.trim() === '' ? null : parseScenarioFile(file);
 // A browser that saves the page as it stands has saved an old stage, too.
 document.body.replaceChildren();
-if (opened?.ok === false) document.body.append(element('p', undefined, opened.problem));
+if (opened?.ok === false) document.body.append(createElement('p', undefined, opened.problem));
 else show(opened?.value ?? null);

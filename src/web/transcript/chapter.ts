@@ -1,6 +1,6 @@
 import { VIEWS } from '../../app/store/views.ts';
-import { escaped } from '../../graphics/render/escaped.ts';
-import type { Shared } from '../../graphics/render/svg-painter.ts';
+import { escapeXml } from '../../graphics/render/escaped.ts';
+import type { SharedSvgContent } from '../../graphics/render/svg-painter.ts';
 import { CORRECTIONS, type Correction } from '../../lessons/articles/corrections.ts';
 import { VERDICT_LABELS } from '../../lessons/articles/verdict.ts';
 import { numberOf } from '../../lessons/chapters/chapter-number.ts';
@@ -17,7 +17,7 @@ import { prose, seenIn } from './story-markup.ts';
 /** What all pictures of the document are painted with. */
 export interface Paint {
   readonly variables: ThemeVariables;
-  readonly shared: Shared;
+  readonly shared: SharedSvgContent;
 }
 
 /** Where a step of the story opens on the page that runs it. */
@@ -30,8 +30,8 @@ export function chapterHtml(chapter: Chapter, paint: Paint): string {
   return `<section class="chapter" id="${id}" aria-labelledby="${id}-title">
 <header>
 <p class="number">Chapter ${numberOf(chapter)}</p>
-<h2 id="${id}-title">${escaped(title)}</h2>
-<p class="asks">${escaped(question)}</p>
+<h2 id="${id}-title">${escapeXml(title)}</h2>
+<p class="asks">${escapeXml(question)}</p>
 <p class="open"><a href="${openAt(id, steps[0].id)}">Run chapter ${numberOf(chapter)} yourself</a> (about ${formatCount(minutes, 'minute')})</p>
 </header>
 ${walked.map((one) => stepHtml(chapter, one, paint)).join('\n')}
@@ -44,7 +44,7 @@ function stepHtml({ id }: Chapter, one: RecordedStep, paint: Paint): string {
   const place = printPlace({ chapter: id, step: step.id });
   const shown = CORRECTIONS.filter(({ shownIn }) => shownIn === place);
   return `<article class="step" id="${anchor}" aria-labelledby="${anchor}-title">
-<h3 id="${anchor}-title">${escaped(step.title)}</h3>
+<h3 id="${anchor}-title">${escapeXml(step.title)}</h3>
 <p>${prose(step.intro)}</p>
 ${step.predict ? guess(step.predict) : ''}
 <p class="deed"><span>Action</span> ${prose(step.action.label)}.</p>
@@ -72,9 +72,9 @@ function figure(chapter: string, one: RecordedStep, { variables, shared }: Paint
   const tab = picturedView(one);
   const { title = '', description = '' } = VIEWS.find(({ id }) => id === tab) ?? {};
   const at = formatClockTime(view.timeUs);
-  const link = `<a href="${openAt(chapter, step.id)}" aria-label="Open this step: ${escaped(step.title)}">Open this step</a>`;
+  const link = `<a href="${openAt(chapter, step.id)}" aria-label="Open this step: ${escapeXml(step.title)}">Open this step</a>`;
   return `<figure>
-<div class="picture" role="img" aria-label="${escaped(`${title} at ${at}, simulated. ${description} ${seenIn(view)}`)}">${pictureOf(one, variables, shared)}</div>
+<div class="picture" role="img" aria-label="${escapeXml(`${title} at ${at}, simulated. ${description} ${seenIn(view)}`)}">${pictureOf(one, variables, shared)}</div>
 <figcaption><span>${title} at <time>${at}</time> <small>simulated</small></span> ${link}</figcaption>
 </figure>`;
 }
@@ -84,6 +84,6 @@ const corrections = (shown: readonly Correction[]): string =>
   shown
     .map(
       ({ id, read, verdict }) =>
-        `<p class="corrects" data-verdict="${verdict}">Common misconception: “${escaped(read)}” <a href="#read-${id}">${VERDICT_LABELS[verdict]}: see why</a></p>`,
+        `<p class="corrects" data-verdict="${verdict}">Common misconception: “${escapeXml(read)}” <a href="#read-${id}">${VERDICT_LABELS[verdict]}: see why</a></p>`,
     )
     .join('\n');

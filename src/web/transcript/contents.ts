@@ -1,4 +1,4 @@
-import { escaped } from '../../graphics/render/escaped.ts';
+import { escapeXml } from '../../graphics/render/escaped.ts';
 import { numberOf } from '../../lessons/chapters/chapter-number.ts';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import {
@@ -20,17 +20,17 @@ ${Object.entries(LIST_TITLES).map(listLine).join('\n')}
 </nav>`;
 
 const listLine = ([id, title]: readonly [id: string, title: string]): string =>
-  `<li><a href="#${id}">${escaped(title)}</a></li>`;
+  `<li><a href="#${id}">${escapeXml(title)}</a></li>`;
 
 function line(chapter: Chapter | typeof PUZZLES_CHAPTER): string {
   const { id, title, question: asks } = chapter;
   const number = `<span class="number">${numberOf(chapter)}</span>`;
-  const link = `<a href="#${id}">${escaped(title)}</a>`;
-  const question = `<span class="asks">${escaped(asks)}</span>`;
+  const link = `<a href="#${id}">${escapeXml(title)}</a>`;
+  const question = `<span class="asks">${escapeXml(asks)}</span>`;
   return `<li>${number} ${link} ${question}${'steps' in chapter ? steps(chapter) : ''}</li>`;
 }
 
 function steps({ id, steps }: Chapter): string {
-  const links = steps.map((step) => `<a href="#${id}-${step.id}">${escaped(step.title)}</a>`);
+  const links = steps.map((step) => `<a href="#${id}-${step.id}">${escapeXml(step.title)}</a>`);
   return `<p class="steps">${links.join(' · ')}</p>`;
 }

@@ -1,4 +1,4 @@
-import type { Measure } from '../../graphics/scene/drawing/display.ts';
+import type { MeasureText } from '../../graphics/scene/drawing/display.ts';
 
 /** How wide the letters of Inter are, from the space to the tilde, in thousandths of their size. */
 const REGULAR = [
@@ -25,7 +25,7 @@ const OTHER = 700;
 const MONO = 600;
 
 /** Widths of texts in the type of the stage, where there is no browser to ask. */
-export const letterWidths: Measure = (text, font) => {
+export const letterWidths: MeasureText = (text, font) => {
   const [, weight = '400', size = '12'] = /^(\d+) (\d+)px/.exec(font) ?? [];
   const boldness = (Number(weight) - REGULAR_WEIGHT) / (BOLD_WEIGHT - REGULAR_WEIGHT);
   let sum = 0;

@@ -1,4 +1,4 @@
-import { Definitions, type Shared } from '../../graphics/render/svg-painter.ts';
+import { type SharedSvgContent, SvgDefinitions } from '../../graphics/render/svg-painter.ts';
 
 /** A reference is not shorter than this. */
 const MIN_SHARED_LENGTH = 40;
@@ -11,12 +11,12 @@ interface Part {
 }
 
 /** What pictures of one document show alike, said once and referred to. */
-export class Parts implements Shared {
-  readonly definitions = new Definitions('');
+export class Parts implements SharedSvgContent {
+  readonly definitions = new SvgDefinitions('');
   readonly #parts = new Map<string, Part>();
 
   /** A reference to it: nobody knows yet whether it comes again. */
-  part(markup: string): string {
+  addFragment(markup: string): string {
     const part = this.#parts.get(markup) ?? { number: this.#parts.size, markup, times: 0 };
     this.#parts.set(markup, part);
     part.times++;

@@ -1,19 +1,19 @@
 import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
 import { presentOf } from '../../app/reading/metrics-present.ts';
 import type { ViewTab } from '../../app/store/views.ts';
-import { paintSvg, type Shared } from '../../graphics/render/svg-painter.ts';
+import { renderSceneSvg, type SharedSvgContent } from '../../graphics/render/svg-painter.ts';
 import type { Scene } from '../../graphics/scene/drawing/display.ts';
-import { DEFAULT_DISPLAY_OPTIONS, levelOfDetail } from '../../graphics/scene/drawing/look.ts';
+import { chooseDetailLevel, DEFAULT_DISPLAY_OPTIONS } from '../../graphics/scene/drawing/look.ts';
 import type { Viewport } from '../../graphics/scene/drawing/picture.ts';
-import { fleetSketch } from '../../graphics/scene/fleet/fleet-sketch.ts';
-import { layoutCluster, topologyOf } from '../../graphics/scene/layout/layout.ts';
-import { logPicture } from '../../graphics/scene/log/log-picture.ts';
+import { buildFleetPicture } from '../../graphics/scene/fleet/fleet-sketch.ts';
+import { clusterTopologyOf, layoutCluster } from '../../graphics/scene/layout/layout.ts';
+import { renderLogPicture } from '../../graphics/scene/log/log-picture.ts';
 import { renderChartGrid } from '../../graphics/scene/metrics/metrics-picture.ts';
-import { plotsOf } from '../../graphics/scene/metrics/plots.ts';
-import { timeRange } from '../../graphics/scene/metrics/range.ts';
-import { diagramOf } from '../../graphics/scene/spacetime/diagram.ts';
-import { clusterScene } from '../../graphics/scene/stage/cluster-scene.ts';
-import type { Brightness } from '../../graphics/scene/theme/tokens.ts';
+import { buildMetricsPlots } from '../../graphics/scene/metrics/plots.ts';
+import { computeTimeRange } from '../../graphics/scene/metrics/range.ts';
+import { renderSpacetimeDiagram } from '../../graphics/scene/spacetime/diagram.ts';
+import { renderClusterScene } from '../../graphics/scene/stage/cluster-scene.ts';
+import type { ColorScheme } from '../../graphics/scene/theme/tokens.ts';
 import type { StoryStep } from '../../lessons/steps/step.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { ThemeVariables } from './inks.ts';
@@ -40,12 +40,16 @@ export const picturedView = ({ step: { view } }: RecordedStep): PicturedView =>
   view === 'compare' ? 'cluster' : view;
 
 /** The end of a step as SVG, the same for light and dark. */
-export function pictureOf(one: RecordedStep, variables: ThemeVariables, shared: Shared): string {
+export function pictureOf(
+  one: RecordedStep,
+  variables: ThemeVariables,
+  shared: SharedSvgContent,
+): string {
   const scene = variables.themed(sceneOf(one, 'light'), sceneOf(one, 'dark'));
-  return paintSvg(scene, { shared });
+  return renderSceneSvg(scene, { shared });
 }
 
-function sceneOf(one: RecordedStep, theme: Brightness): Scene {
+function sceneOf(one: RecordedStep, theme: ColorScheme): Scene {
   const { view, recorder } = one;
   const tab = picturedView(one);
   const viewport = { widthPx: WIDTH_PX, heightPx: HEIGHT_PX[tab], theme, measure: letterWidths };
@@ -53,18 +57,26 @@ function sceneOf(one: RecordedStep, theme: Brightness): Scene {
   const unmoved = { group, selected: null, cursor: null };
   switch (tab) {
     case 'log': {
-      const options = { ...unmoved, hovered: null, columnPx: null, back: 0 };
-      return logPicture(view, recorder.log.entries, options, viewport).scene;
+      const options = { ...unmoved, hovered: null, columnPx: null, scrollColumns: 0 };
+      return renderLogPicture(view, recorder.log.entries, options, viewport).scene;
     }
     case 'spacetime': {
-      const options = { ...unmoved, pxPerMs: null, folds: true, endUs: null, pointed: null };
-      const now = { labels: 'usual', nowUs: view.timeUs, opened: null } as const;
-      return diagramOf(view, recorder.messages, { ...options, ...now }, viewport).scene;
+      const options = {
+        ...unmoved,
+        pxPerMs: null,
+        collapseIdle: true,
+        endUs: null,
+        hoveredMarkId: null,
+      };
+      const now = { labels: 'usual', nowUs: view.timeUs, expandedStreak: null } as const;
+      return renderSpacetimeDiagram(view, recorder.messages, { ...options, ...now }, viewport)
+        .scene;
     }
     case 'fleet': {
       const camera = { k: 1, x: 0, y: 0 };
       const options = { ...unmoved, form: 'comb', camera, hosts: new Set<string>() } as const;
-      return fleetSketch(fleetFromView(view), { ...options, theme }, viewport, letterWidths).scene;
+      return buildFleetPicture(fleetFromView(view), { ...options, theme }, viewport, letterWidths)
+        .scene;
     }
     case 'metrics':
       return chartsOf(one, viewport);
@@ -73,19 +85,27 @@ function sceneOf(one: RecordedStep, theme: Brightness): Scene {
   }
 }
 
-function clusterOf(view: ClusterView, group: number, theme: Brightness, viewport: Viewport): Scene {
-  const layout = layoutCluster(topologyOf(view), viewport, { coarse: false, focusGroup: group });
-  const lod = levelOfDetail(view.flights.length, HOP_MS, false, 0);
+function clusterOf(
+  view: ClusterView,
+  group: number,
+  theme: ColorScheme,
+  viewport: Viewport,
+): Scene {
+  const layout = layoutCluster(clusterTopologyOf(view), viewport, {
+    coarsePointer: false,
+    focusGroup: group,
+  });
+  const lod = chooseDetailLevel(view.flights.length, HOP_MS, false, 0);
   const options = { ...DEFAULT_DISPLAY_OPTIONS, theme, focusGroup: group, lod };
-  return clusterScene(view, view.timeUs, layout, options, letterWidths);
+  return renderClusterScene(view, view.timeUs, layout, options, letterWidths);
 }
 
 function chartsOf({ step, view, end, recorder }: RecordedStep, viewport: Viewport): Scene {
   const { metrics } = recorder;
   const nowUs = view.timeUs;
   metrics.syncWithView(view, end.at);
-  const range = timeRange(metrics, { nowUs, edgeUs: nowUs }, 'auto');
-  const plots = plotsOf(metrics, range, presentOf(view, nowUs));
+  const range = computeTimeRange(metrics, { nowUs, edgeUs: nowUs }, 'auto');
+  const plots = buildMetricsPlots(metrics, range, presentOf(view, nowUs));
   const charts = chartsFor(step);
   const shown = { plots: plots.filter(({ id }) => charts.includes(id)), range, nowUs };
   return renderChartGrid(shown, viewport).scene;

@@ -1,4 +1,4 @@
-import { escaped } from '../../graphics/render/escaped.ts';
+import { escapeXml } from '../../graphics/render/escaped.ts';
 import { numberOf } from '../../lessons/chapters/chapter-number.ts';
 import { PUZZLES_CHAPTER } from '../../lessons/contents.ts';
 import type { Puzzle } from '../../lessons/puzzles/puzzle.ts';
@@ -20,10 +20,10 @@ ${PUZZLES.map(puzzleHtml).join('\n')}
 
 function puzzleHtml({ id, title, goal, rules }: Puzzle): string {
   const anchor = `${CHAPTER}-${id}`;
-  const ruleItems = rules.map(({ message }) => `<li>${escaped(message)}</li>`).join('');
+  const ruleItems = rules.map(({ message }) => `<li>${escapeXml(message)}</li>`).join('');
   return `<article class="step" id="${anchor}" aria-labelledby="${anchor}-title">
-<h3 id="${anchor}-title">${escaped(title)}</h3>
-<p>${escaped(goal)}</p>
+<h3 id="${anchor}-title">${escapeXml(title)}</h3>
+<p>${escapeXml(goal)}</p>
 <ul class="rules">${ruleItems}</ul>
 </article>`;
 }

@@ -1,5 +1,5 @@
 import { segmentAvailabilityText, whatIsDown } from '../../app/reading/cluster-words.ts';
-import { escaped } from '../../graphics/render/escaped.ts';
+import { escapeXml } from '../../graphics/render/escaped.ts';
 import { anchorOf, isTerm } from '../../lessons/glossary/glossary.ts';
 import { type ProsePiece, prosePieces } from '../../lessons/glossary/prose.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
@@ -14,16 +14,16 @@ export const prose = (text: string, figures = NO_FIGURES): string =>
     .join('');
 
 function pieceHtml(piece: ProsePiece, figures: ReadonlyMap<string, string>): string {
-  if (piece.kind === 'text') return escaped(piece.text);
+  if (piece.kind === 'text') return escapeXml(piece.text);
   if (piece.kind === 'term') {
-    const html = escaped(piece.text);
+    const html = escapeXml(piece.text);
     return isTerm(piece.term)
       ? `<a class="word" href="#${anchorOf(piece.term)}">${html}</a>`
       : html;
   }
   const value = figures.get(piece.name);
   if (value === undefined) throw new Error(`No run told the figure {${piece.name}}.`);
-  return `<b class="told">${escaped(value)}</b>`;
+  return `<b class="told">${escapeXml(value)}</b>`;
 }
 
 /** What a moment looks like, for whoever does not see its picture. */

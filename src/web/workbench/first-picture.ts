@@ -41,7 +41,7 @@ function shown(container: HTMLElement, app: AppParts): ClusterPicture {
     moreContrast: holds('(prefers-contrast: more)'),
     labels: settings.labels,
   });
-  const options = { coarse: holds('(pointer: coarse)'), focusGroup };
+  const options = { coarsePointer: holds('(pointer: coarse)'), focusGroup };
   picture.place(picture.layoutIn(picture.host.viewport, options));
   performance.mark('redoscope:first-picture');
   return picture;

@@ -1,16 +1,16 @@
-import { otherPalettes } from '../../graphics/scene/theme/palettes.ts';
+import { paletteOverrides } from '../../graphics/scene/theme/palettes.ts';
 import {
-  borders,
+  borderRadii,
+  borderWidths,
   colorTokens,
-  families,
-  hatch,
-  icon,
-  layers,
-  motion,
-  radii,
-  space,
-  type Themed,
-  type,
+  fontFamilies,
+  hatchPattern,
+  iconSizes,
+  motionTokens,
+  spacingScale,
+  type ThemedColor,
+  typeScale,
+  zIndexes,
 } from '../../graphics/scene/theme/tokens.ts';
 
 type Declaration = readonly [property: string, value: string];
@@ -26,7 +26,7 @@ const group = <T>(
 ): readonly Declaration[] =>
   Object.entries(values).map(([name, value]) => [`--${prefix}${kebab(name)}`, write(value)]);
 
-const themed = ({ light, dark }: Themed): string =>
+const themed = ({ light, dark }: ThemedColor): string =>
   (light === dark ? light : `light-dark(${light}, ${dark})`).toLowerCase();
 
 const rule = (selector: string, declarations: readonly Declaration[]): string =>
@@ -34,30 +34,30 @@ const rule = (selector: string, declarations: readonly Declaration[]): string =>
 
 /** The style sheet that `tokens.css` must be. */
 export function tokensCss(): string {
-  const { tick, hover, panel, easing } = motion;
-  const stripe = `color-mix(in srgb, var(--fail) ${hatch.opacity * 100}%, transparent)`;
+  const { tick, hover, panel, easing } = motionTokens;
+  const stripe = `color-mix(in srgb, var(--fail) ${hatchPattern.opacity * 100}%, transparent)`;
   const declarations: readonly Declaration[] = [
     ['color-scheme', 'light dark'],
     ...group('', colorTokens, themed),
-    ...group('font-', families, (family) => family.replaceAll("'", '"')),
+    ...group('font-', fontFamilies, (family) => family.replaceAll("'", '"')),
     ...group(
       'type-',
-      type,
+      typeScale,
       ({ weight, size, line, family }) =>
         `${weight} ${rem(size)} / ${rem(line)} var(--font-${family})`,
     ),
-    ...space.map((pixels): Declaration => [`--space-${pixels}`, rem(pixels)]),
-    ...group('radius-', radii, (pixels) => `${pixels}px`),
-    ...group('border-', borders, (pixels) => `${pixels}px`),
+    ...spacingScale.map((pixels): Declaration => [`--space-${pixels}`, rem(pixels)]),
+    ...group('radius-', borderRadii, (pixels) => `${pixels}px`),
+    ...group('border-', borderWidths, (pixels) => `${pixels}px`),
     ...group('motion-', { tick, hover, panel }, (duration) => `${duration}ms`),
     ['--motion-easing', easing],
-    ...group('layer-', layers, String),
-    ['--icon-small', rem(icon.small)],
-    ['--icon-large', rem(icon.large)],
-    ['--icon-stroke', String(icon.stroke)],
+    ...group('layer-', zIndexes, String),
+    ['--icon-small', rem(iconSizes.small)],
+    ['--icon-large', rem(iconSizes.large)],
+    ['--icon-stroke', String(iconSizes.stroke)],
     [
       '--hatch',
-      `repeating-linear-gradient(${hatch.degrees}deg, ${stripe} 0 ${hatch.width}px, transparent 0 ${hatch.pitch}px)`,
+      `repeating-linear-gradient(${hatchPattern.degrees}deg, ${stripe} 0 ${hatchPattern.width}px, transparent 0 ${hatchPattern.pitch}px)`,
     ],
     ['--shadow-float', '0 8px 24px var(--shadow)'],
   ];
@@ -69,7 +69,7 @@ export function tokensCss(): string {
       rule(':root', declarations),
       rule(':root[data-theme="light"]', [['color-scheme', 'light']]),
       rule(':root[data-theme="dark"]', [['color-scheme', 'dark']]),
-      ...Object.entries(otherPalettes).map(([name, others]) =>
+      ...Object.entries(paletteOverrides).map(([name, others]) =>
         rule(`:root[data-palette="${name}"]`, group('', others, themed)),
       ),
     ].join('\n'),

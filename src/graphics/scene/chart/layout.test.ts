@@ -16,11 +16,11 @@ import {
   flattenChartStates,
 } from '../../../sim/aurora/view/view-chart.ts';
 import {
-  arrowPath,
   type ChartLayout,
   layoutChart,
-  STATE_HEAD_PX,
-  STATE_LINE_PX,
+  roundedArrowPath,
+  STATE_HEADER_HEIGHT_PX,
+  STATE_LINE_HEIGHT_PX,
 } from './layout.ts';
 
 const MACHINES = [
@@ -67,17 +67,17 @@ const wordsOf = ({ boxes, labels }: ChartLayout): readonly Rect[] => [
     x: x + 1,
     y: y + 6,
     w: w - 2,
-    h: STATE_HEAD_PX - 12,
+    h: STATE_HEADER_HEIGHT_PX - 12,
   })),
-  ...boxes.flatMap(({ stays, w }) =>
-    stays.map(({ text, x, y }) => ({ name: text, x, y: y - 6, w: w - 20, h: 12 })),
+  ...boxes.flatMap(({ internalEvents, w }) =>
+    internalEvents.map(({ text, x, y }) => ({ name: text, x, y: y - 6, w: w - 20, h: 12 })),
   ),
   ...labels.map(({ lines, x, y, w }) => ({
     name: lines.join(' '),
     x,
     y: y - 6,
     w,
-    h: 12 + STATE_LINE_PX * (lines.length - 1),
+    h: 12 + STATE_LINE_HEIGHT_PX * (lines.length - 1),
   })),
 ];
 
@@ -150,7 +150,8 @@ describe('the layout of a chart', () => {
       const lines = [
         `${widthPx} × ${heightPx}`,
         ...boxes.map(
-          ({ path, lit, x, y, w, h }) => `${path} ${x} ${y} ${w} ${h}${lit ? ' lit' : ''}`,
+          ({ path, isActive, x, y, w, h }) =>
+            `${path} ${x} ${y} ${w} ${h}${isActive ? ' lit' : ''}`,
         ),
         ...labels.map(({ lines, x, y }) => `"${lines.join(' ')}" ${x} ${y}`),
         ...arrows.map(({ from, to, points }) => `${from} → ${to} ${points.join(' ')}`),
@@ -174,15 +175,15 @@ describe('the layout of a chart', () => {
   it('folds what is not lit, and leads its arrows to what hides their ends', () => {
     const view = everywhere(writerMachine).find(({ active }) => active.includes('restarting'))!;
     const { boxes, arrows } = layoutChart(view, 'here');
-    expect(boxes.find(({ path }) => path === 'recovering')?.folded).toBe(5);
+    expect(boxes.find(({ path }) => path === 'recovering')?.hiddenCount).toBe(5);
     expect(arrows.map(({ to }) => to).toSorted()).toEqual(['attaching', 'down', 'recovering']);
-    expect(arrows.every(({ lit }) => lit)).toBe(true);
+    expect(arrows.every(({ isActive }) => isActive)).toBe(true);
   });
 
   it('is the same each time, and its arrows are paths', () => {
     const [view] = everywhere(writerMachine);
     expect(layoutChart(view!, 'whole')).toEqual(layoutChart(view!, 'whole'));
     for (const arrow of layoutChart(view!, 'whole').arrows)
-      expect(arrowPath(arrow)).toMatch(/^M[\d.]+,[\d.]+H[\d.]+Q.*H[\d.]+$/);
+      expect(roundedArrowPath(arrow)).toMatch(/^M[\d.]+,[\d.]+H[\d.]+Q.*H[\d.]+$/);
   });
 });

@@ -1,30 +1,41 @@
 import type { ChartView } from '../../../sim/aurora/view/view-chart.ts';
-import { type ChartDetail, type Nest, nestOf, type Port, type TakenTransition } from './tree.ts';
+import {
+  buildStateTree,
+  type ChartDetail,
+  type StateTreeNode,
+  type TakenTransition,
+  type TransitionGroup,
+} from './tree.ts';
 
 export type { ChartDetail, TakenTransition } from './tree.ts';
 
 /** A rectangle with what is written in its head. */
-export interface StateBox extends Pick<Nest, 'path' | 'name' | 'lit' | 'initial' | 'folded'> {
+export interface StateBox
+  extends Pick<StateTreeNode, 'path' | 'name' | 'isActive' | 'initial' | 'hiddenCount'> {
   readonly x: number;
   readonly y: number;
   readonly w: number;
   readonly h: number;
   readonly depth: number;
-  readonly stays: readonly { readonly text: string; readonly x: number; readonly y: number }[];
+  readonly internalEvents: readonly {
+    readonly text: string;
+    readonly x: number;
+    readonly y: number;
+  }[];
 }
 
 /** The words from which an arrow starts: where they begin, and the middle of their first line. */
-interface PortLabel extends Port {
+interface TransitionLabel extends TransitionGroup {
   readonly x: number;
   readonly y: number;
   readonly w: number;
-  readonly lit: boolean;
+  readonly isActive: boolean;
 }
 
 /** From one state's edge through the gutter beside it to another's. */
-export interface ChartArrow extends Port {
+export interface ChartArrow extends TransitionGroup {
   readonly points: readonly (readonly [x: number, y: number])[];
-  readonly lit: boolean;
+  readonly isActive: boolean;
 }
 
 /** A chart with everything in its place; the same chart in the same states, the same places. */
@@ -32,25 +43,25 @@ export interface ChartLayout {
   readonly widthPx: number;
   readonly heightPx: number;
   readonly boxes: readonly StateBox[];
-  readonly labels: readonly PortLabel[];
+  readonly labels: readonly TransitionLabel[];
   readonly arrows: readonly ChartArrow[];
 }
 
 /** The line of a state's name, in CSS pixels. */
-export const STATE_HEAD_PX = 28;
+export const STATE_HEADER_HEIGHT_PX = 28;
 /** A line of words under the head, and the room above and below those of one arrow. */
-export const STATE_LINE_PX = 16;
+export const STATE_LINE_HEIGHT_PX = 16;
 const TRANSITION_PADDING_PX = 4;
-const PAD = 5;
-const GAP = 6;
-const LANE = 8;
+const PADDING_PX = 5;
+const GAP_PX = 6;
+const LANE_WIDTH_PX = 8;
 /** Between a box and the first lane beside it, so that an arrow's head has room. */
-const REACH = 8;
+const ARROWHEAD_CLEARANCE_PX = 8;
 /** A character of the names, and of the events in their narrower type. */
-const NAME_CHAR = 7.2;
-const EVENT_CHAR = 7.25;
+const NAME_CHAR_WIDTH_PX = 7.2;
+const EVENT_CHAR_WIDTH_PX = 7.25;
 
-type Side = Port['side'];
+type Side = TransitionGroup['side'];
 
 /** One lane of a gutter: arrows to one state share it. */
 interface Lane {
@@ -59,11 +70,11 @@ interface Lane {
   readonly index: number;
 }
 
-interface Measured {
-  readonly nest: Nest;
+interface MeasuredState {
+  readonly node: StateTreeNode;
   readonly w: number;
   readonly h: number;
-  readonly children: readonly Measured[];
+  readonly children: readonly MeasuredState[];
   /** Arrows between its children run here. */
   readonly lanes: readonly Lane[];
 }
@@ -75,40 +86,47 @@ export function layoutChart(
   minWidthPx = 0,
   taken: TakenTransition | null = null,
 ): ChartLayout {
-  const root = nestOf(view, detail, taken);
-  const drawn = new Set(pathsOf(root));
-  const ports = portsIn(root).map((port) => ({ ...port, to: nearest(port.to, drawn) }));
-  const measured = measure(root, ports);
+  const root = buildStateTree(view, detail, taken);
+  const visiblePaths = new Set(collectPaths(root));
+  const transitions = collectTransitions(root).map((transition) => ({
+    ...transition,
+    to: nearestVisibleState(transition.to, visiblePaths),
+  }));
+  const measured = measureState(root, transitions);
   const widthPx = Math.max(minWidthPx, measured.w);
-  const placing = new Placing();
-  placing.place({ ...measured, w: widthPx }, 0, 0, 0);
-  const { boxes, labels, gutters } = placing;
-  const arrows = labels.flatMap((label) => arrowOf(label, drawn, boxes, gutters));
+  const builder = new LayoutBuilder();
+  builder.place({ ...measured, w: widthPx }, 0, 0, 0);
+  const { boxes, labels, gutters } = builder;
+  const arrows = labels.flatMap((label) => routeArrow(label, visiblePaths, boxes, gutters));
   return { widthPx, heightPx: measured.h, boxes, labels, arrows };
 }
 
-const pathsOf = ({ path, children }: Nest): readonly string[] => [
+const collectPaths = ({ path, children }: StateTreeNode): readonly string[] => [
   path,
-  ...children.flatMap(pathsOf),
+  ...children.flatMap(collectPaths),
 ];
 
-const portsIn = ({ ports, children }: Nest): readonly Port[] => [
-  ...ports,
-  ...children.flatMap(portsIn),
+const collectTransitions = ({
+  transitions,
+  children,
+}: StateTreeNode): readonly TransitionGroup[] => [
+  ...transitions,
+  ...children.flatMap(collectTransitions),
 ];
 
 /** A state that is drawn: the one meant, or the one that hides it. */
-function nearest(path: string, drawn: ReadonlySet<string>): string {
-  let shown = path;
-  while (!drawn.has(shown)) shown = shown.slice(0, Math.max(0, shown.lastIndexOf('.')));
-  return shown;
+function nearestVisibleState(path: string, visiblePaths: ReadonlySet<string>): string {
+  let visible = path;
+  while (!visiblePaths.has(visible))
+    visible = visible.slice(0, Math.max(0, visible.lastIndexOf('.')));
+  return visible;
 }
 
 const isWithin = (path: string, outer: string): boolean =>
   outer === '' || path === outer || path.startsWith(`${outer}.`);
 
 /** The innermost state that holds both ends of an arrow: its arrow runs there. */
-function commonOf(from: string, to: string): string {
+function commonAncestor(from: string, to: string): string {
   let common = from;
   while (common === from || !isWithin(to, common)) {
     if (common === '') return '';
@@ -117,61 +135,73 @@ function commonOf(from: string, to: string): string {
   return common;
 }
 
-function measure(nest: Nest, ports: readonly Port[]): Measured {
-  const children = nest.children.map((child) => measure(child, ports));
-  const innerTransitions = ports.filter(
-    ({ from, to }) => commonOf(from, to) === nest.path && from !== to,
+function measureState(node: StateTreeNode, transitions: readonly TransitionGroup[]): MeasuredState {
+  const children = node.children.map((child) => measureState(child, transitions));
+  const innerTransitions = transitions.filter(
+    ({ from, to }) => commonAncestor(from, to) === node.path && from !== to,
   );
-  const lanes = nest.sideways ? [] : lanesOf(nest, innerTransitions);
-  const inner = nest.sideways
-    ? sum(children.map(({ w }) => w)) + GAP * Math.max(0, children.length - 1)
+  const lanes = node.isParallel ? [] : assignLanes(node, innerTransitions);
+  const inner = node.isParallel
+    ? sum(children.map(({ w }) => w)) + GAP_PX * Math.max(0, children.length - 1)
     : Math.max(0, ...children.map(({ w }) => w));
-  const innerH = nest.sideways
+  const innerH = node.isParallel
     ? Math.max(0, ...children.map(({ h }) => h))
-    : sum(children.map(({ h }) => h)) + GAP * Math.max(0, children.length - 1);
-  const gutters = gutterOf(lanes, 'left') + gutterOf(lanes, 'right');
-  const pads = nest.path === '' ? 0 : 2 * PAD;
-  const w = Math.max(headerWidth(nest), inner + gutters + pads);
-  const below = children.length > 0 && nest.path !== '' ? PAD : 0;
-  return { nest, w, h: headOf(nest) + innerH + below, children, lanes };
+    : sum(children.map(({ h }) => h)) + GAP_PX * Math.max(0, children.length - 1);
+  const gutters = gutterWidth(lanes, 'left') + gutterWidth(lanes, 'right');
+  const pads = node.path === '' ? 0 : 2 * PADDING_PX;
+  const w = Math.max(headerWidth(node), inner + gutters + pads);
+  const below = children.length > 0 && node.path !== '' ? PADDING_PX : 0;
+  return { node, w, h: headerHeight(node) + innerH + below, children, lanes };
 }
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 /** Of a state itself, without those inside it. */
-function headOf({ path, ports, stays }: Nest): number {
+function headerHeight({ path, transitions, internalEvents }: StateTreeNode): number {
   if (path === '') return 1;
-  const lines = sum(ports.map(portHeight)) + stays.length * STATE_LINE_PX;
-  return STATE_HEAD_PX + lines + (lines > 0 ? GAP : 0);
+  const lines =
+    sum(transitions.map(transitionLabelHeight)) + internalEvents.length * STATE_LINE_HEIGHT_PX;
+  return STATE_HEADER_HEIGHT_PX + lines + (lines > 0 ? GAP_PX : 0);
 }
 
-const portHeight = ({ lines }: Port): number =>
-  lines.length * STATE_LINE_PX + TRANSITION_PADDING_PX;
+const transitionLabelHeight = ({ lines }: TransitionGroup): number =>
+  lines.length * STATE_LINE_HEIGHT_PX + TRANSITION_PADDING_PX;
 
-const longest = (lines: readonly string[]): number =>
+const maxLineLength = (lines: readonly string[]): number =>
   Math.max(0, ...lines.map(({ length }) => length));
 
-function headerWidth({ path, name, folded, ports, stays }: Nest): number {
+function headerWidth({
+  path,
+  name,
+  hiddenCount,
+  transitions,
+  internalEvents,
+}: StateTreeNode): number {
   if (path === '') return 0;
-  const title = (name.length + (folded > 0 ? 12 : 0)) * NAME_CHAR + 30;
-  const maxChars = longest([...ports.flatMap(({ lines }) => lines), ...stays]);
-  return Math.max(title, maxChars * EVENT_CHAR + 2 * PAD + 8);
+  const title = (name.length + (hiddenCount > 0 ? 12 : 0)) * NAME_CHAR_WIDTH_PX + 30;
+  const maxChars = maxLineLength([...transitions.flatMap(({ lines }) => lines), ...internalEvents]);
+  return Math.max(title, maxChars * EVENT_CHAR_WIDTH_PX + 2 * PADDING_PX + 8);
 }
 
-const gutterOf = (lanes: readonly Lane[], side: Side): number => {
+const gutterWidth = (lanes: readonly Lane[], side: Side): number => {
   const indexes = lanes.filter((lane) => lane.side === side).map(({ index }) => index);
-  return indexes.length === 0 ? 0 : REACH + (Math.max(...indexes) + 1) * LANE;
+  return indexes.length === 0
+    ? 0
+    : ARROWHEAD_CLEARANCE_PX + (Math.max(...indexes) + 1) * LANE_WIDTH_PX;
 };
 
 /** Which child of a state something lies in, by number. */
-const childIndex = ({ children }: Nest, path: string): number =>
+const childIndex = ({ children }: StateTreeNode, path: string): number =>
   children.findIndex((child) => isWithin(path, child.path));
 
 /** Lanes for the arrows between a state's children: short ones nearest, so that they cross the fewest. */
-function lanesOf(nest: Nest, ports: readonly Port[]): readonly Lane[] {
+function assignLanes(
+  node: StateTreeNode,
+  transitions: readonly TransitionGroup[],
+): readonly Lane[] {
   const spans = new Map<string, { side: Side; to: string; first: number; last: number }>();
-  for (const { from, to, side } of ports) {
-    const ends = [childIndex(nest, from), childIndex(nest, to)];
+  for (const { from, to, side } of transitions) {
+    const ends = [childIndex(node, from), childIndex(node, to)];
     const existing = spans.get(`${side} ${to}`);
     const all = existing ? [...ends, existing.first, existing.last] : ends;
     spans.set(`${side} ${to}`, { side, to, first: Math.min(...all), last: Math.max(...all) });
@@ -179,13 +209,13 @@ function lanesOf(nest: Nest, ports: readonly Port[]): readonly Lane[] {
   const inOrder = [...spans.values()].toSorted(
     (a, b) => a.last - a.first - (b.last - b.first) || a.first - b.first,
   );
-  const taken: (readonly { first: number; last: number; side: Side }[])[] = [];
+  const occupied: (readonly { first: number; last: number; side: Side }[])[] = [];
   return inOrder.map(({ side, to, first, last }) => {
     let index = 0;
     const isFree = (at: number): boolean =>
-      (taken[at] ?? []).every((o) => o.side !== side || o.last < first || o.first > last);
+      (occupied[at] ?? []).every((o) => o.side !== side || o.last < first || o.first > last);
     while (!isFree(index)) index++;
-    taken[index] = [...(taken[index] ?? []), { first, last, side }];
+    occupied[index] = [...(occupied[index] ?? []), { first, last, side }];
     return { side, to, index };
   });
 }
@@ -197,69 +227,70 @@ interface Gutter {
   readonly right: number;
 }
 
-class Placing {
+class LayoutBuilder {
   readonly boxes: StateBox[] = [];
-  readonly labels: PortLabel[] = [];
+  readonly labels: TransitionLabel[] = [];
   readonly gutters = new Map<string, Gutter>();
 
-  place({ nest, w, h, children, lanes }: Measured, x: number, y: number, depth: number): void {
-    const pad = nest.path === '' ? 0 : PAD;
-    if (nest.path !== '') this.#box(nest, { x, y, w, h, depth });
-    const left = x + pad + gutterOf(lanes, 'left');
-    const right = x + w - pad - gutterOf(lanes, 'right');
-    this.gutters.set(nest.path, { lanes, left, right });
-    const top = y + headOf(nest);
-    if (nest.sideways) this.#aside(children, { left, right, top, depth });
-    else this.#below(children, { left, right, top, depth });
+  place({ node, w, h, children, lanes }: MeasuredState, x: number, y: number, depth: number): void {
+    const pad = node.path === '' ? 0 : PADDING_PX;
+    if (node.path !== '') this.#addBox(node, { x, y, w, h, depth });
+    const left = x + pad + gutterWidth(lanes, 'left');
+    const right = x + w - pad - gutterWidth(lanes, 'right');
+    this.gutters.set(node.path, { lanes, left, right });
+    const top = y + headerHeight(node);
+    if (node.isParallel) this.#placeHorizontally(children, { left, right, top, depth });
+    else this.#placeVertically(children, { left, right, top, depth });
   }
 
-  #below(children: readonly Measured[], at: ContentBounds): void {
+  #placeVertically(children: readonly MeasuredState[], at: ContentBounds): void {
     let y = at.top;
     for (const child of children) {
       this.place({ ...child, w: at.right - at.left }, at.left, y, at.depth + 1);
-      y += child.h + GAP;
+      y += child.h + GAP_PX;
     }
   }
 
   /** Regions share what is left over, and are as high as the highest. */
-  #aside(children: readonly Measured[], at: ContentBounds): void {
-    const requiredWidth = sum(children.map(({ w }) => w)) + GAP * (children.length - 1);
-    const more = Math.max(0, at.right - at.left - requiredWidth) / Math.max(1, children.length);
+  #placeHorizontally(children: readonly MeasuredState[], at: ContentBounds): void {
+    const requiredWidth = sum(children.map(({ w }) => w)) + GAP_PX * (children.length - 1);
+    const extraWidth =
+      Math.max(0, at.right - at.left - requiredWidth) / Math.max(1, children.length);
     const h = Math.max(0, ...children.map((child) => child.h));
     let x = at.left;
     for (const child of children) {
-      this.place({ ...child, w: child.w + more, h }, x, at.top, at.depth + 1);
-      x += child.w + more + GAP;
+      this.place({ ...child, w: child.w + extraWidth, h }, x, at.top, at.depth + 1);
+      x += child.w + extraWidth + GAP_PX;
     }
   }
 
-  #box(nest: Nest, at: Pick<StateBox, 'x' | 'y' | 'w' | 'h' | 'depth'>): void {
-    const { path, name, lit, initial, folded, ports, stays } = nest;
-    const under = at.y + STATE_HEAD_PX + sum(ports.map(portHeight));
+  #addBox(node: StateTreeNode, at: Pick<StateBox, 'x' | 'y' | 'w' | 'h' | 'depth'>): void {
+    const { path, name, isActive, initial, hiddenCount, transitions, internalEvents } = node;
+    const under = at.y + STATE_HEADER_HEIGHT_PX + sum(transitions.map(transitionLabelHeight));
     this.boxes.push({
       path,
       name,
-      lit,
+      isActive,
       initial,
-      folded,
+      hiddenCount,
       ...at,
-      stays: stays.map((text, i) => ({
+      internalEvents: internalEvents.map((text, i) => ({
         text,
-        x: at.x + PAD + 2,
-        y: under + STATE_LINE_PX * (i + 0.5),
+        x: at.x + PADDING_PX + 2,
+        y: under + STATE_LINE_HEIGHT_PX * (i + 0.5),
       })),
     });
-    let top = at.y + STATE_HEAD_PX;
-    for (const port of ports) {
-      const w = longest(port.lines) * EVENT_CHAR;
+    let top = at.y + STATE_HEADER_HEIGHT_PX;
+    for (const transition of transitions) {
+      const w = maxLineLength(transition.lines) * EVENT_CHAR_WIDTH_PX;
       this.labels.push({
-        ...port,
-        x: port.side === 'right' ? at.x + at.w - PAD - w : at.x + PAD,
-        y: top + STATE_LINE_PX / 2,
+        ...transition,
+        x: transition.side === 'right' ? at.x + at.w - PADDING_PX - w : at.x + PADDING_PX,
+        y: top + STATE_LINE_HEIGHT_PX / 2,
         w,
-        lit,
+        isActive,
       });
-      top += portHeight(port);
+      top += transitionLabelHeight(transition);
     }
   }
 }
@@ -271,38 +302,40 @@ interface ContentBounds {
   readonly depth: number;
 }
 
-function arrowOf(
-  label: PortLabel,
-  drawn: ReadonlySet<string>,
+function routeArrow(
+  label: TransitionLabel,
+  visiblePaths: ReadonlySet<string>,
   boxes: readonly StateBox[],
   gutters: ReadonlyMap<string, Gutter>,
 ): readonly ChartArrow[] {
-  const to = nearest(label.to, drawn);
+  const to = nearestVisibleState(label.to, visiblePaths);
   const source = boxes.find(({ path }) => path === label.from);
   const target = boxes.find(({ path }) => path === to);
-  const gutter = gutters.get(commonOf(label.from, to));
+  const gutter = gutters.get(commonAncestor(label.from, to));
   const lane = gutter?.lanes.find((one) => one.side === label.side && one.to === to);
   if (!source || !target || !gutter || !lane) return [];
   const right = label.side === 'right';
-  const away = REACH + LANE * lane.index;
-  const x = right ? gutter.right + away : gutter.left - away;
-  const endY = target.y + STATE_HEAD_PX / 2;
+  const offset = ARROWHEAD_CLEARANCE_PX + LANE_WIDTH_PX * lane.index;
+  const x = right ? gutter.right + offset : gutter.left - offset;
+  const endY = target.y + STATE_HEADER_HEIGHT_PX / 2;
   const begin = [right ? source.x + source.w : source.x, label.y] as const;
   const end = [right ? target.x + target.w : target.x, endY] as const;
-  const { from, events, lines, side, lit } = label;
-  return [{ from, to, events, lines, side, lit, points: [begin, [x, label.y], [x, endY], end] }];
+  const { from, events, lines, side, isActive } = label;
+  return [
+    { from, to, events, lines, side, isActive, points: [begin, [x, label.y], [x, endY], end] },
+  ];
 }
 
-const CORNER = 6;
+const CORNER_RADIUS_PX = 6;
 
 /** An arrow as a path with rounded corners. */
-export function arrowPath({ points }: Pick<ChartArrow, 'points'>): string {
+export function roundedArrowPath({ points }: Pick<ChartArrow, 'points'>): string {
   const [a, b, c, d] = points;
   if (!a || !b || !c || !d) return '';
   const down = Math.sign(c[1] - b[1]);
   const out = Math.sign(b[0] - a[0]);
   const r = Math.min(
-    CORNER,
+    CORNER_RADIUS_PX,
     Math.abs(c[1] - b[1]) / 2,
     Math.abs(b[0] - a[0]),
     Math.abs(d[0] - c[0]),

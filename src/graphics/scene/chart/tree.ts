@@ -10,7 +10,7 @@ import { stateLabel } from './plain-name.ts';
 export type ChartDetail = 'whole' | 'here';
 
 /** Transitions of one state to one other, which are one arrow. */
-export interface Port {
+export interface TransitionGroup {
   readonly from: string;
   readonly to: string;
   readonly events: readonly string[];
@@ -21,25 +21,25 @@ export interface Port {
 }
 
 /** A state with what is drawn inside it. */
-export interface Nest {
+export interface StateTreeNode {
   readonly path: string;
   readonly name: string;
-  readonly sideways: boolean;
-  readonly lit: boolean;
+  readonly isParallel: boolean;
+  readonly isActive: boolean;
   readonly initial: boolean;
-  readonly children: readonly Nest[];
+  readonly children: readonly StateTreeNode[];
   /** States inside that are not drawn. */
-  readonly folded: number;
-  readonly ports: readonly Port[];
+  readonly hiddenCount: number;
+  readonly transitions: readonly TransitionGroup[];
   /** Events that leave the state as it is, in lines; told only where all is drawn. */
-  readonly stays: readonly string[];
+  readonly internalEvents: readonly string[];
 }
 
 /** Characters of a line of events: those that leave a state, and those that do not. */
-const PORT_LINE = 24;
+const TRANSITION_LINE_CHARS = 24;
 /** Regions stand side by side: there is less room in them. */
-const REGION_LINE = 8;
-const STAY_LINE = 40;
+const REGION_LINE_CHARS = 8;
+const INTERNAL_EVENT_LINE_CHARS = 40;
 
 /** The transition by which an actor came where it is. */
 export interface TakenTransition {
@@ -48,79 +48,84 @@ export interface TakenTransition {
 }
 
 /** What of a chart is drawn, before anything has a place: in any case what was just taken. */
-export function nestOf(
+export function buildStateTree(
   { chart, active }: ChartView,
   detail: ChartDetail,
   taken: TakenTransition | null = null,
-): Nest {
+): StateTreeNode {
   const { root } = chart;
-  const order = new Map(inOrder(root).map(({ path }, i) => [path, i]));
+  const order = new Map(flattenStates(root).map(({ path }, i) => [path, i]));
   const isForward = (from: string, to: string): boolean =>
     (order.get(to) ?? 0) > (order.get(from) ?? 0);
 
-  const nest = (state: ChartState, isInitial: boolean): Nest => {
-    const lit = active.includes(state.path);
+  const buildNode = (state: ChartState, isInitial: boolean): StateTreeNode => {
+    const isActive = active.includes(state.path);
     const showAll = detail === 'whole';
-    const open = showAll || lit || state === root;
+    const open = showAll || isActive || state === root;
     return {
       path: state.path,
       name: stateLabel(state.name),
-      sideways: state.kind === 'parallel',
-      lit,
+      isParallel: state.kind === 'parallel',
+      isActive,
       initial: isInitial,
-      children: open ? state.states.map((one) => nest(one, one.name === state.initial)) : [],
-      folded: open ? 0 : inOrder(state).length - 1,
-      ports: portsOf(state, showAll, isForward).filter(
-        ({ to }) => showAll || lit || (taken?.from === state.path && taken.to === to),
+      children: open ? state.states.map((one) => buildNode(one, one.name === state.initial)) : [],
+      hiddenCount: open ? 0 : flattenStates(state).length - 1,
+      transitions: groupTransitions(state, showAll, isForward).filter(
+        ({ to }) => showAll || isActive || (taken?.from === state.path && taken.to === to),
       ),
-      stays: showAll ? linesOf(staying(state.transitions), STAY_LINE) : [],
+      internalEvents: showAll
+        ? formatEventLines(internalEventsOf(state.transitions), INTERNAL_EVENT_LINE_CHARS)
+        : [],
     };
   };
-  return nest(root, false);
+  return buildNode(root, false);
 }
 
-const staying = (moves: readonly ChartTransition[]): readonly string[] =>
+const internalEventsOf = (moves: readonly ChartTransition[]): readonly string[] =>
   moves.filter(({ to }) => to === null).map(({ event }) => event);
 
-const inOrder = (state: ChartState): readonly ChartState[] => [
+const flattenStates = (state: ChartState): readonly ChartState[] => [
   state,
-  ...state.states.flatMap(inOrder),
+  ...state.states.flatMap(flattenStates),
 ];
 
-function portsOf(
+function groupTransitions(
   { path, transitions }: ChartState,
   bothSides: boolean,
   isForward: (from: string, to: string) => boolean,
-): readonly Port[] {
+): readonly TransitionGroup[] {
   const events = new Map<string, string[]>();
   for (const { event, to } of transitions) {
     if (to === null) continue;
     const existing = events.get(to) ?? [];
     if (!existing.includes(event)) events.set(to, [...existing, event]);
   }
-  return [...events].map(([to, named]) => ({
+  return [...events].map(([to, eventNames]) => ({
     from: path,
     to,
-    events: named,
-    lines: linesOf(named, path.split('.').length > 2 ? REGION_LINE : PORT_LINE),
+    events: eventNames,
+    lines: formatEventLines(
+      eventNames,
+      path.split('.').length > 2 ? REGION_LINE_CHARS : TRANSITION_LINE_CHARS,
+    ),
     side: bothSides && !isForward(path, to) ? 'left' : 'right',
   }));
 }
 
 /** Breaks a name that is too long for one line at its last space that fits. */
-function wrap(name: string, length: number): readonly string[] {
+function wrapName(name: string, length: number): readonly string[] {
   const at = name.length > length ? name.lastIndexOf(' ', length) : -1;
   return at === -1 ? [name] : [name.slice(0, at), name.slice(at + 1)];
 }
 
 /** Events in words, broken into lines. */
-function linesOf(events: readonly string[], length: number): readonly string[] {
+function formatEventLines(events: readonly string[], length: number): readonly string[] {
   const lines: string[] = [];
   for (const name of new Set(events.map(messageName))) {
     const last = lines.at(-1);
     if (last !== undefined && last.length + name.length + 3 <= length)
       lines[lines.length - 1] = `${last} · ${name}`;
-    else lines.push(...wrap(name, length));
+    else lines.push(...wrapName(name, length));
   }
   return lines;
 }

@@ -1,11 +1,11 @@
 import { groups, max } from 'd3-array';
 import type { Rect } from '../drawing/display.ts';
 import type { Micros } from '../drawing/view-types.ts';
-import type { Bar, Waterfall } from './waterfall.ts';
+import type { CommitWaterfall, WaterfallBar } from './waterfall.ts';
 
 /** A round trip above the clock, or a hop below it: the rectangle that it fills, and what it is made of. */
-export interface Arc extends Rect {
-  readonly bars: readonly Bar[];
+export interface LatencyArc extends Rect {
+  readonly bars: readonly WaterfallBar[];
   /** The commit was answered before it ended. */
   readonly isLate: boolean;
   readonly d: string;
@@ -19,32 +19,36 @@ interface ArcBaseline {
 }
 
 /** On Aurora an arc for each copy that has answered, there and back. */
-export const tripsOf = (fall: Waterfall, baseline: ArcBaseline): readonly Arc[] =>
-  arcsOf(
-    groups(moving(fall), ({ lane }) => lane)
+export const roundTripArcs = (
+  waterfall: CommitWaterfall,
+  baseline: ArcBaseline,
+): readonly LatencyArc[] =>
+  buildArcs(
+    groups(transferBars(waterfall), ({ lane }) => lane)
       .map(([, bars]) => bars)
       .filter((bars) => bars.at(-1)?.isAck),
-    fall.quorum?.atUs ?? fall.waitedUs,
+    waterfall.quorum?.atUs ?? waterfall.waitedUs,
     baseline,
   );
 
 /** On MySQL one for each hop. */
-export const hopsOf = (fall: Waterfall, baseline: ArcBaseline): readonly Arc[] =>
-  arcsOf(
-    moving(fall).map((bar) => [bar]),
-    fall.waitedUs,
+export const hopArcs = (waterfall: CommitWaterfall, baseline: ArcBaseline): readonly LatencyArc[] =>
+  buildArcs(
+    transferBars(waterfall).map((bar) => [bar]),
+    waterfall.waitedUs,
     baseline,
   );
 
-const moving = ({ bars }: Waterfall): readonly Bar[] => bars.filter(({ kind }) => kind !== 'wait');
+const transferBars = ({ bars }: CommitWaterfall): readonly WaterfallBar[] =>
+  bars.filter(({ kind }) => kind !== 'wait');
 
 /** Only widths are times. Heights grow more slowly, so that a short arc is still seen beside a long one. */
-function arcsOf(
-  all: readonly (readonly Bar[])[],
+function buildArcs(
+  barGroups: readonly (readonly WaterfallBar[])[],
   endUs: Micros,
   { y, heightPx, xOf }: ArcBaseline,
-): readonly Arc[] {
-  const spans = all.map((bars) => ({
+): readonly LatencyArc[] {
+  const spans = barGroups.map((bars) => ({
     bars,
     fromUs: bars[0]?.fromUs ?? 0,
     toUs: bars.at(-1)?.toUs ?? 0,

@@ -13,12 +13,18 @@ import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
 import { buildBaselineView } from '../../../sim/mysql/view.ts';
 import type { PictureSize } from '../drawing/picture.ts';
-import { illegibleIn, itemsIn, SIZES, sceneTexts, testViewport } from '../texts.testkit.ts';
-import { written } from '../written.testkit.ts';
-import { type ComparedMoment, type Shown, stoppedIn } from './moment.ts';
-import { type Both, pairAt, pairsUpTo } from './pairs.ts';
-import { comparisonOf } from './picture.ts';
-import { scoresAt, shiftsAt } from './scores.ts';
+import {
+  findIllegibleTexts,
+  sceneItems,
+  sceneTexts,
+  testViewport,
+  VIEWPORT_SIZES,
+} from '../texts.testkit.ts';
+import { serializeScene } from '../written.testkit.ts';
+import { type ComparedTransaction, type ComparisonMoment, findStoppedSystems } from './moment.ts';
+import { type CommitHistories, commitPairAt, commitPairsUpTo } from './pairs.ts';
+import { buildComparisonPicture } from './picture.ts';
+import { commitStatsAt, latencyChangesAt } from './scores.ts';
 import { auroraWaterfall, mirroredWaterfall } from './waterfall.ts';
 
 function runOf(acts: readonly (readonly [ms: number, act: Act])[], preset = 'first-write'): Run {
@@ -55,12 +61,12 @@ function computed(ms: number, acts: readonly (readonly [ms: number, act: Act])[]
   const both = { aurora, mysql };
   const view = buildClusterView(cluster.kernel);
   const nowUs = millis(ms);
-  const found = pairAt(both, nowUs, null);
-  const moment: ComparedMoment = {
-    stopped: stoppedIn(view, buildBaselineView(pair.kernel)),
+  const found = commitPairAt(both, nowUs, null);
+  const moment: ComparisonMoment = {
+    stopped: findStoppedSystems(view, buildBaselineView(pair.kernel)),
     isBehind: false,
-    nothing: 'None yet.',
-    shown: found?.mysql
+    emptyText: 'None yet.',
+    transaction: found?.mysql
       ? {
           txn: found.aurora.txn,
           mysqlTxn: found.mysql.txn,
@@ -78,13 +84,15 @@ function computed(ms: number, acts: readonly (readonly [ms: number, act: Act])[]
   return { both, moment, nowUs, view };
 }
 
-const drawn = (moment: ComparedMoment, size?: PictureSize) =>
-  comparisonOf(moment, null, testViewport(size));
+const drawn = (moment: ComparisonMoment, size?: PictureSize) =>
+  buildComparisonPicture(moment, null, testViewport(size));
 
 describe('the same transaction on both systems', () => {
   it('waits for two messages on Aurora, and for twelve on the chain of mirrors', () => {
     const { moment } = momentAt(300);
-    const { aurora, mysql } = moment.shown as Required<Shown> & { mysql: Shown['aurora'] };
+    const { aurora, mysql } = moment.transaction as Required<ComparedTransaction> & {
+      mysql: ComparedTransaction['aurora'];
+    };
     expect(aurora.hops).toBe(2);
     expect(mysql.hops).toBe(12);
     expect(mysql.waitedUs).toBeGreaterThan(5 * aurora.waitedUs);
@@ -92,7 +100,7 @@ describe('the same transaction on both systems', () => {
   });
 
   it('of the six copies one decides: the fourth to answer, at the very end of the wait', () => {
-    const { aurora } = momentAt(300).moment.shown!;
+    const { aurora } = momentAt(300).moment.transaction!;
     const critical = aurora.bars.filter((bar) => bar.critical);
     expect(new Set(critical.map(({ lane }) => lane)).size).toBe(1);
     expect(critical.at(-1)!.toUs).toBe(aurora.quorum!.atUs);
@@ -120,17 +128,17 @@ describe('the same transaction on both systems', () => {
   it('is the one asked for, also before MySQL has answered it', () => {
     const { both, nowUs } = momentAt(300);
     const latest = both.aurora.all.at(-1)!;
-    expect(pairAt(both, nowUs, latest.txn)).toEqual({ aurora: latest, mysql: null });
-    const pairs = pairsUpTo(both, nowUs);
+    expect(commitPairAt(both, nowUs, latest.txn)).toEqual({ aurora: latest, mysql: null });
+    const pairs = commitPairsUpTo(both, nowUs);
     const early = pairs[3]!;
-    expect(pairAt(both, nowUs, early.aurora.txn)).toEqual(early);
-    expect(pairAt(both, millis(1), null)).toBeNull();
-    expect(pairsUpTo(both, millis(100)).length).toBeLessThan(pairs.length);
+    expect(commitPairAt(both, nowUs, early.aurora.txn)).toEqual(early);
+    expect(commitPairAt(both, millis(1), null)).toBeNull();
+    expect(commitPairsUpTo(both, millis(100)).length).toBeLessThan(pairs.length);
   });
 });
 
 /** The same with older commits gone. */
-const trimmed = (mysql: MysqlCommitHistory): Both['mysql'] => ({
+const trimmed = (mysql: MysqlCommitHistory): CommitHistories['mysql'] => ({
   all: mysql.all.slice(20),
   isComplete: false,
   recoveries: mysql.recoveries,
@@ -140,7 +148,7 @@ const trimmed = (mysql: MysqlCommitHistory): Both['mysql'] => ({
 describe('what both cost', () => {
   it('counts what the instance writes for a commit, and what a commit waits', () => {
     const { both, nowUs } = momentAt(500);
-    const { aurora, mysql } = scoresAt(both, nowUs);
+    const { aurora, mysql } = commitStatsAt(both, nowUs);
     expect(aurora.ios).toBeCloseTo(6, 0);
     // The last boxcars are still on their way to two of the six.
     expect(aurora.storedIos).toBeCloseTo(6, 0);
@@ -153,23 +161,23 @@ describe('what both cost', () => {
     // What has been written, over all that was answered: also where many commits share a write.
     expect(mysql.ios).toBe(both.mysql.all.at(-1)!.written.ios / both.mysql.all.length);
     const later = { aurora: both.aurora, mysql: trimmed(both.mysql) };
-    expect(scoresAt(later, nowUs).mysql.ios! / mysql.ios!).toBeCloseTo(1, 0);
-    expect([mysql.isPart, scoresAt(later, nowUs).mysql.isPart]).toEqual([false, true]);
+    expect(commitStatsAt(later, nowUs).mysql.ios! / mysql.ios!).toBeCloseTo(1, 0);
+    expect([mysql.isPartial, commitStatsAt(later, nowUs).mysql.isPartial]).toEqual([false, true]);
     // Both are counted over the stretch that is kept of the one that has less.
     const since = later.mysql.all[0]!.queuedUs;
-    expect(scoresAt(later, nowUs).aurora.commits).toBe(
+    expect(commitStatsAt(later, nowUs).aurora.commits).toBe(
       both.aurora.all.filter(({ queuedUs }) => queuedUs >= since).length,
     );
-    const early = scoresAt(both, millis(2));
+    const early = commitStatsAt(both, millis(2));
     expect(early.mysql).toMatchObject({ commits: 0, ios: null, p50Us: null });
   });
 
   it('a slow disk is nothing to Aurora and everything to MySQL', () => {
     const slow: Act = { op: 'slow', target: 'B1', on: true };
     const { both, nowUs } = momentAt(800, [[300, slow]]);
-    const { aurora, mysql } = shiftsAt(both, millis(300), nowUs);
-    expect(aurora.sinceUs! / aurora.beforeUs!).toBeLessThan(1.2);
-    expect(mysql.sinceUs! / mysql.beforeUs!).toBeGreaterThan(2);
+    const { aurora, mysql } = latencyChangesAt(both, millis(300), nowUs);
+    expect(aurora.afterUs! / aurora.beforeUs!).toBeLessThan(1.2);
+    expect(mysql.afterUs! / mysql.beforeUs!).toBeGreaterThan(2);
   });
 });
 
@@ -186,7 +194,7 @@ describe('the picture', () => {
   it('has both on one clock', () => {
     const { moment } = momentAt(300);
     const { hitTargets } = drawn(moment);
-    const bars = [...moment.shown!.mysql!.bars, ...moment.shown!.aurora.bars];
+    const bars = [...moment.transaction!.mysql!.bars, ...moment.transaction!.aurora.bars];
     const [first, ...others] = hitTargets.map(({ id, x }) => ({
       x,
       us: bars.find((bar) => bar.id === id)!.fromUs,
@@ -198,17 +206,17 @@ describe('the picture', () => {
     for (const scale of scales) expect(scale).toBeCloseTo(scales[0]!, 6);
   });
 
-  it.each(SIZES)('can be read in $widthPx × $heightPx', (size) => {
+  it.each(VIEWPORT_SIZES)('can be read in $widthPx × $heightPx', (size) => {
     for (const ms of [37, 100.5, 300])
-      expect(illegibleIn(drawn(momentAt(ms).moment, size).scene)).toEqual([]);
+      expect(findIllegibleTexts(drawn(momentAt(ms).moment, size).scene)).toEqual([]);
   });
 
   it('is as it was looked at', () => {
-    expect(written(drawn(momentAt(100.5).moment).scene)).toMatchSnapshot();
+    expect(serializeScene(drawn(momentAt(100.5).moment).scene)).toMatchSnapshot();
   });
 
   it('no two items have one name', () => {
-    const ids = itemsIn(drawn(momentAt(300).moment).scene).map(({ id }) => id);
+    const ids = sceneItems(drawn(momentAt(300).moment).scene).map(({ id }) => id);
     expect(ids.filter((id, i) => ids.indexOf(id) !== i)).toEqual([]);
   });
 
@@ -231,7 +239,7 @@ describe('the picture', () => {
 
   it('says nothing of a MySQL that has not been computed so far', () => {
     const { moment, view } = momentAt(140, [[100, { op: 'crash', target: 'W' }]]);
-    expect(drawn({ ...moment, stopped: stoppedIn(view, null) }).description).toBe(
+    expect(drawn({ ...moment, stopped: findStoppedSystems(view, null) }).description).toBe(
       'Writes have stopped on Aurora.',
     );
   });

@@ -7,7 +7,7 @@ import type {
 import type { Micros, TxnId } from '../drawing/view-types.ts';
 
 /** What was committed on either system. */
-export interface Both {
+export interface CommitHistories {
   readonly aurora: Pick<
     AuroraCommitHistory,
     'all' | 'isComplete' | 'keyOf' | 'recordOf' | 'recoveries'
@@ -16,35 +16,42 @@ export interface Both {
 }
 
 /** The same transaction on both systems: Aurora has answered it, MySQL perhaps not yet. */
-export interface Pair {
+export interface CommitPair {
   readonly aurora: AckedCommit;
   readonly mysql: MysqlCommit | null;
 }
 
-interface CompletedCommitPair extends Pair {
+interface CompletedCommitPair extends CommitPair {
   readonly mysql: MysqlCommit;
 }
 
-const returnedUs = ({ returned }: AckedCommit): Micros => returned.timeUs;
+const returnTimeUs = ({ returned }: AckedCommit): Micros => returned.timeUs;
 
 /** Every transaction that both have answered by now, in the order of the later answers. */
-export function pairsUpTo({ aurora, mysql }: Both, nowUs: Micros): readonly CompletedCommitPair[] {
+export function commitPairsUpTo(
+  { aurora, mysql }: CommitHistories,
+  nowUs: Micros,
+): readonly CompletedCommitPair[] {
   const byKey = new Map(aurora.all.map((commit) => [aurora.keyOf(commit.txn), commit]));
   const pairs: CompletedCommitPair[] = [];
   for (const commit of mysql.all) {
     if (commit.returnedUs > nowUs) break;
     const other = commit.key === null ? undefined : byKey.get(commit.key);
-    if (other && returnedUs(other) <= nowUs) pairs.push({ aurora: other, mysql: commit });
+    if (other && returnTimeUs(other) <= nowUs) pairs.push({ aurora: other, mysql: commit });
   }
   return pairs;
 }
 
 /** The transaction asked for, or else the latest that both have answered. */
-export function pairAt(both: Both, nowUs: Micros, selectedTxn: TxnId | null): Pair | null {
-  const { aurora, mysql } = both;
+export function commitPairAt(
+  histories: CommitHistories,
+  nowUs: Micros,
+  selectedTxn: TxnId | null,
+): CommitPair | null {
+  const { aurora, mysql } = histories;
   const selected =
     selectedTxn === null ? undefined : aurora.all.find(({ txn }) => txn === selectedTxn);
-  if (selected && returnedUs(selected) <= nowUs) {
+  if (selected && returnTimeUs(selected) <= nowUs) {
     const key = aurora.keyOf(selected.txn);
     const mysqlCommit = key === null ? null : mysql.findByKey(key);
     return {
@@ -52,5 +59,5 @@ export function pairAt(both: Both, nowUs: Micros, selectedTxn: TxnId | null): Pa
       mysql: mysqlCommit && mysqlCommit.returnedUs <= nowUs ? mysqlCommit : null,
     };
   }
-  return pairsUpTo(both, nowUs).at(-1) ?? null;
+  return commitPairsUpTo(histories, nowUs).at(-1) ?? null;
 }

@@ -3,13 +3,13 @@ import type { AckedCommit } from '../../../analysis/history/commits/answered-com
 import type { AuroraCommitHistory } from '../../../analysis/history/commits/aurora-commits.ts';
 import type { MysqlCommit } from '../../../analysis/history/commits/mirrored-commits.ts';
 import type { Micros } from '../drawing/view-types.ts';
-import type { Both } from './pairs.ts';
+import type { CommitHistories } from './pairs.ts';
 
 /** What one system's commits cost up to a moment; null for what nothing is known of yet. */
-export interface Score {
+export interface CommitStats {
   readonly commits: number;
   /** Older ones of either system are gone: both are counted from the same moment on. */
-  readonly isPart: boolean;
+  readonly isPartial: boolean;
   /** Writes that leave the database instance: on Aurora one for each copy, as the paper counts them. */
   readonly ios: number | null;
   /** Writes to disk of all copies: six segments, or four volumes. */
@@ -22,7 +22,7 @@ export interface Score {
 }
 
 /** A commit as both kinds have it. */
-interface Done {
+interface CommitSample {
   readonly queuedUs: Micros;
   readonly waitedUs: Micros;
   readonly ios: number;
@@ -30,91 +30,98 @@ interface Done {
   readonly bytes: number;
 }
 
-const ofAurora = ({ queuedUs, waitedUs, sent, stored }: AckedCommit): Done => ({
+const auroraSample = ({ queuedUs, waitedUs, sent, stored }: AckedCommit): CommitSample => ({
   queuedUs,
   waitedUs,
   ios: sent.writes,
   storedIos: stored,
   bytes: sent.bytes,
 });
-const ofMysql = ({ queuedUs, waitedUs, written }: MysqlCommit): Done => ({
+const mysqlSample = ({ queuedUs, waitedUs, written }: MysqlCommit): CommitSample => ({
   queuedUs,
   waitedUs,
   ...written,
 });
 
-const doneBy = ({ aurora, mysql }: Both, nowUs: Micros) => ({
-  aurora: aurora.all.filter(({ returned }) => returned.timeUs <= nowUs).map(ofAurora),
-  mysql: mysql.all.filter(({ returnedUs }) => returnedUs <= nowUs).map(ofMysql),
+const samplesUpTo = ({ aurora, mysql }: CommitHistories, nowUs: Micros) => ({
+  aurora: aurora.all.filter(({ returned }) => returned.timeUs <= nowUs).map(auroraSample),
+  mysql: mysql.all.filter(({ returnedUs }) => returnedUs <= nowUs).map(mysqlSample),
 });
 
-const waits = (done: readonly Done[], share: number): Micros | null =>
-  quantile(done, share, ({ waitedUs }) => waitedUs) ?? null;
+const latencyQuantile = (samples: readonly CommitSample[], p: number): Micros | null =>
+  quantile(samples, p, ({ waitedUs }) => waitedUs) ?? null;
 
 /** For each of the commits; where older ones are gone, what was written for those is left out. */
-function each(
-  done: readonly Done[],
+function averagePerCommit(
+  samples: readonly CommitSample[],
   isWhole: boolean,
-  of: (commit: Done) => number,
+  getTotal: (commit: CommitSample) => number,
 ): number | null {
-  const [first, last] = [done[0], done.at(-1)];
+  const [first, last] = [samples[0], samples.at(-1)];
   if (!first || !last) return null;
-  if (isWhole) return of(last) / done.length;
-  return done.length === 1 ? null : (of(last) - of(first)) / (done.length - 1);
+  if (isWhole) return getTotal(last) / samples.length;
+  return samples.length === 1 ? null : (getTotal(last) - getTotal(first)) / (samples.length - 1);
 }
 
-interface Source {
+interface HistoryInfo {
   readonly isComplete: boolean;
   readonly recoveries: AuroraCommitHistory['recoveries'];
 }
 
-function scoreOf(done: readonly Done[], { isComplete, recoveries }: Source, nowUs: Micros) {
+function computeStats(
+  samples: readonly CommitSample[],
+  { isComplete, recoveries }: HistoryInfo,
+  nowUs: Micros,
+) {
   return {
-    ios: each(done, isComplete, ({ ios }) => ios),
-    storedIos: each(done, isComplete, ({ storedIos }) => storedIos),
-    bytes: each(done, isComplete, ({ bytes }) => bytes),
-    p50Us: waits(done, 0.5),
-    p99Us: waits(done, 0.99),
+    ios: averagePerCommit(samples, isComplete, ({ ios }) => ios),
+    storedIos: averagePerCommit(samples, isComplete, ({ storedIos }) => storedIos),
+    bytes: averagePerCommit(samples, isComplete, ({ bytes }) => bytes),
+    p50Us: latencyQuantile(samples, 0.5),
+    p99Us: latencyQuantile(samples, 0.99),
     recoveryUs: recoveries.findLast(({ atUs }) => atUs <= nowUs)?.tookUs ?? null,
   };
 }
 
 /** Both systems over the run so far, or over what is kept of it. */
-export function scoresAt(both: Both, nowUs: Micros): Readonly<Record<'aurora' | 'mysql', Score>> {
-  const done = doneBy(both, nowUs);
+export function commitStatsAt(
+  histories: CommitHistories,
+  nowUs: Micros,
+): Readonly<Record<'aurora' | 'mysql', CommitStats>> {
+  const samples = samplesUpTo(histories, nowUs);
   // The quicker system loses its older commits sooner: counted over all that is kept, it would seem the slower.
-  const partial = (['aurora', 'mysql'] as const).filter((side) => !both[side].isComplete);
-  const fromUs = Math.max(0, ...partial.map((side) => done[side][0]?.queuedUs ?? 0));
-  const score = (side: 'aurora' | 'mysql'): Score => ({
-    ...scoreOf(done[side], both[side], nowUs),
-    commits: done[side].filter(({ queuedUs }) => queuedUs >= fromUs).length,
-    isPart: partial.length > 0,
+  const partial = (['aurora', 'mysql'] as const).filter((side) => !histories[side].isComplete);
+  const fromUs = Math.max(0, ...partial.map((side) => samples[side][0]?.queuedUs ?? 0));
+  const statsFor = (side: 'aurora' | 'mysql'): CommitStats => ({
+    ...computeStats(samples[side], histories[side], nowUs),
+    commits: samples[side].filter(({ queuedUs }) => queuedUs >= fromUs).length,
+    isPartial: partial.length > 0,
   });
-  return { aurora: score('aurora'), mysql: score('mysql') };
+  return { aurora: statsFor('aurora'), mysql: statsFor('mysql') };
 }
 
 /** The median commit before something was done and since; null where none began to wait. */
-export interface Shift {
+export interface MedianLatencyChange {
   readonly beforeUs: Micros | null;
-  readonly sinceUs: Micros | null;
+  readonly afterUs: Micros | null;
 }
 
 /** What changed on both systems when something was done, up to a moment. */
-export function shiftsAt(
-  both: Both,
-  doneUs: Micros,
+export function latencyChangesAt(
+  histories: CommitHistories,
+  interventionUs: Micros,
   nowUs: Micros,
-): Readonly<Record<'aurora' | 'mysql', Shift>> {
-  const { aurora, mysql } = doneBy(both, nowUs);
-  const shift = (done: readonly Done[]): Shift => ({
-    beforeUs: waits(
-      done.filter(({ queuedUs }) => queuedUs < doneUs),
+): Readonly<Record<'aurora' | 'mysql', MedianLatencyChange>> {
+  const { aurora, mysql } = samplesUpTo(histories, nowUs);
+  const changeOf = (samples: readonly CommitSample[]): MedianLatencyChange => ({
+    beforeUs: latencyQuantile(
+      samples.filter(({ queuedUs }) => queuedUs < interventionUs),
       0.5,
     ),
-    sinceUs: waits(
-      done.filter(({ queuedUs }) => queuedUs >= doneUs),
+    afterUs: latencyQuantile(
+      samples.filter(({ queuedUs }) => queuedUs >= interventionUs),
       0.5,
     ),
   });
-  return { aurora: shift(aurora), mysql: shift(mysql) };
+  return { aurora: changeOf(aurora), mysql: changeOf(mysql) };
 }

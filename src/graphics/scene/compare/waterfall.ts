@@ -7,10 +7,10 @@ import type {
 import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { Micros } from '../drawing/view-types.ts';
-import { lengthText } from '../metrics/axis-words.ts';
+import { formatLatency } from '../metrics/axis-words.ts';
 
 /** A stretch of a commit's wait, in time since the commit began to wait. */
-export interface Bar {
+export interface WaterfallBar {
   readonly id: string;
   /** The copy that it goes to or comes from; on a chain, which step it is. */
   readonly lane: number;
@@ -26,10 +26,10 @@ export interface Bar {
 }
 
 /** What one commit waited for. */
-export interface Waterfall {
+export interface CommitWaterfall {
   /** The places of the copies whose answers made the write quorum. */
-  readonly counted: readonly string[];
-  readonly bars: readonly Bar[];
+  readonly quorumSlots: readonly string[];
+  readonly bars: readonly WaterfallBar[];
   /** From waiting to answered. */
   readonly waitedUs: Micros;
   /** Messages on the critical path: each follows the one before. */
@@ -38,8 +38,8 @@ export interface Waterfall {
   readonly quorum: { readonly atUs: Micros; readonly copies: number } | null;
 }
 
-const between = (fromUs: Micros, toUs: Micros): string =>
-  `${lengthText(toUs - fromUs)}, from ${lengthText(fromUs)} to ${lengthText(toUs)}`;
+const formatInterval = (fromUs: Micros, toUs: Micros): string =>
+  `${formatLatency(toUs - fromUs)}, from ${formatLatency(fromUs)} to ${formatLatency(toUs)}`;
 
 const ROUND_TRIP_HOPS = 2;
 
@@ -71,21 +71,26 @@ export function auroraWaterfall(
   record: RedoRecordHistory | null,
   segments: readonly SegmentView[],
   nowUs: Micros,
-): Waterfall {
+): CommitWaterfall {
   const { queuedUs, quorumUs, waitedUs, acks } = commit;
   const members = segmentAcks(commit, segments);
-  const deciding = acks.findIndex(({ completesQuorum }) => completesQuorum);
-  const sealedUs = quorumUs === null ? null : quorumUs - queuedUs;
-  const bars = members.flatMap((member, lane): readonly Bar[] => {
+  const quorumAckIndex = acks.findIndex(({ completesQuorum }) => completesQuorum);
+  const quorumOffsetUs = quorumUs === null ? null : quorumUs - queuedUs;
+  const bars = members.flatMap((member, lane): readonly WaterfallBar[] => {
     const { ackUs, id, host } = member;
-    const isCritical = id === acks[deciding]?.segment;
-    const since = (us: Micros | null | undefined): Micros | null =>
+    const isCritical = id === acks[quorumAckIndex]?.segment;
+    const toOffset = (us: Micros | null | undefined): Micros | null =>
       us === null || us === undefined || us > nowUs ? null : Math.max(0, us - queuedUs);
-    const sentUs = since(record?.sentUs) ?? 0;
-    const storedUs = since(record?.stored.get(member.id as SegmentView['id'])?.atUs);
+    const sentUs = toOffset(record?.sentUs) ?? 0;
+    const storedUs = toOffset(record?.stored.get(member.id as SegmentView['id'])?.atUs);
     const ackReceivedUs = ackUs !== null && queuedUs + ackUs <= nowUs ? ackUs : null;
     const arrivedUs = storedUs ?? ackReceivedUs;
-    const bar = (part: string, fromUs: Micros, toUs: Micros, description: string): Bar => ({
+    const bar = (
+      part: string,
+      fromUs: Micros,
+      toUs: Micros,
+      description: string,
+    ): WaterfallBar => ({
       id: `${id} ${part}`,
       lane,
       fromUs,
@@ -93,7 +98,7 @@ export function auroraWaterfall(
       critical: isCritical,
       isAck: toUs === ackReceivedUs,
       kind: part === 'there' ? 'redo' : 'back',
-      description: `Aurora, ${description}: ${between(fromUs, toUs)}`,
+      description: `Aurora, ${description}: ${formatInterval(fromUs, toUs)}`,
     });
     if (arrivedUs === null) return [];
     // Under load a record is let go of before its commit is: then one bar stands for both ways.
@@ -111,24 +116,24 @@ export function auroraWaterfall(
       bar('back', storedUs, ackReceivedUs, `ack ${rank} of ${members.length}, from ${host}`),
     ];
   });
-  const lane = members.findIndex(({ id }) => id === acks[deciding]?.segment);
-  const early = sealedUs ?? waitedUs;
+  const lane = members.findIndex(({ id }) => id === acks[quorumAckIndex]?.segment);
+  const waitStartUs = quorumOffsetUs ?? waitedUs;
   return {
-    counted: segments
-      .filter(({ id }) => acks.slice(0, deciding + 1).some(({ segment }) => segment === id))
+    quorumSlots: segments
+      .filter(({ id }) => acks.slice(0, quorumAckIndex + 1).some(({ segment }) => segment === id))
       .map(({ slot }) => slot),
-    bars: [...bars, ...waitOf(Math.max(lane, 0), early, waitedUs)],
+    bars: [...bars, ...earlierRecordsWait(Math.max(lane, 0), waitStartUs, waitedUs)],
     waitedUs,
     hops:
       quorumUs !== null && quorumUs <= nowUs
         ? ROUND_TRIP_HOPS
         : bars.filter(({ critical }) => critical).length,
-    quorum: sealedUs === null ? null : { atUs: sealedUs, copies: deciding + 1 },
+    quorum: quorumOffsetUs === null ? null : { atUs: quorumOffsetUs, copies: quorumAckIndex + 1 },
   };
 }
 
 /** Durable in its own group, and waiting for records before it in others. */
-const waitOf = (lane: number, fromUs: Micros, toUs: Micros): readonly Bar[] =>
+const earlierRecordsWait = (lane: number, fromUs: Micros, toUs: Micros): readonly WaterfallBar[] =>
   toUs <= fromUs
     ? []
     : [
@@ -139,11 +144,11 @@ const waitOf = (lane: number, fromUs: Micros, toUs: Micros): readonly Bar[] =>
           toUs,
           kind: 'wait',
           critical: true,
-          description: `Aurora, waiting for earlier records in other protection groups: ${between(fromUs, toUs)}`,
+          description: `Aurora, waiting for earlier records in other protection groups: ${formatInterval(fromUs, toUs)}`,
         },
       ];
 
-const STEPS: readonly WriteHop['step'][] = [
+const MIRROR_STEPS: readonly WriteHop['step'][] = [
   'volume',
   'mirror',
   'to standby',
@@ -161,40 +166,40 @@ const STEP_DESCRIPTIONS: Readonly<Record<WriteHop['step'], string>> = {
 };
 
 /** The chain of a commit on mirrored MySQL: every step begins where the one before ends. */
-export function mirroredWaterfall(commit: MysqlCommit): Waterfall {
+export function mirroredWaterfall(commit: MysqlCommit): CommitWaterfall {
   const { queuedUs, groupStartUs, path, waitedUs } = commit;
-  const bars = path.flatMap((write) => write.hops.map((hop) => barOf(write, hop, queuedUs)));
-  const ahead = groupStartUs - queuedUs;
-  const wait: readonly Bar[] =
-    ahead <= 0
+  const bars = path.flatMap((write) => write.hops.map((hop) => hopBar(write, hop, queuedUs)));
+  const queueWaitUs = groupStartUs - queuedUs;
+  const wait: readonly WaterfallBar[] =
+    queueWaitUs <= 0
       ? []
       : [
           {
             id: 'group ahead',
             lane: 0,
             fromUs: 0,
-            toUs: ahead,
+            toUs: queueWaitUs,
             kind: 'wait',
             critical: true,
-            description: `MySQL, waiting for the previous group commit: ${between(0, ahead)}`,
+            description: `MySQL, waiting for the previous group commit: ${formatInterval(0, queueWaitUs)}`,
           },
         ];
-  return { counted: [], bars: [...wait, ...bars], waitedUs, hops: bars.length, quorum: null };
+  return { quorumSlots: [], bars: [...wait, ...bars], waitedUs, hops: bars.length, quorum: null };
 }
 
-function barOf(
+function hopBar(
   { block }: CommitPathWrite,
   { step, fromUs, toUs }: WriteHop,
   queuedUs: Micros,
-): Bar {
+): WaterfallBar {
   const [from, to] = [fromUs - queuedUs, toUs - queuedUs];
   return {
     id: `${block} ${step}`,
-    lane: STEPS.indexOf(step),
+    lane: MIRROR_STEPS.indexOf(step),
     fromUs: from,
     toUs: to,
     kind: step === 'ack' ? 'back' : block === 'binlog' || block === 'metadata' ? block : 'redo',
     critical: true,
-    description: `MySQL, ${block === 'redo' ? 'redo log' : block} ${STEP_DESCRIPTIONS[step]}: ${between(from, to)}`,
+    description: `MySQL, ${block === 'redo' ? 'redo log' : block} ${STEP_DESCRIPTIONS[step]}: ${formatInterval(from, to)}`,
   };
 }

@@ -1,16 +1,16 @@
 import type { Lsn, Micros } from './view-types.ts';
 
-const trimmed = (value: number): string => String(Number(value.toFixed(value < 10 ? 1 : 0)));
+const formatRounded = (value: number): string => String(Number(value.toFixed(value < 10 ? 1 : 0)));
 
 /** A length of time in the unit that reads best: `240 µs`, `3.4 ms`, `12 s`. */
-export function durationText(us: Micros): string {
+export function formatShortDuration(us: Micros): string {
   if (us < 1_000) return `${Math.round(us)} µs`;
-  if (us < 1_000_000) return `${trimmed(us / 1_000)} ms`;
-  return `${trimmed(us / 1_000_000)} s`;
+  if (us < 1_000_000) return `${formatRounded(us / 1_000)} ms`;
+  return `${formatRounded(us / 1_000_000)} s`;
 }
 
 /** `1042`, or `1040–1042 ×3`. */
-export function rangeText(first: Lsn | null, last: Lsn | null, count: number): string {
+export function formatLsnRange(first: Lsn | null, last: Lsn | null, count: number): string {
   if (first === null || last === null) return count > 1 ? `×${count}` : '';
   if (first === last) return String(last);
   return count > 1 ? `${first}–${last} ×${count}` : `${first}–${last}`;

@@ -21,12 +21,12 @@ function actorOf(note: AuroraNote): string | null {
   }
 }
 
-function changedByOne(note: AuroraNote): string | null {
+function changeKeyOf(note: AuroraNote): string | null {
   if (note.type === 'acked') return `acked:${note.segment}`;
   if (note.type === 'commit-returned') return 'commits';
   return actorOf(note) ?? ('segment' in note ? note.segment : null);
 }
 
 /** What an event changed, in the words of `Look.changed`: what is lit for a breath. */
-export const changedBy = (notes: readonly AuroraNote[]): ReadonlySet<string> =>
-  new Set(notes.flatMap((note) => changedByOne(note) ?? []));
+export const changeKeysOf = (notes: readonly AuroraNote[]): ReadonlySet<string> =>
+  new Set(notes.flatMap((note) => changeKeyOf(note) ?? []));

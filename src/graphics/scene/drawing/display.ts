@@ -35,7 +35,7 @@ export type ItemRole =
   | 'detail'
   | 'drama';
 
-interface Item {
+interface BaseItem {
   /** Unique within its layer. */
   readonly id: string;
   readonly role: ItemRole;
@@ -44,28 +44,28 @@ interface Item {
   readonly alpha?: number;
 }
 
-export interface Stroke {
+export interface StrokeStyle {
   readonly stroke?: string;
   readonly width?: number;
   readonly dash?: readonly number[];
 }
 
-export interface PaintStyle extends Stroke {
+export interface PaintStyle extends StrokeStyle {
   readonly fill?: string;
 }
 
-export interface RectItem extends Item, PaintStyle, Rect {
+export interface RectItem extends BaseItem, PaintStyle, Rect {
   readonly kind: 'rect';
   readonly r?: number;
 }
 
-export interface CircleItem extends Item, PaintStyle, Point {
+export interface CircleItem extends BaseItem, PaintStyle, Point {
   readonly kind: 'circle';
   readonly r: number;
 }
 
 /** An SVG path, placed at `x`, `y` and scaled. Worth its parsing when the same `d` is drawn often. */
-export interface PathItem extends Item, PaintStyle, Point {
+export interface PathItem extends BaseItem, PaintStyle, Point {
   readonly kind: 'path';
   readonly d: string;
   readonly scale: number;
@@ -74,13 +74,13 @@ export interface PathItem extends Item, PaintStyle, Point {
 }
 
 /** Separate strokes, four numbers each: the ticks of a ruler in one go. */
-export interface LinesItem extends Item, Stroke {
+export interface LinesItem extends BaseItem, StrokeStyle {
   readonly kind: 'lines';
   readonly points: readonly number[];
 }
 
 /** One stroke (or filled shape) through points, two numbers each. */
-export interface PolyItem extends Item, PaintStyle {
+export interface PolyItem extends BaseItem, PaintStyle {
   readonly kind: 'poly';
   readonly points: readonly number[];
   readonly closed?: boolean;
@@ -90,7 +90,7 @@ export interface PolyItem extends Item, PaintStyle {
 }
 
 /** A trail from its head backwards, thinning and fading to nothing. */
-export interface TailItem extends Item {
+export interface TrailItem extends BaseItem {
   readonly kind: 'tail';
   readonly points: readonly number[];
   readonly stroke: string;
@@ -98,14 +98,14 @@ export interface TailItem extends Item {
 }
 
 /** Soft light, drawn as a pre-rendered sprite. */
-export interface GlowItem extends Item, Point {
+export interface GlowItem extends BaseItem, Point {
   readonly kind: 'glow';
   readonly r: number;
   readonly fill: string;
 }
 
 /** Diagonal strokes inside a rectangle. */
-export interface HatchItem extends Item, Rect {
+export interface HatchItem extends BaseItem, Rect {
   readonly kind: 'hatch';
   readonly r: number;
   readonly stroke: string;
@@ -117,7 +117,7 @@ export interface HatchItem extends Item, Rect {
  * One tile of a drawing, repeated over a rectangle from `at`: many thousand alike marks in one go. The tile's
  * parts are SVG paths in its own pixels.
  */
-export interface WeaveItem extends Item, Rect {
+export interface PatternItem extends BaseItem, Rect {
   readonly kind: 'weave';
   readonly at: Point;
   readonly tileW: number;
@@ -126,7 +126,7 @@ export interface WeaveItem extends Item, Rect {
 }
 
 /** `y` is the baseline; `w` the measured width, so that boxes can be compared without a canvas. */
-export interface TextItem extends Item, Point {
+export interface TextItem extends BaseItem, Point {
   readonly kind: 'text';
   readonly text: string;
   readonly font: string;
@@ -142,10 +142,10 @@ export type DisplayItem =
   | PathItem
   | LinesItem
   | PolyItem
-  | TailItem
+  | TrailItem
   | GlowItem
   | HatchItem
-  | WeaveItem
+  | PatternItem
   | TextItem;
 
 /** Three layers, bottom first. Only `front` depends on the time shown. */
@@ -157,7 +157,7 @@ export interface Scene {
   readonly actors: readonly DisplayItem[];
   readonly front: readonly DisplayItem[];
   /** Where ground and actors move with every frame, if the front stands beside that. */
-  readonly scrolls?: Rect;
+  readonly scrollArea?: Rect;
 }
 
 export type LayerName = 'ground' | 'actors' | 'front';
@@ -169,9 +169,9 @@ export interface PaintPatch {
 }
 
 /** Which layers of a scene differ from what was painted last; `patches` when only parts of the actors do. */
-export interface Dirty extends Readonly<Record<LayerName, boolean>> {
+export interface DirtyLayers extends Readonly<Record<LayerName, boolean>> {
   readonly patches?: readonly PaintPatch[] | null;
 }
 
 /** Width in CSS pixels of a text in a CSS font. */
-export type Measure = (text: string, font: string) => number;
+export type MeasureText = (text: string, font: string) => number;

@@ -6,7 +6,7 @@ import type { Point, Rect } from './display.ts';
 export const rect = (x: number, y: number, w: number, h: number): Rect => ({ x, y, w, h });
 
 /** The same rectangle with every side moved inwards. */
-export const inset = ({ x, y, w, h }: Rect, dx: number, dy = dx): Rect => ({
+export const insetRect = ({ x, y, w, h }: Rect, dx: number, dy = dx): Rect => ({
   x: x + dx,
   y: y + dy,
   w: Math.max(0, w - 2 * dx),

@@ -5,10 +5,10 @@ import { polar, polygonPath, radians } from './geometry.ts';
  * Six copies, two in each of three zones: a hexagon of six sectors in three pairs. Zones lie as on
  * the stage: A (slots a b) at the left, B (c d) at the bottom, C (e f) at the right.
  */
-const ORDER = 'abcdef';
+const SLOT_ORDER = 'abcdef';
 
 /** Where each sector looks, in degrees clockwise from the top. */
-const FACING = [330, 270, 210, 150, 90, 30] as const;
+const SECTOR_ANGLES = [330, 270, 210, 150, 90, 30] as const;
 
 export interface HexagonShape {
   /** From the middle to a corner. */
@@ -20,39 +20,39 @@ export interface HexagonShape {
   readonly pairGap: number;
 }
 
-const LOGO: HexagonShape = { r: 30, hole: 0, gap: 2.4, pairGap: 4.4 };
+const LOGO_SHAPE: HexagonShape = { r: 30, hole: 0, gap: 2.4, pairGap: 4.4 };
 
 /** Whether the border between two neighbouring sectors (slots k, k+1) parts two zones. */
-const partsZones = (k: number): boolean => k % 2 === 1;
+const separatesZones = (k: number): boolean => k % 2 === 1;
 
 /**
  * The corners of one sector around (0, 0), starting inside: a triangle, or a trapezium when the
  * middle is open.
  */
 export function sectorCorners(slot: string, shape: HexagonShape): readonly Point[] {
-  const k = Math.max(0, ORDER.indexOf(slot));
-  const facing = FACING[k] ?? 0;
+  const k = Math.max(0, SLOT_ORDER.indexOf(slot));
+  const facing = SECTOR_ANGLES[k] ?? 0;
   // Slots run counter-clockwise, so the border to the slot before lies clockwise of this sector.
-  const before = (partsZones((k + 5) % 6) ? shape.pairGap : shape.gap) / 2;
-  const after = (partsZones(k) ? shape.pairGap : shape.gap) / 2;
-  const clockwise = edge(facing + 30, shape, before, -1);
-  const counter = edge(facing - 30, shape, after, 1);
-  const apex = meet(facing, clockwise.offset, counter.offset, facing + 30, facing - 30);
+  const before = (separatesZones((k + 5) % 6) ? shape.pairGap : shape.gap) / 2;
+  const after = (separatesZones(k) ? shape.pairGap : shape.gap) / 2;
+  const clockwise = sectorEdge(facing + 30, shape, before, -1);
+  const counter = sectorEdge(facing - 30, shape, after, 1);
+  const apex = intersectEdges(facing, clockwise.offset, counter.offset, facing + 30, facing - 30);
   if (shape.hole === 0) return [apex, counter.outer, clockwise.outer];
   return [clockwise.inner, counter.inner, counter.outer, clockwise.outer];
 }
 
-/** Where a sector's border, moved inwards by `by`, meets the outer and the inner hexagon. `side` 1 is clockwise. */
-function edge(degrees: number, shape: HexagonShape, by: number, side: number) {
-  const offset = polar(degrees + 90 * side, by);
+/** Where a sector's border, moved inwards by `distance`, meets the outer and the inner hexagon. `side` 1 is clockwise. */
+function sectorEdge(degrees: number, shape: HexagonShape, distance: number, side: number) {
+  const offset = polar(degrees + 90 * side, distance);
   // Along the border the hexagon's side is met earlier by by·tan 30° once it is moved aside.
-  const lost = by * Math.tan(radians(30));
-  const at = (r: number): Point => polar(degrees, Math.max(0, r - lost), offset);
+  const shortening = distance * Math.tan(radians(30));
+  const at = (r: number): Point => polar(degrees, Math.max(0, r - shortening), offset);
   return { offset, outer: at(shape.r), inner: at(shape.r * shape.hole) };
 }
 
 /** Where the two moved borders of a sector cross, near the middle. */
-function meet(facing: number, a: Point, b: Point, alongA: number, alongB: number): Point {
+function intersectEdges(facing: number, a: Point, b: Point, alongA: number, alongB: number): Point {
   const u = polar(alongA, 1);
   const v = polar(alongB, 1);
   const cross = u.x * v.y - u.y * v.x;
@@ -66,42 +66,42 @@ const sectorPathCache = new Map<string, string>();
 /** SVG path data of one sector around (0, 0). */
 export function sectorPath(slot: string, shape: HexagonShape): string {
   const key = `${slot}/${shape.r}/${shape.hole}/${shape.gap}/${shape.pairGap}`;
-  const found = sectorPathCache.get(key);
-  if (found) return found;
-  const fresh = polygonPath(sectorCorners(slot, shape));
-  sectorPathCache.set(key, fresh);
-  return fresh;
+  const cached = sectorPathCache.get(key);
+  if (cached) return cached;
+  const path = polygonPath(sectorCorners(slot, shape));
+  sectorPathCache.set(key, path);
+  return path;
 }
 
 /** The corners of the outline around `origin` or (0, 0), clockwise from the top. */
-export const outlineCorners = (r: number, origin?: Point): readonly Point[] =>
+export const hexagonCorners = (r: number, origin?: Point): readonly Point[] =>
   [0, 60, 120, 180, 240, 300].map((degrees) => polar(degrees, r, origin));
 
 const outlines = new Map<number, string>();
 
 /** SVG path data of the closed outline. Cached, because the commit wave needs it in every frame. */
-export function outlinePath(r: number): string {
-  const path = outlines.get(r) ?? polygonPath(outlineCorners(r));
+export function hexagonPath(r: number): string {
+  const path = outlines.get(r) ?? polygonPath(hexagonCorners(r));
   outlines.set(r, path);
   return path;
 }
 
 /** The two corners of the outline beside a sector. */
-export function sideOf(slot: string, r: number): readonly [Point, Point] {
-  const facing = FACING[Math.max(0, ORDER.indexOf(slot))] ?? 0;
+export function sectorSide(slot: string, r: number): readonly [Point, Point] {
+  const facing = SECTOR_ANGLES[Math.max(0, SLOT_ORDER.indexOf(slot))] ?? 0;
   return [polar(facing - 30, r), polar(facing + 30, r)];
 }
 
 /** The middle of a sector. */
 export function sectorCenter(slot: string, { r, hole }: HexagonShape): Point {
-  const facing = FACING[Math.max(0, ORDER.indexOf(slot))] ?? 0;
+  const facing = SECTOR_ANGLES[Math.max(0, SLOT_ORDER.indexOf(slot))] ?? 0;
   return polar(
     facing,
     ((r * (1 + hole)) / 2) * Math.cos(radians(30)) + (hole === 0 ? r * 0.08 : 0),
   );
 }
 
-export interface MarkPaths {
+export interface LogoPaths {
   /** Place for `<svg viewBox>`. */
   readonly viewBox: string;
   readonly lit: readonly string[];
@@ -109,9 +109,9 @@ export interface MarkPaths {
 }
 
 /** The mark: the sectors of slots that hold something, and of those that do not. */
-export function hexagonMark(lit: readonly string[]): MarkPaths {
-  const path = (slot: string): string => sectorPath(slot, LOGO);
-  const slots = [...ORDER];
+export function hexagonLogoPaths(lit: readonly string[]): LogoPaths {
+  const path = (slot: string): string => sectorPath(slot, LOGO_SHAPE);
+  const slots = [...SLOT_ORDER];
   return {
     viewBox: '-32 -32 64 64',
     lit: slots.filter((slot) => lit.includes(slot)).map(path),

@@ -1,7 +1,7 @@
 import type { Pen } from './pen.ts';
 
 /** Outlines on a 24-unit square, drawn with one stroke like the icons of the interface. */
-export const icons = {
+export const ICON_PATHS = {
   power: 'M12 3v9M18.4 6.6a9 9 0 1 1-12.8 0',
   cross: 'M6 6 18 18M18 6 6 18',
   hourglass: 'M6 3h12M6 21h12M8 3v4l8 10v4M16 3v4l-8 10v4',
@@ -17,7 +17,7 @@ export const icons = {
   drop: 'M4 12h9M10 8l4 4-4 4M18 7v10',
 } as const;
 
-export type IconName = keyof typeof icons;
+export type IconName = keyof typeof ICON_PATHS;
 /** An icon that only one kind of thing has: its name, and its outline. */
 export type CustomIcon = readonly [name: string, d: string];
 
@@ -31,7 +31,7 @@ export function drawIcon(
   stroke: string,
 ): void {
   const scale = size / 24;
-  const [name, d] = typeof icon === 'string' ? [icon, icons[icon]] : icon;
+  const [name, d] = typeof icon === 'string' ? [icon, ICON_PATHS[icon]] : icon;
   pen.path(`icon-${name}`, 'icon', d, [x - size / 2, y - size / 2, scale], {
     stroke,
     width: size < 14 ? 1.5 : 1.75,

@@ -1,59 +1,65 @@
-import { faces } from '../theme/fonts.ts';
-import type { Measure, Point, Rect } from './display.ts';
+import { canvasFonts } from '../theme/fonts.ts';
+import type { MeasureText, Point, Rect } from './display.ts';
 import { encloses, overlaps, rect } from './geometry.ts';
 
-export interface LabelWish {
+export interface LabelRequest {
   readonly id: string;
   readonly text: string;
   readonly fill: string;
   /** Places it may stand beside, best first. */
   readonly anchors: readonly Point[];
   /** Free distance from an anchor to the text. */
-  readonly clear: number;
+  readonly clearance: number;
   readonly priority: number;
 }
 
 export interface PlacedLabel {
-  readonly wish: LabelWish;
+  readonly request: LabelRequest;
   /** Left end of the baseline. */
   readonly x: number;
   readonly y: number;
   readonly box: Rect;
 }
 
-const FACE = faces.figure;
-const ASCENT = 9.5;
-const DESCENT = 3.5;
-const PAD = 2;
+const LABEL_FACE = canvasFonts.figure;
+const ASCENT_PX = 9.5;
+const DESCENT_PX = 3.5;
+const PADDING_PX = 2;
 export const MAX_LABELS = 12;
 
-type Side = (anchor: Point, w: number, clear: number) => Point;
+type LabelPlacement = (anchor: Point, w: number, clearance: number) => Point;
 
 /** Right, left, above, below of an anchor, as left ends of a baseline. */
-const SIDES: readonly Side[] = [
-  ({ x, y }, _, clear) => ({ x: x + clear, y: y + 4 }),
-  ({ x, y }, w, clear) => ({ x: x - clear - w, y: y + 4 }),
-  ({ x, y }, w, clear) => ({ x: x - w / 2, y: y - clear - DESCENT }),
-  ({ x, y }, w, clear) => ({ x: x - w / 2, y: y + clear + ASCENT }),
+const PLACEMENTS: readonly LabelPlacement[] = [
+  ({ x, y }, _, clearance) => ({ x: x + clearance, y: y + 4 }),
+  ({ x, y }, w, clearance) => ({ x: x - clearance - w, y: y + 4 }),
+  ({ x, y }, w, clearance) => ({ x: x - w / 2, y: y - clearance - DESCENT_PX }),
+  ({ x, y }, w, clearance) => ({ x: x - w / 2, y: y + clearance + ASCENT_PX }),
 ];
 
-function* candidates(wish: LabelWish, w: number): Generator<Point> {
-  for (const anchor of wish.anchors) for (const side of SIDES) yield side(anchor, w, wish.clear);
+function* candidatePositions(request: LabelRequest, w: number): Generator<Point> {
+  for (const anchor of request.anchors)
+    for (const side of PLACEMENTS) yield side(anchor, w, request.clearance);
 }
 
-const boxOf = ({ x, y }: Point, w: number): Rect =>
-  rect(x - PAD, y - ASCENT - PAD, w + 2 * PAD, ASCENT + DESCENT + 2 * PAD);
+const labelBounds = ({ x, y }: Point, w: number): Rect =>
+  rect(
+    x - PADDING_PX,
+    y - ASCENT_PX - PADDING_PX,
+    w + 2 * PADDING_PX,
+    ASCENT_PX + DESCENT_PX + 2 * PADDING_PX,
+  );
 
 /** How many labels somebody wants: all that have room, or those alone that matter most. */
 export const LABEL_DENSITIES = ['usual', 'few'] as const;
 export type LabelDensity = (typeof LABEL_DENSITIES)[number];
 
-interface LabelRules {
+interface LabelOptions {
   readonly maxLabels?: number;
   /** What matters less is left out even where there is room. */
   readonly minPriority?: number;
   /** The same text may stand in several places. */
-  readonly repeats?: boolean;
+  readonly allowRepeats?: boolean;
 }
 
 /**
@@ -62,29 +68,29 @@ interface LabelRules {
  * is what another label says already, unless it may be repeated.
  */
 export function placeLabels(
-  wishes: readonly LabelWish[],
+  requests: readonly LabelRequest[],
   area: Rect,
   obstacles: readonly Rect[],
-  measure: Measure,
-  { maxLabels = MAX_LABELS, minPriority = 0, repeats = false }: LabelRules = {},
+  measure: MeasureText,
+  { maxLabels = MAX_LABELS, minPriority = 0, allowRepeats = false }: LabelOptions = {},
 ): readonly PlacedLabel[] {
-  const taken = [...obstacles];
+  const occupied = [...obstacles];
   const placed: PlacedLabel[] = [];
-  const order = wishes
+  const order = requests
     .filter(({ priority }) => priority >= minPriority)
     .sort((a, b) => b.priority - a.priority);
   const placedTexts = new Set<string>();
-  for (const wish of order) {
-    if (!repeats && placedTexts.has(wish.text)) continue;
+  for (const request of order) {
+    if (!allowRepeats && placedTexts.has(request.text)) continue;
     if (placed.length === maxLabels) break;
-    const w = measure(wish.text, FACE.font);
-    for (const { x, y } of candidates(wish, w)) {
+    const w = measure(request.text, LABEL_FACE.font);
+    for (const { x, y } of candidatePositions(request, w)) {
       const at = { x: Math.round(x), y: Math.round(y) };
-      const box = boxOf(at, w);
-      if (!encloses(area, box) || taken.some((other) => overlaps(other, box))) continue;
-      taken.push(box);
-      placed.push({ wish, ...at, box });
-      placedTexts.add(wish.text);
+      const box = labelBounds(at, w);
+      if (!encloses(area, box) || occupied.some((other) => overlaps(other, box))) continue;
+      occupied.push(box);
+      placed.push({ request, ...at, box });
+      placedTexts.add(request.text);
       break;
     }
   }

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { paintSvg } from '../../render/svg-painter.ts';
+import { renderSceneSvg } from '../../render/svg-painter.ts';
 import { FLEET_LEGEND } from '../fleet/legend.ts';
 import { LOG_LEGEND } from '../log/legend.ts';
-import { measure } from '../measure.testkit.ts';
+import { estimateTextWidth } from '../measure.testkit.ts';
 import { SPACETIME_LEGEND } from '../spacetime/legend.ts';
-import { legendPicture } from './legend.ts';
+import { buildLegendSymbolScene } from './legend.ts';
 
 describe.each([
   ['the log', LOG_LEGEND],
@@ -13,7 +13,9 @@ describe.each([
 ])('the legend of %s', (_, entries) => {
   it('tells every mark by a picture of its own, different from all others', () => {
     for (const theme of ['dark', 'light'] as const) {
-      const pictures = entries.map((entry) => paintSvg(legendPicture(entry, theme, measure)));
+      const pictures = entries.map((entry) =>
+        renderSceneSvg(buildLegendSymbolScene(entry, theme, estimateTextWidth)),
+      );
       expect(new Set(pictures).size).toBe(entries.length);
     }
   });

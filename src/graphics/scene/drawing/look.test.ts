@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { levelOfDetail } from './look.ts';
+import { chooseDetailLevel } from './look.ts';
 
 describe('the level of detail', () => {
   it.each([
@@ -11,15 +11,15 @@ describe('the level of detail', () => {
     [20, 119, 2],
     [20, 15, 3],
   ] as const)('of %i messages whose hop lasts %i ms is %i', (inFlight, hopMs, level) => {
-    expect(levelOfDetail(inFlight, hopMs, false, 0)).toBe(level);
+    expect(chooseDetailLevel(inFlight, hopMs, false, 0)).toBe(level);
   });
   it('shows nothing that moves when motion is reduced', () => {
-    expect(levelOfDetail(1, 800, true, 0)).toBe(3);
+    expect(chooseDetailLevel(1, 800, true, 0)).toBe(3);
   });
   it('grows finer again only with a fifth to spare', () => {
-    expect(levelOfDetail(55, 800, false, 1)).toBe(1);
-    expect(levelOfDetail(49, 800, false, 1)).toBe(0);
-    expect(levelOfDetail(20, 130, false, 2)).toBe(2);
-    expect(levelOfDetail(20, 145, false, 2)).toBe(0);
+    expect(chooseDetailLevel(55, 800, false, 1)).toBe(1);
+    expect(chooseDetailLevel(49, 800, false, 1)).toBe(0);
+    expect(chooseDetailLevel(20, 130, false, 2)).toBe(2);
+    expect(chooseDetailLevel(20, 145, false, 2)).toBe(0);
   });
 });

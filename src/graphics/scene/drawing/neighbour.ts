@@ -2,7 +2,7 @@ import type { Rect } from './display.ts';
 
 type Axis = 'x' | 'y';
 
-const MOVES: Readonly<Record<string, readonly [axis: Axis, direction: 1 | -1]>> = {
+const ARROW_DIRECTIONS: Readonly<Record<string, readonly [axis: Axis, direction: 1 | -1]>> = {
   ArrowRight: ['x', 1],
   ArrowLeft: ['x', -1],
   ArrowDown: ['y', 1],
@@ -12,14 +12,14 @@ const MOVES: Readonly<Record<string, readonly [axis: Axis, direction: 1 | -1]>> 
 /** Nearer than this along the way of travel is beside, not beyond. */
 const MIN_ADVANCE_PX = 4;
 /** What lies off to the side is worth this many times its distance. */
-const ASIDE = 2;
+const CROSS_AXIS_WEIGHT = 2;
 
 /** Whether a key leads from one thing in a picture to another. */
-export const isMove = (key: string): boolean => key in MOVES;
+export const isArrowKey = (key: string): boolean => key in ARROW_DIRECTIONS;
 
 /** How far it is from one rectangle to another by a key; infinite where the other does not lie that way. */
 function directionalDistance(from: Rect, to: Rect, key: string): number {
-  const [axis, direction] = MOVES[key] ?? ['x', 1];
+  const [axis, direction] = ARROW_DIRECTIONS[key] ?? ['x', 1];
   const [across, side] = axis === 'x' ? (['y', 'h'] as const) : (['x', 'w'] as const);
   const along = (to[axis] - from[axis]) * direction;
   // Nothing where they overlap.
@@ -28,18 +28,18 @@ function directionalDistance(from: Rect, to: Rect, key: string): number {
     from[across] - to[across] - to[side],
     to[across] - from[across] - from[side],
   );
-  return along < MIN_ADVANCE_PX ? Number.POSITIVE_INFINITY : along + ASIDE * gap;
+  return along < MIN_ADVANCE_PX ? Number.POSITIVE_INFINITY : along + CROSS_AXIS_WEIGHT * gap;
 }
 
 /** The nearest thing in the direction of an arrow key. */
 export function findNearestInDirection<T>(
-  all: readonly T[],
+  items: readonly T[],
   from: Rect,
   key: string,
   rectOf: (item: T) => Rect,
 ): T | undefined {
   let [best, bestPx]: [T | undefined, number] = [undefined, Number.POSITIVE_INFINITY];
-  for (const item of all) {
+  for (const item of items) {
     const px = directionalDistance(from, rectOf(item), key);
     if (px < bestPx) [best, bestPx] = [item, px];
   }

@@ -1,18 +1,18 @@
-import { type Face, type FaceName, faces } from '../theme/fonts.ts';
-import type { Shades } from '../theme/shades.ts';
+import { type CanvasFont, type CanvasFontName, canvasFonts } from '../theme/fonts.ts';
+import type { SceneColors } from '../theme/shades.ts';
 import type {
   DisplayItem,
   ItemRole,
-  Measure,
+  MeasureText,
   PaintStyle,
+  PatternItem,
   PolyItem,
   Rect,
-  Stroke,
-  WeaveItem,
+  StrokeStyle,
 } from './display.ts';
 
-export interface Lettering {
-  readonly face: FaceName | Face;
+export interface TextStyle {
+  readonly face: CanvasFontName | CanvasFont;
   readonly fill: string;
   readonly align?: 'left' | 'center' | 'right';
   /** Longer texts are cut with an ellipsis; when not even that says anything they are left out. */
@@ -25,11 +25,16 @@ const ELLIPSIS = '…';
 const MIN_VISIBLE_CHARS = 2;
 
 /** The longest beginning of a text that fits, with an ellipsis; empty when too little would be left. */
-export function fitted(text: string, font: string, maxWidth: number, measure: Measure): string {
+export function truncateToWidth(
+  text: string,
+  font: string,
+  maxWidth: number,
+  measure: MeasureText,
+): string {
   if (measure(text, font) <= maxWidth) return text;
   for (let n = text.length - 1; n >= MIN_VISIBLE_CHARS; n--) {
-    const cut = text.slice(0, n).trimEnd() + ELLIPSIS;
-    if (measure(cut, font) <= maxWidth) return cut;
+    const truncated = text.slice(0, n).trimEnd() + ELLIPSIS;
+    if (measure(truncated, font) <= maxWidth) return truncated;
   }
   return '';
 }
@@ -37,33 +42,33 @@ export function fitted(text: string, font: string, maxWidth: number, measure: Me
 /** Collects display items of one layer; `owner` names the thing that is being drawn. */
 export class Pen {
   readonly items: DisplayItem[] = [];
-  readonly colors: Shades;
-  readonly measure: Measure;
+  readonly colors: SceneColors;
+  readonly measure: MeasureText;
   owner = '';
   alpha = 1;
 
-  constructor(style: Shades, measure: Measure) {
+  constructor(style: SceneColors, measure: MeasureText) {
     this.colors = style;
     this.measure = measure;
   }
 
   /** Draws for one thing, fainter by `alpha`, then goes on for the one before. */
-  for(owner: string, alpha: number, draw: () => void): void {
-    const { owner: before, alpha: strength } = this;
+  withOwner(owner: string, alpha: number, draw: () => void): void {
+    const { owner: previousOwner, alpha: opacity } = this;
     this.owner = owner;
-    this.alpha = strength * alpha;
+    this.alpha = opacity * alpha;
     draw();
-    this.owner = before;
-    this.alpha = strength;
+    this.owner = previousOwner;
+    this.alpha = opacity;
   }
 
-  #mark(name: string, role: ItemRole, alpha = 1) {
-    const strength = this.alpha * alpha;
+  #baseFields(name: string, role: ItemRole, alpha = 1) {
+    const opacity = this.alpha * alpha;
     return {
       id: this.owner ? `${this.owner}.${name}` : name,
       role,
       ...(this.owner ? { of: this.owner } : {}),
-      ...(strength < 1 ? { alpha: strength } : {}),
+      ...(opacity < 1 ? { alpha: opacity } : {}),
     };
   }
 
@@ -76,11 +81,20 @@ export class Pen {
     alpha?: number,
   ): void {
     const { x, y, w, h } = box;
-    this.items.push({ kind: 'rect', ...this.#mark(name, role, alpha), x, y, w, h, r, ...style });
+    this.items.push({
+      kind: 'rect',
+      ...this.#baseFields(name, role, alpha),
+      x,
+      y,
+      w,
+      h,
+      r,
+      ...style,
+    });
   }
 
   circle(name: string, role: ItemRole, x: number, y: number, r: number, style: PaintStyle): void {
-    this.items.push({ kind: 'circle', ...this.#mark(name, role), x, y, r, ...style });
+    this.items.push({ kind: 'circle', ...this.#baseFields(name, role), x, y, r, ...style });
   }
 
   path(
@@ -92,18 +106,26 @@ export class Pen {
     alpha?: number,
   ): void {
     const [x, y, scale] = at;
-    this.items.push({ kind: 'path', ...this.#mark(name, role, alpha), d, x, y, scale, ...style });
+    this.items.push({
+      kind: 'path',
+      ...this.#baseFields(name, role, alpha),
+      d,
+      x,
+      y,
+      scale,
+      ...style,
+    });
   }
 
   lines(
     name: string,
     role: ItemRole,
     points: readonly number[],
-    stroke: Stroke,
+    stroke: StrokeStyle,
     alpha?: number,
   ): void {
     if (points.length > 0) {
-      this.items.push({ kind: 'lines', ...this.#mark(name, role, alpha), points, ...stroke });
+      this.items.push({ kind: 'lines', ...this.#baseFields(name, role, alpha), points, ...stroke });
     }
   }
 
@@ -114,18 +136,18 @@ export class Pen {
     style: PaintStyle & Pick<PolyItem, 'fade'>,
     closed = false,
   ): void {
-    this.items.push({ kind: 'poly', ...this.#mark(name, role), points, ...style, closed });
+    this.items.push({ kind: 'poly', ...this.#baseFields(name, role), points, ...style, closed });
   }
 
   glow(name: string, x: number, y: number, r: number, fill: string, alpha: number): void {
-    this.items.push({ kind: 'glow', ...this.#mark(name, 'light', alpha), x, y, r, fill });
+    this.items.push({ kind: 'glow', ...this.#baseFields(name, 'light', alpha), x, y, r, fill });
   }
 
   hatch(name: string, box: Rect, r: number, stroke: string, alpha: number, pitch = 6): void {
     const { x, y, w, h } = box;
     this.items.push({
       kind: 'hatch',
-      ...this.#mark(name, 'state', alpha),
+      ...this.#baseFields(name, 'state', alpha),
       x,
       y,
       w,
@@ -137,41 +159,47 @@ export class Pen {
     });
   }
 
-  weave(
+  pattern(
     name: string,
     role: ItemRole,
     area: Rect,
-    tile: Pick<WeaveItem, 'at' | 'tileW' | 'tileH' | 'parts'>,
+    tile: Pick<PatternItem, 'at' | 'tileW' | 'tileH' | 'parts'>,
   ): void {
     const { x, y, w, h } = area;
-    this.items.push({ kind: 'weave', ...this.#mark(name, role), x, y, w, h, ...tile });
+    this.items.push({ kind: 'weave', ...this.#baseFields(name, role), x, y, w, h, ...tile });
   }
 
   /** Of several wordings, longest first, the first that has room; the last where none has. */
-  wording(alternatives: readonly string[], face: FaceName | Face, maxWidth: number): string {
-    const { font } = typeof face === 'string' ? faces[face] : face;
+  pickFittingText(
+    alternatives: readonly string[],
+    face: CanvasFontName | CanvasFont,
+    maxWidth: number,
+  ): string {
+    const { font } = typeof face === 'string' ? canvasFonts[face] : face;
     return (
       alternatives.find((each) => this.measure(each, font) <= maxWidth) ?? alternatives.at(-1) ?? ''
     );
   }
 
   /** Writes a text with its baseline at `y`; returns the width it took, 0 when it was left out. */
-  text(name: string, text: string, x: number, y: number, how: Lettering): number {
-    const { font, size } = typeof how.face === 'string' ? faces[how.face] : how.face;
-    const shown =
-      how.maxWidth === undefined ? text : fitted(text, font, how.maxWidth, this.measure);
-    if (!shown) return 0;
-    const w = this.measure(shown, font);
+  text(name: string, text: string, x: number, y: number, style: TextStyle): number {
+    const { font, size } = typeof style.face === 'string' ? canvasFonts[style.face] : style.face;
+    const visibleText =
+      style.maxWidth === undefined
+        ? text
+        : truncateToWidth(text, font, style.maxWidth, this.measure);
+    if (!visibleText) return 0;
+    const w = this.measure(visibleText, font);
     this.items.push({
       kind: 'text',
-      ...this.#mark(name, how.role ?? 'label', how.alpha),
+      ...this.#baseFields(name, style.role ?? 'label', style.alpha),
       x,
       y,
-      text: shown,
+      text: visibleText,
       font,
       size,
-      fill: how.fill,
-      align: how.align ?? 'left',
+      fill: style.fill,
+      align: style.align ?? 'left',
       w,
     });
     return w;

@@ -1,6 +1,6 @@
 import type { Deed } from '../../../scenario/acts/act-kind.ts';
 import type { Theme } from '../theme/palettes.ts';
-import type { Dirty, Measure, Rect, Scene } from './display.ts';
+import type { DirtyLayers, MeasureText, Rect, Scene } from './display.ts';
 
 export type EntityKind =
   | 'node'
@@ -32,7 +32,7 @@ export interface HitTarget extends Rect {
   /** What pressing it does to the run, or why that cannot be done now; without it, it selects or tells. */
   readonly action?: Pick<Deed, 'act' | 'reason' | 'on'>;
   /** Its button comes once somebody turns to the picture. */
-  readonly comesLater?: boolean;
+  readonly isDeferred?: boolean;
 }
 
 export interface PictureSize {
@@ -43,20 +43,20 @@ export interface PictureSize {
 /** What a picture is drawn for. */
 export interface Viewport extends PictureSize {
   readonly theme: Theme;
-  readonly measure: Measure;
+  readonly measure: MeasureText;
 }
 
 /** What is to be seen of a run at a moment: drawn, pointed at, and told. */
 export interface Picture<S extends HitTarget = HitTarget> {
   readonly scene: Scene;
   /** The layers in which it differs from the picture before it; where it does not say, all do. */
-  readonly dirty?: Dirty;
+  readonly dirty?: DirtyLayers;
   /** Later ones lie above earlier ones. */
   readonly hitTargets: readonly S[];
   /** What those hear who do not see it. */
   readonly description?: string;
   /** What lies at a place where rectangles do not tell: asked before the spots. */
-  at?(px: number, py: number): S | null;
+  hitTest?(px: number, py: number): S | null;
 }
 
 /** The topmost thing at a place. */
@@ -65,6 +65,6 @@ export const hitTargetAt = <S extends HitTarget>(
   px: number,
   py: number,
 ): S | null =>
-  picture.at?.(px, py) ??
+  picture.hitTest?.(px, py) ??
   picture.hitTargets.findLast(({ x, y, w, h }) => px >= x && px < x + w && py >= y && py < y + h) ??
   null;

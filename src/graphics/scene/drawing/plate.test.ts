@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { measure } from '../measure.testkit.ts';
+import { estimateTextWidth } from '../measure.testkit.ts';
 import type { Scene, TextItem } from './display.ts';
-import { buildExportFigure, type ExportFigure, type FigureText, wrapped } from './plate.ts';
+import { buildExportFigure, type ExportFigure, type FigureText, wrapText } from './plate.ts';
 
 const PICTURE: Scene = {
   width: 600,
@@ -17,9 +17,9 @@ const TELLING: FigureText = {
   facts: ['12.850 ms, simulated', 'seed 41'],
   link: `https://example.test/#v1.d.${'x'.repeat(4_000)}`,
   legend: [
-    { mark: { d: 'M0 0h1', fill: '#f00' }, name: 'Redo', description: 'a solid line' },
+    { symbol: { d: 'M0 0h1', fill: '#f00' }, name: 'Redo', description: 'a solid line' },
     {
-      mark: null,
+      symbol: null,
       name: '',
       description: 'several words that have to be told on more than one line',
     },
@@ -27,7 +27,7 @@ const TELLING: FigureText = {
 };
 
 const plate = (transparent = false): ExportFigure =>
-  buildExportFigure(PICTURE, TELLING, { theme: 'dark', transparent }, measure);
+  buildExportFigure(PICTURE, TELLING, { theme: 'dark', transparent }, estimateTextWidth);
 
 const textsOf = ({ parts }: ExportFigure): readonly TextItem[] =>
   parts.flatMap(({ items }) => items.filter((item) => item.kind === 'text'));
@@ -75,7 +75,7 @@ describe('a plate', () => {
 describe('a wrapped text', () => {
   it('loses no word and no order', () => {
     const text = 'one two three four five six seven';
-    const lines = wrapped(text, '12px X', 80, measure);
+    const lines = wrapText(text, '12px X', 80, estimateTextWidth);
     expect(lines.length).toBeGreaterThan(1);
     expect(lines.join(' ')).toBe(text);
   });

@@ -1,14 +1,14 @@
-import { type FaceName, faces } from '../theme/fonts.ts';
+import { type CanvasFontName, canvasFonts } from '../theme/fonts.ts';
 import type { Theme } from '../theme/palettes.ts';
-import { shades } from '../theme/shades.ts';
-import type { DisplayItem, Measure, PaintStyle, Rect, Scene } from './display.ts';
-import { LEGEND_PX, type LegendEntry } from './legend.ts';
+import { sceneColors } from '../theme/shades.ts';
+import type { DisplayItem, MeasureText, PaintStyle, Rect, Scene } from './display.ts';
+import { LEGEND_SYMBOL_SIZE, type LegendEntry } from './legend.ts';
 import { Pen } from './pen.ts';
 
 /** One line of a legend: a mark, if it has one, its name and what it means. */
 export interface LegendRow {
   /** A shape of sixteen units a side. */
-  readonly mark: (PaintStyle & { readonly d: string }) | null;
+  readonly symbol: (PaintStyle & { readonly d: string }) | null;
   /** What draws the mark as its view does. */
   readonly draw?: LegendEntry['draw'];
   readonly name: string;
@@ -36,15 +36,15 @@ export interface ExportFigure {
   readonly parts: readonly (Rect & { readonly items: readonly DisplayItem[] })[];
 }
 
-const EDGE = 24;
-const GAP = 12;
-const COLUMN_GAP = 24;
+const MARGIN_PX = 24;
+const GAP_PX = 12;
+const COLUMN_GAP_PX = 24;
 const MIN_COLUMN_WIDTH_PX = 240;
-const MARK = 16;
+const SYMBOL_SIZE_PX = 16;
 /** Long links are whole in what the file says of itself; under the picture this much of them stands. */
 const MAX_LINK_LINES = 4;
 
-interface Paper {
+interface TextBlock {
   readonly pen: Pen;
   readonly width: number;
   /** Where the next line begins. */
@@ -56,17 +56,17 @@ export function buildExportFigure(
   picture: Scene,
   text: FigureText,
   { theme, transparent }: { readonly theme: Theme; readonly transparent: boolean },
-  measure: Measure,
+  measure: MeasureText,
 ): ExportFigure {
   const w = picture.width;
-  const width = w + 2 * EDGE;
-  const head = paperOf(theme, measure, w);
-  drawHead(head, text);
-  const foot = paperOf(theme, measure, w);
-  drawLegend(foot, text.legend);
-  drawLink(foot, text.link);
-  const top = EDGE + head.y + GAP;
-  const below = top + picture.height + GAP;
+  const width = w + 2 * MARGIN_PX;
+  const header = createTextBlock(theme, measure, w);
+  drawHeader(header, text);
+  const footer = createTextBlock(theme, measure, w);
+  drawLegend(footer, text.legend);
+  drawLink(footer, text.link);
+  const top = MARGIN_PX + header.y + GAP_PX;
+  const below = top + picture.height + GAP_PX;
   const backgroundRect: DisplayItem = {
     kind: 'rect',
     id: 'ground',
@@ -82,107 +82,115 @@ export function buildExportFigure(
   const items = [...(transparent ? [] : [backgroundRect]), ...picture.ground, ...actors, ...front];
   return {
     width,
-    height: Math.ceil(below + foot.y + EDGE),
-    background: transparent ? null : head.pen.colors.bg,
+    height: Math.ceil(below + footer.y + MARGIN_PX),
+    background: transparent ? null : header.pen.colors.bg,
     parts: [
-      { x: EDGE, y: EDGE, w, h: head.y, items: head.pen.items },
-      { x: EDGE, y: top, w, h: picture.height, items },
-      { x: EDGE, y: below, w, h: foot.y, items: foot.pen.items },
+      { x: MARGIN_PX, y: MARGIN_PX, w, h: header.y, items: header.pen.items },
+      { x: MARGIN_PX, y: top, w, h: picture.height, items },
+      { x: MARGIN_PX, y: below, w, h: footer.y, items: footer.pen.items },
     ],
   };
 }
 
-const paperOf = (theme: Theme, measure: Measure, width: number): Paper => ({
-  pen: new Pen(shades(theme), measure),
+const createTextBlock = (theme: Theme, measure: MeasureText, width: number): TextBlock => ({
+  pen: new Pen(sceneColors(theme), measure),
   width,
   y: 0,
 });
 
-function drawHead(paper: Paper, { title, caption, facts }: FigureText): void {
-  const { text, muted } = paper.pen.colors;
-  write(paper, title, { face: 'count', fill: text, line: 30 });
-  write(paper, caption, { face: 'dense', fill: muted, line: 20 });
-  write(paper, facts.join('  ·  '), { face: 'figure', fill: muted, line: 18 });
+function drawHeader(block: TextBlock, { title, caption, facts }: FigureText): void {
+  const { text, muted } = block.pen.colors;
+  writeParagraph(block, title, { face: 'count', fill: text, lineHeight: 30 });
+  writeParagraph(block, caption, { face: 'dense', fill: muted, lineHeight: 20 });
+  writeParagraph(block, facts.join('  ·  '), { face: 'figure', fill: muted, lineHeight: 18 });
 }
 
-function drawLink(paper: Paper, link: string): void {
-  const { faint } = paper.pen.colors;
-  const { font } = faces.microMono;
-  const lines = cut(link, font, paper.width, paper.pen.measure);
-  const shown = lines.slice(0, MAX_LINK_LINES);
+function drawLink(block: TextBlock, link: string): void {
+  const { faint } = block.pen.colors;
+  const { font } = canvasFonts.microMono;
+  const lines = wrapMonospace(link, font, block.width, block.pen.measure);
+  const visibleLines = lines.slice(0, MAX_LINK_LINES);
   if (lines.length > MAX_LINK_LINES) {
-    shown[MAX_LINK_LINES - 1] = `${(shown.at(-1) ?? '').slice(0, -1)}…`;
+    visibleLines[MAX_LINK_LINES - 1] = `${(visibleLines.at(-1) ?? '').slice(0, -1)}…`;
   }
-  paper.y += GAP;
-  for (const line of shown) writeLine(paper, line, { face: 'microMono', fill: faint, line: 15 });
+  block.y += GAP_PX;
+  for (const line of visibleLines)
+    writeLine(block, line, { face: 'microMono', fill: faint, lineHeight: 15 });
 }
 
-interface Lettering {
-  readonly face: FaceName;
+interface LineStyle {
+  readonly face: CanvasFontName;
   readonly fill: string;
-  readonly line: number;
+  readonly lineHeight: number;
   readonly x?: number;
   readonly maxWidth?: number;
 }
 
 /** Writes a text over as many lines as it takes. */
-function write(paper: Paper, text: string, how: Lettering): void {
-  const maxWidth = how.maxWidth ?? paper.width;
-  const lines = wrapped(text, faces[how.face].font, maxWidth, paper.pen.measure);
-  for (const line of lines) writeLine(paper, line, how);
+function writeParagraph(block: TextBlock, text: string, style: LineStyle): void {
+  const maxWidth = style.maxWidth ?? block.width;
+  const lines = wrapText(text, canvasFonts[style.face].font, maxWidth, block.pen.measure);
+  for (const line of lines) writeLine(block, line, style);
 }
 
-function writeLine(paper: Paper, text: string, { face, fill, line, x = 0 }: Lettering): void {
-  const { pen } = paper;
-  pen.text(`line ${pen.items.length}`, text, x, paper.y + line * 0.75, { face, fill });
-  paper.y += line;
+function writeLine(
+  block: TextBlock,
+  text: string,
+  { face, fill, lineHeight, x = 0 }: LineStyle,
+): void {
+  const { pen } = block;
+  pen.text(`line ${pen.items.length}`, text, x, block.y + lineHeight * 0.75, { face, fill });
+  block.y += lineHeight;
 }
 
 /** In as many columns as there is room for, each as high as the others or a row higher. */
-function drawLegend(paper: Paper, legend: readonly LegendRow[]): void {
-  const { pen, width } = paper;
+function drawLegend(block: TextBlock, legend: readonly LegendRow[]): void {
+  const { pen, width } = block;
   const columns = Math.max(
     1,
-    Math.floor((width + COLUMN_GAP) / (MIN_COLUMN_WIDTH_PX + COLUMN_GAP)),
+    Math.floor((width + COLUMN_GAP_PX) / (MIN_COLUMN_WIDTH_PX + COLUMN_GAP_PX)),
   );
-  const columnWidth = (width - COLUMN_GAP * (columns - 1)) / columns;
+  const columnWidth = (width - COLUMN_GAP_PX * (columns - 1)) / columns;
   const rows = Math.ceil(legend.length / columns);
-  const top = paper.y;
+  const top = block.y;
   let bottom = top;
   for (let column = 0; column < columns; column++) {
-    paper.y = top;
-    const x = column * (columnWidth + COLUMN_GAP);
+    block.y = top;
+    const x = column * (columnWidth + COLUMN_GAP_PX);
     for (const row of legend.slice(column * rows, (column + 1) * rows))
-      drawRow(paper, row, x, columnWidth);
-    bottom = Math.max(bottom, paper.y);
+      drawLegendRow(block, row, x, columnWidth);
+    bottom = Math.max(bottom, block.y);
   }
-  paper.y = bottom;
+  block.y = bottom;
   pen.owner = '';
 }
 
-function drawRow(paper: Paper, row: LegendRow, x: number, maxWidth: number): void {
-  const { mark, draw, name, description } = row;
-  const { pen } = paper;
+function drawLegendRow(block: TextBlock, row: LegendRow, x: number, maxWidth: number): void {
+  const { symbol, draw, name, description } = row;
+  const { pen } = block;
   const { text, muted } = pen.colors;
-  const indent = draw ? LEGEND_PX.width + 8 : mark ? MARK + 8 : 0;
-  const middle = { x: x + LEGEND_PX.width / 2, y: paper.y + LEGEND_PX.height / 2 - 1 };
-  if (draw) pen.for(`mark ${name}`, 1, () => draw(pen, middle));
-  if (mark) {
-    const { d, ...style } = mark;
-    pen.path(`mark ${name}`, 'icon', d, [x, paper.y + 1, 1], style);
+  const indent = draw ? LEGEND_SYMBOL_SIZE.width + 8 : symbol ? SYMBOL_SIZE_PX + 8 : 0;
+  const center = {
+    x: x + LEGEND_SYMBOL_SIZE.width / 2,
+    y: block.y + LEGEND_SYMBOL_SIZE.height / 2 - 1,
+  };
+  if (draw) pen.withOwner(`mark ${name}`, 1, () => draw(pen, center));
+  if (symbol) {
+    const { d, ...style } = symbol;
+    pen.path(`mark ${name}`, 'icon', d, [x, block.y + 1, 1], style);
   }
   const at = { x: x + indent, maxWidth: maxWidth - indent };
-  if (name) write(paper, name, { face: 'name', fill: text, line: 18, ...at });
-  write(paper, description, { face: 'caption', fill: muted, line: 16, ...at });
-  paper.y += 6;
+  if (name) writeParagraph(block, name, { face: 'name', fill: text, lineHeight: 18, ...at });
+  writeParagraph(block, description, { face: 'caption', fill: muted, lineHeight: 16, ...at });
+  block.y += 6;
 }
 
 /** A text in lines of no more than so many pixels, broken between words. */
-export function wrapped(
+export function wrapText(
   text: string,
   font: string,
   maxWidth: number,
-  measure: Measure,
+  measure: MeasureText,
 ): readonly string[] {
   const lines: string[] = [];
   for (const word of text.split(' ')) {
@@ -195,9 +203,15 @@ export function wrapped(
 }
 
 /** A text without words, cut wherever a line is full. Its font has letters of one width. */
-function cut(text: string, font: string, maxWidth: number, measure: Measure): string[] {
-  const letters = Math.max(8, Math.floor(maxWidth / Math.max(1, measure('0', font))));
+function wrapMonospace(
+  text: string,
+  font: string,
+  maxWidth: number,
+  measure: MeasureText,
+): string[] {
+  const charsPerLine = Math.max(8, Math.floor(maxWidth / Math.max(1, measure('0', font))));
   const lines: string[] = [];
-  for (let at = 0; at < text.length; at += letters) lines.push(text.slice(at, at + letters));
+  for (let at = 0; at < text.length; at += charsPerLine)
+    lines.push(text.slice(at, at + charsPerLine));
   return lines;
 }

@@ -3,17 +3,18 @@ import type { DisplayItem } from './display.ts';
 type Fields = Readonly<Record<string, unknown>>;
 
 /** Display items are plain data. */
-function isSame(a: unknown, b: unknown): boolean {
+function deepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (Array.isArray(a))
-    return Array.isArray(b) && a.length === b.length && a.every((each, k) => isSame(each, b[k]));
+    return Array.isArray(b) && a.length === b.length && a.every((each, k) => deepEqual(each, b[k]));
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   const keys = Object.keys(a);
   return (
     keys.length === Object.keys(b).length &&
-    keys.every((key) => isSame((a as Fields)[key], (b as Fields)[key]))
+    keys.every((key) => deepEqual((a as Fields)[key], (b as Fields)[key]))
   );
 }
 
 /** Whether two lists would be painted alike. */
-export const sameItems: (a: readonly DisplayItem[], b: readonly DisplayItem[]) => boolean = isSame;
+export const areItemListsEqual: (a: readonly DisplayItem[], b: readonly DisplayItem[]) => boolean =
+  deepEqual;

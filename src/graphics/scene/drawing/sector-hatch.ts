@@ -2,27 +2,30 @@ import type { Point } from './display.ts';
 import { pointBetween, polylinePath } from './geometry.ts';
 import { type HexagonShape, sectorCorners } from './hexagon.ts';
 
-const hatches = new Map<string, string>();
+const hatchPathCache = new Map<string, string>();
 
 /** Diagonal strokes inside a sector, so far apart. */
-export function hatchPath(slot: string, shape: HexagonShape, pitch: number): string {
+export function sectorHatchPath(slot: string, shape: HexagonShape, pitch: number): string {
   const key = `${slot} ${shape.r} ${shape.hole} ${pitch}`;
-  const cached = hatches.get(key);
+  const cached = hatchPathCache.get(key);
   if (cached !== undefined) return cached;
   const corners = sectorCorners(slot, shape);
   const strokes: string[] = [];
-  const reach = Math.ceil((2 * shape.r) / pitch) * pitch;
-  for (let at = -reach; at <= reach; at += pitch) {
-    const ends = crossings(corners, at);
+  const extent = Math.ceil((2 * shape.r) / pitch) * pitch;
+  for (let at = -extent; at <= extent; at += pitch) {
+    const ends = diagonalIntersections(corners, at);
     if (ends) strokes.push(polylinePath(ends));
   }
-  const fresh = strokes.join('');
-  hatches.set(key, fresh);
-  return fresh;
+  const path = strokes.join('');
+  hatchPathCache.set(key, path);
+  return path;
 }
 
 /** Where the diagonal x + y = at enters and leaves a convex shape. */
-export function crossings(corners: readonly Point[], at: number): readonly [Point, Point] | null {
+export function diagonalIntersections(
+  corners: readonly Point[],
+  at: number,
+): readonly [Point, Point] | null {
   const found: Point[] = [];
   corners.forEach((a, i) => {
     const b = corners[(i + 1) % corners.length] ?? a;

@@ -1,14 +1,14 @@
-import { shades } from '../theme/shades.ts';
+import { sceneColors } from '../theme/shades.ts';
 import type { Scene } from './display.ts';
 import { Pen } from './pen.ts';
 import type { Viewport } from './picture.ts';
 
 /** In less room than this a view's picture is a phone's. */
-export const NARROW_PX = 560;
+export const NARROW_VIEWPORT_PX = 560;
 
 /** A pen for each layer of a picture that fills a room, and the scene that they draw. */
 export function createSceneLayers({ theme, measure, widthPx, heightPx }: Viewport) {
-  const colors = shades(theme);
+  const colors = sceneColors(theme);
   const [ground, actors, front] = [
     new Pen(colors, measure),
     new Pen(colors, measure),

@@ -1,5 +1,5 @@
 /** `count` equal whole-pixel spans of `length`, `gap` apart; what rounding leaves goes to the first ones. */
-export function spans(
+export function splitIntoSpans(
   start: number,
   length: number,
   count: number,

@@ -3,8 +3,8 @@ import type {
   Counterexample,
   CounterexampleStep,
 } from '../../../analysis/experiments/broken/broken-story.ts';
-import { illegibleIn, sceneTexts, testViewport } from '../texts.testkit.ts';
-import { brokenPicture } from './broken-picture.ts';
+import { findIllegibleTexts, sceneTexts, testViewport } from '../texts.testkit.ts';
+import { buildCounterexamplePicture } from './broken-picture.ts';
 
 const line = (
   kind: CounterexampleStep['kind'],
@@ -28,13 +28,13 @@ const drawn = (acts: number, partedUs: number, widthPx: number) => {
     line('kept', 'whole', 1_000),
   ];
   const story = { lines, partedUs } as Partial<Counterexample> as Counterexample;
-  return brokenPicture(story, null, testViewport({ widthPx, heightPx: 380 }));
+  return buildCounterexamplePicture(story, null, testViewport({ widthPx, heightPx: 380 }));
 };
 
 describe('the picture of a broken rule', () => {
   it('has an act once before the runs part, and on both tracks after it', () => {
     const { hitTargets } = drawn(4, 25, 760);
-    expect(hitTargets.filter(({ line: { kind } }) => kind === 'act')).toHaveLength(2 + 2 * 2);
+    expect(hitTargets.filter(({ step: { kind } }) => kind === 'act')).toHaveLength(2 + 2 * 2);
     expect(hitTargets.filter(({ run }) => run === 'whole')).toHaveLength(2 + 1);
     expect(new Set(hitTargets.map(({ id }) => id)).size).toBe(hitTargets.length);
   });
@@ -46,7 +46,7 @@ describe('the picture of a broken rule', () => {
     [9, 45, 320],
   ])('keeps to its room with %i acts, parted at %i µs, in %i px', (acts, partedUs, widthPx) => {
     const { scene } = drawn(acts, partedUs, widthPx);
-    expect(illegibleIn(scene)).toEqual([]);
+    expect(findIllegibleTexts(scene)).toEqual([]);
   });
 
   it('tells where the difference begins, and not what both runs do', () => {

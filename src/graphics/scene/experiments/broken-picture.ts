@@ -5,32 +5,32 @@ import type {
 } from '../../../analysis/experiments/broken/broken-story.ts';
 import type { Point } from '../drawing/display.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
-import { outlinePath } from '../drawing/hexagon.ts';
+import { hexagonPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
 import { createSceneLayers } from '../drawing/sheets.ts';
-import { drawPower } from '../machines/power.ts';
-import { faces } from '../theme/fonts.ts';
+import { drawPowerButton } from '../machines/power.ts';
+import { canvasFonts } from '../theme/fonts.ts';
 
 /** A place on one of the tracks, and the sentence it stands for. */
 export interface StepHitTarget extends HitTarget {
-  readonly line: CounterexampleStep;
+  readonly step: CounterexampleStep;
   /** The run that it leads to. */
   readonly run: 'broken' | 'whole';
 }
 
-export interface BrokenPicture extends Picture {
+export interface CounterexamplePicture extends Picture {
   readonly hitTargets: readonly StepHitTarget[];
 }
 
 const MARGIN_PX = 16;
 /** What only one run does takes so much of an act's room, and the fork so much. */
-const EVENT = 0.4;
-const FORK = 0.7;
-const PIN_PX = 44;
+const EVENT_WIDTH_RATIO = 0.4;
+const FORK_WIDTH_RATIO = 0.7;
+const PIN_HEIGHT_PX = 44;
 
-interface Stop {
-  readonly line: CounterexampleStep;
+interface PlacedStep {
+  readonly step: CounterexampleStep;
   readonly x: number;
 }
 
@@ -45,11 +45,11 @@ interface Track {
 }
 
 /** One track that parts where the two runs do: above with the rule in place, below with it broken. */
-export function brokenPicture(
+export function buildCounterexamplePicture(
   { lines, partedUs }: Counterexample,
   cursor: string | null,
   viewport: Viewport,
-): BrokenPicture {
+): CounterexamplePicture {
   const { ground, actors: pen, scene } = createSceneLayers(viewport);
   const { widthPx, heightPx } = viewport;
   const { colors } = pen;
@@ -59,31 +59,36 @@ export function brokenPicture(
     ({ kind, side }) => kind === 'act' || (kind === 'event' && side !== 'both'),
   );
   const common = visibleSteps.filter(({ at, side }) => side === 'both' && at.timeUs < partedUs);
-  const parted = visibleSteps.filter((line) => !common.includes(line));
+  const divergedSteps = visibleSteps.filter((step) => !common.includes(step));
   const widths = [
     ...common.map(() => 1),
-    FORK,
-    ...parted.map(({ kind }) => (kind === 'act' ? 1 : EVENT)),
+    FORK_WIDTH_RATIO,
+    ...divergedSteps.map(({ kind }) => (kind === 'act' ? 1 : EVENT_WIDTH_RATIO)),
   ];
   const ends = cumsum(widths);
   const stepPx = (endX - endR - MARGIN_PX) / (ends.at(-1) ?? 1);
   const middleOf = (i: number): number =>
     MARGIN_PX + ((ends[i] ?? 0) - (widths[i] ?? 0) / 2) * stepPx;
-  const [fromX, toX] = [-0.5, 0.5].map((by) => middleOf(common.length) + by * FORK * stepPx);
+  const [fromX, toX] = [-0.5, 0.5].map(
+    (by) => middleOf(common.length) + by * FORK_WIDTH_RATIO * stepPx,
+  );
   const middle = heightPx / 2;
-  const apartPx = Math.min(heightPx * 0.27, middle - 72);
+  const trackOffsetPx = Math.min(heightPx * 0.27, middle - 72);
   const sizes = { stepPx, widthPx, r: clamp(stepPx * 0.36, 6, 18) };
   ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: colors.band });
   ground.lines('common', 'ruler', [0, middle, fromX ?? 0, middle], {
     stroke: colors.text,
     width: 2.5,
   });
-  const before = common.map((line, i) =>
-    drawAct(pen, { line, x: middleOf(i) }, { ...sizes, run: 'broken', y: middle }, i),
+  const before = common.map((step, i) =>
+    drawAct(pen, { step, x: middleOf(i) }, { ...sizes, run: 'broken', y: middle }, i),
   );
-  const stops = parted.map((line, i) => ({ line, x: middleOf(common.length + 1 + i) }));
+  const placedSteps = divergedSteps.map((step, i) => ({
+    step,
+    x: middleOf(common.length + 1 + i),
+  }));
   const after = (['whole', 'broken'] as const).flatMap((run) => {
-    const track = { ...sizes, run, y: middle + (run === 'whole' ? -apartPx : apartPx) };
+    const track = { ...sizes, run, y: middle + (run === 'whole' ? -trackOffsetPx : trackOffsetPx) };
     const bend = `C${toX} ${middle} ${fromX} ${track.y} ${toX} ${track.y}`;
     const stroke = run === 'whole' ? colors.text : colors.failStroke;
     ground.path(run, 'ruler', `M${fromX} ${middle}${bend}L${endX} ${track.y}`, [0, 0, 1], {
@@ -92,44 +97,48 @@ export function brokenPicture(
     });
     const end = lines.find(({ kind }) => kind === (run === 'broken' ? 'loss' : 'kept'));
     return [
-      ...drawStops(pen, stops, track),
-      ...(end ? [drawEnd(pen, { line: end, x: endX }, track, endR)] : []),
+      ...drawSteps(pen, placedSteps, track),
+      ...(end ? [drawOutcome(pen, { step: end, x: endX }, track, endR)] : []),
     ];
   });
   const hitTargets = [...before, ...after].sort((a, b) => a.x - b.x || a.y - b.y);
-  const here = hitTargets.find(({ id }) => id === cursor);
-  if (here) pen.rect('cursor', 'frame', here, 6, { stroke: colors.focus, width: 2 });
+  const focused = hitTargets.find(({ id }) => id === cursor);
+  if (focused) pen.rect('cursor', 'frame', focused, 6, { stroke: colors.focus, width: 2 });
   return { scene, hitTargets };
 }
 
 /** The acts, which are alike on both tracks, and what only this one does. */
-function drawStops(pen: Pen, stops: readonly Stop[], track: Track): readonly StepHitTarget[] {
-  const acts = stops.filter(({ line }) => line.kind === 'act');
-  const trackSteps = stops.filter(({ line }) => line.side === track.run);
+function drawSteps(
+  pen: Pen,
+  placedSteps: readonly PlacedStep[],
+  track: Track,
+): readonly StepHitTarget[] {
+  const acts = placedSteps.filter(({ step }) => step.kind === 'act');
+  const trackSteps = placedSteps.filter(({ step }) => step.side === track.run);
   return [
-    ...acts.map((stop, i) => drawAct(pen, stop, track, i)),
-    ...trackSteps.map((stop, i) => drawPin(pen, stop, track, i === 0)),
+    ...acts.map((placed, i) => drawAct(pen, placed, track, i)),
+    ...trackSteps.map((placed, i) => drawPin(pen, placed, track, i === 0)),
   ];
 }
 
 /** Where acts crowd, their words stand in two rows. */
 function drawAct(
   pen: Pen,
-  { line, x }: Stop,
+  { step, x }: PlacedStep,
   { run, y, r, stepPx, widthPx }: Track,
-  nth: number,
+  index: number,
 ): StepHitTarget {
   const { surface, failStroke, failText, redo, redoStroke, muted } = pen.colors;
-  const target = stepHitTarget(line, { x, y }, run, r);
-  pen.for(target.id, 1, () => {
-    if (line.isFault) {
+  const target = stepHitTarget(step, { x, y }, run, r);
+  pen.withOwner(target.id, 1, () => {
+    if (step.isFault) {
       pen.circle('ring', 'mark', x, y, r, {
         fill: surface,
         stroke: failStroke,
         width: 1.75,
         dash: [4, 3],
       });
-      drawPower(pen, { x, y }, r, true);
+      drawPowerButton(pen, { x, y }, r, true);
     } else {
       const box = rect(x - r * 0.6, y - r * 0.6, r * 1.2, r * 1.2);
       pen.rect('act', 'mark', box, 3, { fill: redo, stroke: redoStroke, width: 1.25 });
@@ -137,14 +146,14 @@ function drawAct(
     const isCrowded = stepPx < 84;
     const face = isCrowded ? 'caption' : 'name';
     const maxWidth = (isCrowded ? 2 : 1) * stepPx - 6;
-    const flag = line.flag ?? '';
-    const half = Math.min(maxWidth, pen.measure(flag, faces[face].font)) / 2 + 2;
+    const flag = step.flag ?? '';
+    const half = Math.min(maxWidth, pen.measure(flag, canvasFonts[face].font)) / 2 + 2;
     pen.text(
       'flag',
       flag,
       clamp(x, half, widthPx - half),
-      y + r + 20 + (isCrowded ? (nth % 2) * 16 : 0),
-      { face, fill: line.isFault ? failText : muted, align: 'center', maxWidth },
+      y + r + 20 + (isCrowded ? (index % 2) * 16 : 0),
+      { face, fill: step.isFault ? failText : muted, align: 'center', maxWidth },
     );
   });
   return target;
@@ -153,35 +162,40 @@ function drawAct(
 /** The first of a run is where the difference begins: it is told. */
 function drawPin(
   pen: Pen,
-  { line, x }: Stop,
+  { step, x }: PlacedStep,
   { run, y, widthPx }: Track,
   isFirst: boolean,
 ): StepHitTarget {
   const { surface, text, lineStrong } = pen.colors;
-  const top = y - (isFirst ? PIN_PX : PIN_PX / 2);
-  const target = stepHitTarget(line, { x, y: top }, run, 0);
+  const top = y - (isFirst ? PIN_HEIGHT_PX : PIN_HEIGHT_PX / 2);
+  const target = stepHitTarget(step, { x, y: top }, run, 0);
   const isLeft = x > widthPx / 2;
   const maxWidth = (isLeft ? x : widthPx - x) - 14 - MARGIN_PX;
-  const how = { face: 'name', fill: text, maxWidth, align: isLeft ? 'right' : 'left' } as const;
-  pen.for(target.id, 1, () => {
+  const style = { face: 'name', fill: text, maxWidth, align: isLeft ? 'right' : 'left' } as const;
+  pen.withOwner(target.id, 1, () => {
     pen.lines('pin', 'ruler', [x, y, x, top], { stroke: lineStrong, width: 1.25 });
     pen.circle('head', 'mark', x, top, isFirst ? 6 : 4, {
       fill: isFirst ? text : surface,
       stroke: text,
       width: 1.5,
     });
-    if (isFirst) pen.text('says', line.says, x + (isLeft ? -14 : 14), top + 4.5, how);
+    if (isFirst) pen.text('says', step.says, x + (isLeft ? -14 : 14), top + 4.5, style);
   });
   return target;
 }
 
 /** A cross where something was lost, and a tick where nothing was. */
-function drawEnd(pen: Pen, { line, x }: Stop, { run, y }: Track, r: number): StepHitTarget {
+function drawOutcome(
+  pen: Pen,
+  { step, x }: PlacedStep,
+  { run, y }: Track,
+  r: number,
+): StepHitTarget {
   const { failStroke, failText, ackStroke, ackText, surface } = pen.colors;
   const isBroken = run === 'broken';
   const stroke = isBroken ? failStroke : ackStroke;
   const sign = isBroken ? [-1, -1, 1, 1, -1, 1, 1, -1] : [-1.1, 0, -0.3, 0.9, -0.3, 0.9, 1.2, -0.9];
-  pen.path(`${run} end`, 'seal', outlinePath(r), [x, y, 1], {
+  pen.path(`${run} end`, 'seal', hexagonPath(r), [x, y, 1], {
     fill: surface,
     stroke,
     width: 2.5,
@@ -189,7 +203,7 @@ function drawEnd(pen: Pen, { line, x }: Stop, { run, y }: Track, r: number): Ste
   });
   const strokes = sign.map((by, k) => by * r * 0.3 + (k % 2 ? y : x));
   pen.lines(`${run} sign`, 'mark', strokes, { stroke, width: r / 8 });
-  const how = {
+  const style = {
     face: r < 30 ? 'name' : 'plate',
     fill: isBroken ? failText : ackText,
     align: 'right',
@@ -199,24 +213,24 @@ function drawEnd(pen: Pen, { line, x }: Stop, { run, y }: Track, r: number): Ste
     isBroken ? 'rule broken' : 'rule in place',
     x + r,
     y + Math.max(r + 26, 70),
-    how,
+    style,
   );
-  return stepHitTarget(line, { x, y }, run, r);
+  return stepHitTarget(step, { x, y }, run, r);
 }
 
 function stepHitTarget(
-  line: CounterexampleStep,
+  step: CounterexampleStep,
   { x, y }: Point,
   run: StepHitTarget['run'],
   r: number,
 ): StepHitTarget {
   const half = Math.max(14, r + 4);
-  const id = `${run} ${line.at.timeUs} ${line.says}`;
+  const id = `${run} ${step.at.timeUs} ${step.says}`;
   return {
     id,
-    name: line.says,
+    name: step.says,
     entity: null,
-    line,
+    step,
     run,
     ...rect(x - half, y - half, 2 * half, 2 * half),
   };

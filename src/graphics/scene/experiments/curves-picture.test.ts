@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { CurvesReport } from '../../../analysis/experiments/curves/curves-report.ts';
-import { illegibleIn, testViewport } from '../texts.testkit.ts';
-import { curvesPicture } from './curves-picture.ts';
-import { textOfPoint } from './curves-words.ts';
+import { findIllegibleTexts, testViewport } from '../texts.testkit.ts';
+import { buildCurvesPicture } from './curves-picture.ts';
+import { describeCurvePointById } from './curves-words.ts';
 
 const reportOf = (
   scale: CurvesReport['scale'],
@@ -46,19 +46,25 @@ describe.each([
   [900, 540],
 ])('a chart of %i × %i', (widthPx, heightPx) => {
   it.each([DOUBLING, PARTING])('keeps its words apart, and reads each point: $scale', (report) => {
-    const { scene, hitTargets } = curvesPicture(report, null, testViewport({ widthPx, heightPx }));
-    expect(illegibleIn(scene)).toEqual([]);
+    const { scene, hitTargets } = buildCurvesPicture(
+      report,
+      null,
+      testViewport({ widthPx, heightPx }),
+    );
+    expect(findIllegibleTexts(scene)).toEqual([]);
     expect(hitTargets).toHaveLength(report.curves.flatMap(({ points }) => points).length);
-    for (const { id, name } of hitTargets) expect(textOfPoint(report, id)).toBe(name);
+    for (const { id, name } of hitTargets) expect(describeCurvePointById(report, id)).toBe(name);
   });
 });
 
 it('labels calibrated points, and only those', () => {
-  expect(textOfPoint(DOUBLING, 'Aurora, 16 vCPUs')).toContain('reads a second, calibrated');
-  expect(textOfPoint(PARTING, 'Aurora, 100 vCPUs')).not.toContain('calibrated');
+  expect(describeCurvePointById(DOUBLING, 'Aurora, 16 vCPUs')).toContain(
+    'reads a second, calibrated',
+  );
+  expect(describeCurvePointById(PARTING, 'Aurora, 100 vCPUs')).not.toContain('calibrated');
 });
 
 it('calls published only what is', () => {
-  expect(textOfPoint(DOUBLING, 'Aurora, 16 vCPUs')).toContain('300,000 derived');
-  expect(textOfPoint(DOUBLING, 'Aurora, 32 vCPUs')).toContain('600,000 published');
+  expect(describeCurvePointById(DOUBLING, 'Aurora, 16 vCPUs')).toContain('300,000 derived');
+  expect(describeCurvePointById(DOUBLING, 'Aurora, 32 vCPUs')).toContain('600,000 published');
 });

@@ -8,23 +8,28 @@ import { formatNumber } from '../../../text/format.ts';
 import { rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
-import { createSceneLayers, NARROW_PX } from '../drawing/sheets.ts';
+import { createSceneLayers, NARROW_VIEWPORT_PX } from '../drawing/sheets.ts';
 import { axisFromZero } from '../metrics/axis-words.ts';
-import { faces } from '../theme/fonts.ts';
-import { curveFigure, pointName, pointText, publishedAs } from './curves-words.ts';
+import { canvasFonts } from '../theme/fonts.ts';
+import {
+  curvePointId,
+  describeCurvePoint,
+  formatCurveValue,
+  provenanceLabel,
+} from './curves-words.ts';
 
 const MARGIN_PX = 16;
 /** For the key and the unit above the chart, and for figures and unit below it. */
-const HEAD_PX = 72;
-const FOOT_PX = 48;
-const DIGIT_PX = 8;
+const HEADER_PX = 72;
+const FOOTER_PX = 48;
+const DIGIT_WIDTH_PX = 8;
 /** Between the outermost points and the ends of the lines of the grid. */
 const INSET_PX = 32;
 const HIT_TARGET_PX = 28;
-const APART_PX = 3;
-const LOW_PX = 340;
+const MIN_SEPARATION_PX = 3;
+const MIN_LARGE_HEIGHT_PX = 340;
 
-interface Chart {
+interface CurveChart {
   readonly pen: Pen;
   readonly report: CurvesReport;
   /** There is room for large figures. */
@@ -33,10 +38,10 @@ interface Chart {
   y(value: number): number;
 }
 
-const pointsOf = ({ curves }: CurvesReport) => curves.flatMap(({ points }) => points);
+const allPoints = ({ curves }: CurvesReport) => curves.flatMap(({ points }) => points);
 
 /** Simulated curves, with published figures as rings; empty until there is a report. */
-export function curvesPicture(
+export function buildCurvesPicture(
   report: CurvesReport | null,
   cursor: string | null,
   viewport: Viewport,
@@ -45,17 +50,17 @@ export function curvesPicture(
   const { widthPx, heightPx } = viewport;
   ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: pen.colors.band });
   if (report === null) return { scene, hitTargets: [] };
-  const isLarge = widthPx >= NARROW_PX && heightPx >= LOW_PX;
-  const chart = { ...drawAxes(pen, report, widthPx - MARGIN_PX, heightPx - FOOT_PX), isLarge };
-  drawKey(chart);
+  const isLarge = widthPx >= NARROW_VIEWPORT_PX && heightPx >= MIN_LARGE_HEIGHT_PX;
+  const chart = { ...drawAxes(pen, report, widthPx - MARGIN_PX, heightPx - FOOTER_PX), isLarge };
+  drawLegend(chart);
   const hitTargets = report.curves.flatMap((curve, i) => drawCurve(chart, curve, i));
   const focused = hitTargets.find(({ id }) => id === cursor);
   if (focused) pen.rect('cursor', 'frame', focused, 6, { stroke: pen.colors.text, width: 2 });
   return { scene, hitTargets };
 }
 
-function upwardAxis(report: CurvesReport) {
-  const values = pointsOf(report).flatMap(({ min, max, published }) => [
+function yAxisOf(report: CurvesReport) {
+  const values = allPoints(report).flatMap(({ min, max, published }) => [
     min,
     max,
     published?.value ?? max,
@@ -67,14 +72,14 @@ function upwardAxis(report: CurvesReport) {
 }
 
 function drawAxes(pen: Pen, report: CurvesReport, right: number, bottom: number) {
-  const { domain, ticks } = upwardAxis(report);
-  const left = MARGIN_PX + DIGIT_PX * formatNumber(ticks.at(-1) ?? 0).length + 8;
-  const steps = [...new Set(pointsOf(report).map(({ x }) => x))];
+  const { domain, ticks } = yAxisOf(report);
+  const left = MARGIN_PX + DIGIT_WIDTH_PX * formatNumber(ticks.at(-1) ?? 0).length + 8;
+  const steps = [...new Set(allPoints(report).map(({ x }) => x))];
   const scale = () => (report.scale === 'log' ? scaleLog() : scaleLinear());
   const x = scale()
     .domain([Math.min(...steps), Math.max(...steps)])
     .range([left + INSET_PX, right - INSET_PX]);
-  const y = scale().domain(domain).range([bottom, HEAD_PX]);
+  const y = scale().domain(domain).range([bottom, HEADER_PX]);
   const faint = { face: 'dense', fill: pen.colors.muted } as const;
   for (const tick of ticks) {
     const py = Math.round(y(tick)) + 0.5;
@@ -87,69 +92,78 @@ function drawAxes(pen: Pen, report: CurvesReport, right: number, bottom: number)
     pen.text(`x ${step}`, formatNumber(step), x(step), bottom + 18, centered);
   pen.text('x unit', report.xLabel, (left + right) / 2, bottom + 38, centered);
   const yLabel = report.scale === 'log' ? `${report.yLabel} (log scale)` : report.yLabel;
-  pen.text('y unit', yLabel, MARGIN_PX, HEAD_PX - 26, faint);
+  pen.text('y unit', yLabel, MARGIN_PX, HEADER_PX - 26, faint);
   return { pen, report, x, y };
 }
 
-function drawKey({ pen, report }: Chart): void {
+function drawLegend({ pen, report }: CurveChart): void {
   const y = 20;
   let x = MARGIN_PX + 6;
-  const name = (text: string): void => {
+  const drawLabel = (text: string): void => {
     x +=
       34 +
       pen.text(`key ${text} text`, text, x + 15, y + 4, { face: 'name', fill: pen.colors.text });
   };
   report.curves.forEach((curve, i) => {
-    drawMark(pen, `key ${curve.name}`, i, x, y);
-    name(report.curves.length > 1 ? curve.name : report.kind);
+    drawMarker(pen, `key ${curve.name}`, i, x, y);
+    drawLabel(report.curves.length > 1 ? curve.name : report.kind);
   });
   for (const isDerived of [false, true]) {
-    const figure = pointsOf(report).find(
+    const publishedValue = allPoints(report).find(
       ({ published }) => published?.isDerived === isDerived,
     )?.published;
-    if (!figure) continue;
-    drawRing(pen, `key ${publishedAs(figure)}`, isDerived, x, y);
-    name(publishedAs(figure));
+    if (!publishedValue) continue;
+    drawPublishedMarker(pen, `key ${provenanceLabel(publishedValue)}`, isDerived, x, y);
+    drawLabel(provenanceLabel(publishedValue));
   }
 }
 
-function drawCurve(chart: Chart, { name, points }: Curve, index: number): readonly HitTarget[] {
+function drawCurve(
+  chart: CurveChart,
+  { name, points }: Curve,
+  index: number,
+): readonly HitTarget[] {
   const { pen, report, x, y } = chart;
   const stroke = index === 0 ? pen.colors.ackStroke : pen.colors.redoStroke;
   const line = points.flatMap((point) => [x(point.x), y(point.simulated)]);
   pen.poly(name, 'mark', line, { stroke, width: 3 });
   return points.map((point) => {
     const { simulated, min, max, published } = point;
-    const id = pointName(report, name, point);
+    const id = curvePointId(report, name, point);
     const [px, py] = [x(point.x), y(simulated)];
     pen.lines(`${id} seeds`, 'ruler', [px, y(min), px, y(max)], { stroke, width: 1.5 });
-    if (published) drawRing(pen, `${id} paper`, published.isDerived, px, y(published.value));
-    drawMark(pen, id, index, px, py);
-    drawFigures(chart, id, point);
+    if (published)
+      drawPublishedMarker(pen, `${id} paper`, published.isDerived, px, y(published.value));
+    drawMarker(pen, id, index, px, py);
+    drawValueLabels(chart, id, point);
     const box = {
       x: px - HIT_TARGET_PX / 2,
       y: py - HIT_TARGET_PX / 2,
       w: HIT_TARGET_PX,
       h: HIT_TARGET_PX,
     };
-    return { id, name: pointText(report, name, point), entity: null, ...box };
+    return { id, name: describeCurvePoint(report, name, point), entity: null, ...box };
   });
 }
 
 /** Above the mark, unless another curve is there. Of a mark and a ring apart from it, the lower has its figure below. */
-function drawFigures({ pen, report, isLarge, x, y }: Chart, id: string, point: CurvePoint): void {
+function drawValueLabels(
+  { pen, report, isLarge, x, y }: CurveChart,
+  id: string,
+  point: CurvePoint,
+): void {
   const { simulated, published } = point;
   // Curves rise to the right: that side of a figure is not free.
-  const [belowPx, asidePx] = isLarge ? [32, 12] : [25, 12];
+  const [belowPx, offsetPx] = isLarge ? [32, 12] : [25, 12];
   const face = isLarge ? 'plate' : 'name';
-  const write = (name: string, value: number, isBelow: boolean, fill: string): void => {
-    const text = curveFigure(value);
+  const drawValue = (name: string, value: number, isBelow: boolean, fill: string): void => {
+    const text = formatCurveValue(value);
     // The first figure stays clear of the axis labels.
     const minX =
       x(report.curves[0]?.points[0]?.x ?? point.x) -
       INSET_PX +
-      pen.measure(text, faces[face].font) / 2;
-    const px = Math.max(minX, x(point.x) - (isBelow ? 0 : asidePx));
+      pen.measure(text, canvasFonts[face].font) / 2;
+    const px = Math.max(minX, x(point.x) - (isBelow ? 0 : offsetPx));
     pen.text(`${id} ${name}`, text, px, y(value) + (isBelow ? belowPx : -18), {
       face,
       fill,
@@ -158,25 +172,25 @@ function drawFigures({ pen, report, isLarge, x, y }: Chart, id: string, point: C
   };
   const abovePx = (value: number): number => y(simulated) - y(value);
   const paperPx = published ? abovePx(published.value) : 0;
-  if (published && Math.abs(paperPx) > APART_PX)
-    write('paper text', published.value, paperPx < 0, pen.colors.muted);
-  const isCovered = pointsOf(report).some(
+  if (published && Math.abs(paperPx) > MIN_SEPARATION_PX)
+    drawValue('paper text', published.value, paperPx < 0, pen.colors.muted);
+  const isCovered = allPoints(report).some(
     (other) =>
       other.x === point.x &&
       other.simulated > simulated &&
-      abovePx(other.simulated) < HIT_TARGET_PX + faces[face].size / 2,
+      abovePx(other.simulated) < HIT_TARGET_PX + canvasFonts[face].size / 2,
   );
-  if (!isCovered) write('text', simulated, paperPx > APART_PX, pen.colors.text);
+  if (!isCovered) drawValue('text', simulated, paperPx > MIN_SEPARATION_PX, pen.colors.text);
 }
 
 /** Each curve has its shape, and its colour as in Compare. */
-function drawMark(pen: Pen, id: string, index: number, x: number, y: number): void {
+function drawMarker(pen: Pen, id: string, index: number, x: number, y: number): void {
   const { ack, redo, redoStroke } = pen.colors;
   if (index === 0) pen.circle(id, 'mark', x, y, 6, { fill: ack });
   else pen.rect(id, 'mark', rect(x - 6, y - 6, 12, 12), 2, { fill: redo, stroke: redoStroke });
 }
 
-function drawRing(pen: Pen, id: string, isDerived: boolean, x: number, y: number): void {
+function drawPublishedMarker(pen: Pen, id: string, isDerived: boolean, x: number, y: number): void {
   const ink = isDerived ? { stroke: pen.colors.muted, dash: [2, 3] } : { stroke: pen.colors.text };
   pen.circle(id, 'mark', x, y, 10, { ...ink, width: 1.5 });
 }

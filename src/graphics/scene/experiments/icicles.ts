@@ -5,58 +5,62 @@ import type {
   WriteOutage,
 } from '../../../analysis/experiments/rules/rules-experiment.ts';
 import type { Micros } from '../drawing/view-types.ts';
-import { dotText, type Judged, standstillText } from './rules-words.ts';
+import { describePercentileDot, describeWriteOutage, type RuleResult } from './rules-words.ts';
 
 /** A rule with the runs in which it stood still, and the commits that stand for all of its own. */
-export interface RuleRow extends Judged {
+export interface RuleResultRow extends RuleResult {
   readonly id: string;
   /** Places of a group that have a copy, by their letters; none for another system. */
   readonly slots: readonly string[];
-  readonly standstills: readonly WriteOutage[];
+  readonly outages: readonly WriteOutage[];
   readonly dots: readonly PercentileDot[];
   readonly worst: SampledCommit | null;
 }
 
 /** What hangs from the top: the time without writes in each run, or how long each of a hundred commits waited. */
-export type Hanging = 'standstills' | 'waits';
+export type DurationMetric = 'standstills' | 'waits';
 
 /** What the verdict speaks of. */
-export const hangingIn = (rows: readonly RuleRow[]): Hanging =>
-  rows.some(({ standstills }) => standstills.length > 0) ? 'standstills' : 'waits';
+export const chooseDurationMetric = (rows: readonly RuleResultRow[]): DurationMetric =>
+  rows.some(({ outages }) => outages.length > 0) ? 'standstills' : 'waits';
 
-export interface Icicle {
+export interface DurationBar {
   /** From 0 to 1: a run has the same place under every rule. */
-  readonly place: number;
+  readonly position: number;
   /** Null for a wait without an end. */
   readonly lengthUs: Micros | null;
   /** It ends in a cross: an answered write was lost, or no answer came. */
-  readonly isCrossed: boolean;
+  readonly isFailure: boolean;
   readonly description: string;
   /** Where its run is opened. */
   readonly example: Pick<SampledCommit, 'seed' | 'queuedUs'>;
 }
 
 /** The icicles of a rule in so many places at most: of runs that share one, the worst. */
-export function iciclesOf(row: RuleRow, hanging: Hanging, maxPositions: number) {
-  const { name, figures, standstills, dots, worst } = row;
-  if (hanging === 'waits') {
+export function buildDurationBars(
+  row: RuleResultRow,
+  metric: DurationMetric,
+  maxPositions: number,
+) {
+  const { name, stats, outages, dots, worst } = row;
+  if (metric === 'waits') {
     const all = worst ? [...dots, { ...worst, percentile: 100 }] : dots;
-    const icicles = all.map(
-      (dot): Icicle => ({
-        place: (dot.percentile + 0.5) / 101,
+    const bars = all.map(
+      (dot): DurationBar => ({
+        position: (dot.percentile + 0.5) / 101,
         lengthUs: dot.waitedUs,
-        isCrossed: dot.waitedUs === null,
-        description: dotText(name, dot),
+        isFailure: dot.waitedUs === null,
+        description: describePercentileDot(name, dot),
         example: dot,
       }),
     );
-    return { places: 101, icicles };
+    return { positionCount: 101, bars };
   }
-  const places = Math.min(figures.runs, Math.max(1, Math.floor(maxPositions)));
-  const shared = groups(standstills, ({ seed }) =>
-    Math.min(places - 1, Math.floor(((seed - 1) / figures.runs) * places)),
+  const positionCount = Math.min(stats.runs, Math.max(1, Math.floor(maxPositions)));
+  const byPosition = groups(outages, ({ seed }) =>
+    Math.min(positionCount - 1, Math.floor(((seed - 1) / stats.runs) * positionCount)),
   );
-  const icicles = shared.flatMap(([at, all]): readonly Icicle[] => {
+  const icicles = byPosition.flatMap(([at, all]): readonly DurationBar[] => {
     const run = greatest(
       all,
       (a: WriteOutage, b: WriteOutage) =>
@@ -64,16 +68,16 @@ export function iciclesOf(row: RuleRow, hanging: Hanging, maxPositions: number) 
     );
     if (!run) return [];
     const { seed, fromUs: queuedUs, lengthUs, lost } = run;
-    const description = standstillText(name, run);
+    const description = describeWriteOutage(name, run);
     return [
       {
-        place: (at + 0.5) / places,
+        position: (at + 0.5) / positionCount,
         lengthUs,
-        isCrossed: lost > 0,
+        isFailure: lost > 0,
         description,
         example: { seed, queuedUs },
       },
     ];
   });
-  return { places, icicles: icicles.sort((a, b) => a.place - b.place) };
+  return { positionCount, bars: icicles.sort((a, b) => a.position - b.position) };
 }

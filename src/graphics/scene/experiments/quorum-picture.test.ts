@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { hitTargetAt } from '../drawing/picture.ts';
-import { illegibleIn, SIZES, sceneTexts, testViewport } from '../texts.testkit.ts';
-import { quorumPicture } from './quorum-picture.ts';
+import { findIllegibleTexts, sceneTexts, testViewport, VIEWPORT_SIZES } from '../texts.testkit.ts';
+import { buildQuorumRiskPicture } from './quorum-picture.ts';
 import {
-  lastingText,
-  oftenText,
-  type Risk,
-  type RiskRow,
+  formatDurationFromYears,
+  formatFrequency,
+  formatSignificantDigits,
+  type LossRisk,
+  type RuleRiskRow,
   summarizeRisks,
-  timesText,
 } from './quorum-words.ts';
 
-const risk = (perYear: number): Risk => ({
+const risk = (perYear: number): LossRisk => ({
   perYear,
   timesPerYear: perYear,
   chance: Math.min(1, perYear),
@@ -19,12 +19,12 @@ const risk = (perYear: number): Risk => ({
   simulated: { value: perYear, low: perYear * 0.9, high: perYear * 1.1 },
 });
 
-const row = (id: string, name: string, [writes, reads, data]: readonly number[]): RiskRow => ({
+const row = (id: string, name: string, [writes, reads, data]: readonly number[]): RuleRiskRow => ({
   id,
   name,
   slots: id === 'mysql' ? [] : ['a', 'c', 'e'],
   risks: { writes: risk(writes!), reads: risk(reads!), data: risk(data!) },
-  nodesBesideZone: id === '2/3' ? 1 : 2,
+  nodesBeyondZone: id === '2/3' ? 1 : 2,
 });
 
 const ROWS = [
@@ -39,11 +39,11 @@ const ROWS = [
 describe.each(['writes', 'reads', 'data'] as const)(
   'the picture of how often %s are lost',
   (loss) => {
-    it.each([...SIZES, { widthPx: 390, heightPx: 200 }])(
+    it.each([...VIEWPORT_SIZES, { widthPx: 390, heightPx: 200 }])(
       'can be read at $widthPx × $heightPx, the rarest last',
       (size) => {
-        const picture = quorumPicture(ROWS, { loss, cursor: null }, testViewport(size));
-        expect(illegibleIn(picture.scene)).toEqual([]);
+        const picture = buildQuorumRiskPicture(ROWS, { loss, cursor: null }, testViewport(size));
+        expect(findIllegibleTexts(picture.scene)).toEqual([]);
         for (const spot of picture.hitTargets)
           expect(hitTargetAt(picture, 1, spot.y + spot.h / 2)?.id).toBe(spot.id);
         const often = picture.hitTargets.map(
@@ -55,7 +55,7 @@ describe.each(['writes', 'reads', 'data'] as const)(
 
     it('has the figures of the answer', () => {
       const words = sceneTexts(
-        quorumPicture(ROWS, { loss, cursor: null }, testViewport()).scene,
+        buildQuorumRiskPicture(ROWS, { loss, cursor: null }, testViewport()).scene,
       ).join('|');
       const figures = summarizeRisks(ROWS, loss).match(/[\d.,]+( billion)? years/g)!;
       expect(figures).toHaveLength(2);
@@ -75,11 +75,11 @@ describe('words', () => {
     [5.3e-8, 'once in 19 million years'],
     [1e-12, 'less than once in 10 billion years'],
   ])('say how often %d a year is: %s', (perYear, says) => {
-    expect(oftenText(perYear)).toBe(says);
+    expect(formatFrequency(perYear)).toBe(says);
   });
 
   it('say how long something lasts', () => {
-    expect([1, 100, 3_480, 1e4, 1e6].map((s) => lastingText(s / 31_557_600))).toEqual([
+    expect([1, 100, 3_480, 1e4, 1e6].map((s) => formatDurationFromYears(s / 31_557_600))).toEqual([
       '1 s',
       '1.7 min',
       '58 min',
@@ -89,7 +89,7 @@ describe('words', () => {
   });
 
   it('keep small numbers apart from none', () => {
-    expect([0, 0.2243, 38_400, 2.31e-13].map(timesText)).toEqual([
+    expect([0, 0.2243, 38_400, 2.31e-13].map(formatSignificantDigits)).toEqual([
       '0',
       '0.224',
       '38,400',

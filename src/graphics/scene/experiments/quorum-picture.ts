@@ -4,15 +4,15 @@ import type { Point } from '../drawing/display.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
-import { createSceneLayers, NARROW_PX } from '../drawing/sheets.ts';
-import { faces } from '../theme/fonts.ts';
-import { everyText, type RiskRow, riskText } from './quorum-words.ts';
-import { drawRuleMark } from './rule-mark.ts';
+import { createSceneLayers, NARROW_VIEWPORT_PX } from '../drawing/sheets.ts';
+import { canvasFonts } from '../theme/fonts.ts';
+import { describeRisk, formatShortFrequency, type RuleRiskRow } from './quorum-words.ts';
+import { drawQuorumRuleIcon } from './rule-mark.ts';
 
-const BELOW_PX = 64;
-const HOUR = 1 / (24 * 365.25);
+const AXIS_HEIGHT_PX = 64;
+const HOUR_IN_YEARS = 1 / (24 * 365.25);
 /** What is rarer stands at the end. */
-const LAST_YEARS = 1e13;
+const AXIS_MAX_YEARS = 1e13;
 const TICKS: readonly (readonly [years: number, wide: string, narrow: string])[] = [
   [1 / 365.25, '1 day', '1 day'],
   [1, '1 year', '1 yr'],
@@ -27,12 +27,12 @@ const LANDMARKS = [
 ] as const;
 
 /** Where everything stands. */
-interface Stairs extends Viewport {
+interface RiskChartLayout extends Viewport {
   readonly y: number;
   readonly r: number;
   readonly isNarrow: boolean;
   /** A rule has room for one line of words only. */
-  readonly isLow: boolean;
+  readonly isCompact: boolean;
   xOf(years: number): number;
 }
 
@@ -43,54 +43,67 @@ interface RiskChartOptions {
 }
 
 /** How long it takes until a loss: each rule on a stem above its year, the longer the higher. */
-export function quorumPicture(
-  rows: readonly RiskRow[],
+export function buildQuorumRiskPicture(
+  rows: readonly RuleRiskRow[],
   { loss, cursor }: RiskChartOptions,
   viewport: Viewport,
 ): Picture {
   const { ground, actors: pen, scene } = createSceneLayers(viewport);
   const { widthPx, heightPx } = viewport;
-  const y = heightPx - BELOW_PX;
+  const y = heightPx - AXIS_HEIGHT_PX;
   const stepPx = (y - 24) / Math.max(1, rows.length);
   const r = clamp(stepPx * 0.47, 10, 44);
-  const xOf = scaleLog([HOUR, LAST_YEARS], [r + 12, widthPx - r - 12]).clamp(true);
-  const stairs = { ...viewport, y, r, xOf, isNarrow: widthPx < NARROW_PX, isLow: stepPx < 30 };
+  const xOf = scaleLog([HOUR_IN_YEARS, AXIS_MAX_YEARS], [r + 12, widthPx - r - 12]).clamp(true);
+  const layout = {
+    ...viewport,
+    y,
+    r,
+    xOf,
+    isNarrow: widthPx < NARROW_VIEWPORT_PX,
+    isCompact: stepPx < 30,
+  };
   ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: ground.colors.band });
-  drawYears(ground, stairs);
-  const rising = rows.toSorted((a, b) => b.risks[loss].perYear - a.risks[loss].perYear);
-  const hitTargets = rising.map((row, i): HitTarget => {
+  drawYearAxis(ground, layout);
+  const byRisk = rows.toSorted((a, b) => b.risks[loss].perYear - a.risks[loss].perYear);
+  const hitTargets = byRisk.map((row, i): HitTarget => {
     const { id, name, risks } = row;
     const at = { x: xOf(1 / risks[loss].perYear), y: y - 16 - (i + 0.5) * stepPx };
-    ground.for(id, 1, () => drawStem(ground, row, loss, at, stairs));
-    pen.for(id, 1, () => drawRule(pen, row, loss, at, stairs));
+    ground.withOwner(id, 1, () => drawStem(ground, row, loss, at, layout));
+    pen.withOwner(id, 1, () => drawRule(pen, row, loss, at, layout));
     if (cursor === id)
       pen.circle('cursor', 'frame', at.x, at.y, r + 4, { stroke: pen.colors.focus, width: 2 });
     const step = rect(0, at.y - stepPx / 2, widthPx, stepPx);
-    return { id, name: riskText(name, loss, risks[loss]), entity: null, ...step };
+    return { id, name: describeRisk(name, loss, risks[loss]), entity: null, ...step };
   });
   return { scene, hitTargets };
 }
 
-function drawYears(pen: Pen, { y, widthPx, xOf, isNarrow }: Stairs): void {
+function drawYearAxis(pen: Pen, { y, widthPx, xOf, isNarrow }: RiskChartLayout): void {
   const { text, muted } = pen.colors;
-  const how = { face: isNarrow ? 'dense' : 'client', align: 'center' } as const;
+  const style = { face: isNarrow ? 'dense' : 'client', align: 'center' } as const;
   pen.lines('years', 'ruler', [0, y, widthPx, y], { stroke: text, width: 2 });
   for (const [years, wide, narrow] of TICKS) {
     const x = Math.round(xOf(years));
     pen.lines(`tick ${wide}`, 'ruler', [x, y, x, y + 10], { stroke: text, width: 1.5 });
-    pen.text(wide, isNarrow ? narrow : wide, x, y + 28, { ...how, fill: text });
+    pen.text(wide, isNarrow ? narrow : wide, x, y + 28, { ...style, fill: text });
   }
   for (const [years, name] of LANDMARKS) {
     const x = Math.round(xOf(years));
     pen.lines(`tick ${name}`, 'ruler', [x, y + 32, x, y + 40], { stroke: muted, width: 1 });
-    pen.text(name, name, x, y + 54, { ...how, face: 'dense', fill: muted });
+    pen.text(name, name, x, y + 54, { ...style, face: 'dense', fill: muted });
   }
 }
 
-const isAurora = ({ id }: RiskRow): boolean => id === '4/6';
+const isAurora = ({ id }: RuleRiskRow): boolean => id === '4/6';
 
 /** Its foot stands at the computed figure, in a bar for what the simulation leaves open. */
-function drawStem(pen: Pen, row: RiskRow, loss: LossKind, at: Point, { y, r, xOf }: Stairs): void {
+function drawStem(
+  pen: Pen,
+  row: RuleRiskRow,
+  loss: LossKind,
+  at: Point,
+  { y, r, xOf }: RiskChartLayout,
+): void {
   const { ackStroke, lineStrong, muted } = pen.colors;
   const { simulated } = row.risks[loss];
   const stroke = isAurora(row) ? ackStroke : lineStrong;
@@ -108,32 +121,38 @@ function drawStem(pen: Pen, row: RiskRow, loss: LossKind, at: Point, { y, r, xOf
 /** Words stand left of it, where no stem passes, as long as there is room. */
 function drawRule(
   pen: Pen,
-  row: RiskRow,
+  row: RuleRiskRow,
   loss: LossKind,
   at: Point,
-  { r, isLow, widthPx }: Stairs,
+  { r, isCompact, widthPx }: RiskChartLayout,
 ): void {
   const { text, muted, ackText, band } = pen.colors;
   pen.circle('behind', 'mark', at.x, at.y, r, { fill: band });
-  drawRuleMark(pen, row.slots, at, r);
-  const [large, small] = r < 30 ? [faces.name, faces.dense] : [faces.plate, faces.client];
-  const every = everyText(row.risks[loss]);
-  const years = isLow
-    ? `${row.name}: ${every || 'almost never'}`
-    : every || 'over 10 billion years';
+  drawQuorumRuleIcon(pen, row.slots, at, r);
+  const [large, small] =
+    r < 30 ? [canvasFonts.name, canvasFonts.dense] : [canvasFonts.plate, canvasFonts.client];
+  const frequency = formatShortFrequency(row.risks[loss]);
+  const years = isCompact
+    ? `${row.name}: ${frequency || 'almost never'}`
+    : frequency || 'over 10 billion years';
   const w = Math.max(pen.measure(years, large.font), pen.measure(row.name, small.font));
   const isLeft = at.x - r - 10 - w > 4;
   const x = isLeft ? at.x - r - 10 : at.x + r + 10;
   const align = isLeft ? 'right' : 'left';
-  const y = isLow ? at.y + 5 : at.y - 2;
-  const paper = rect(x - 2, y - large.size, w + 4, isLow ? large.size + 4 : 2 * large.size + 6);
-  if (!isLeft) pen.rect('paper', 'label', paper, 2, { fill: band });
+  const y = isCompact ? at.y + 5 : at.y - 2;
+  const backdrop = rect(
+    x - 2,
+    y - large.size,
+    w + 4,
+    isCompact ? large.size + 4 : 2 * large.size + 6,
+  );
+  if (!isLeft) pen.rect('paper', 'label', backdrop, 2, { fill: band });
   pen.text('years', years, x, y, {
     face: large,
     maxWidth: isLeft ? x : widthPx - x,
     fill: isAurora(row) ? ackText : text,
     align,
   });
-  if (!isLow)
+  if (!isCompact)
     pen.text('name', row.name, x, at.y + small.size + 2, { face: small, fill: muted, align });
 }

@@ -3,10 +3,10 @@ import type {
   IntervalEstimate,
   RuleStatistics,
 } from '../../../analysis/experiments/rules/figures.ts';
-import { illegibleIn, SIZES, sceneTexts, testViewport } from '../texts.testkit.ts';
-import { hangingIn, iciclesOf, type RuleRow } from './icicles.ts';
-import { rulesPicture } from './rules-picture.ts';
-import { verdictOf } from './rules-words.ts';
+import { findIllegibleTexts, sceneTexts, testViewport, VIEWPORT_SIZES } from '../texts.testkit.ts';
+import { buildDurationBars, chooseDurationMetric, type RuleResultRow } from './icicles.ts';
+import { buildRuleComparisonPicture } from './rules-picture.ts';
+import { summarizeRuleComparison } from './rules-words.ts';
 
 const about = (value: number, off: number): IntervalEstimate => ({
   value,
@@ -30,12 +30,12 @@ const figures = (changes: Partial<RuleStatistics> = {}): RuleStatistics => ({
 
 const NAMES = ['4 of 6', '2 of 3', 'Full and tail', 'Mirrored MySQL'];
 
-const rows = (changes: Partial<RuleRow> = {}): readonly RuleRow[] =>
+const rows = (changes: Partial<RuleResultRow> = {}): readonly RuleResultRow[] =>
   NAMES.map((name, i) => ({
     id: String(i),
     name,
     slots: i === 3 ? [] : ['a', 'c', 'e'],
-    figures: figures({ lossyRuns: i }),
+    stats: figures({ lossyRuns: i }),
     dots: Array.from({ length: 100 }, (_, percentile) => ({
       percentile,
       seed: percentile,
@@ -43,7 +43,7 @@ const rows = (changes: Partial<RuleRow> = {}): readonly RuleRow[] =>
       waitedUs: percentile > 97 ? null : 900 + percentile * percentile,
     })),
     worst: { seed: 1, queuedUs: 0, waitedUs: null },
-    standstills: [7, 8, 150].map((seed) => ({
+    outages: [7, 8, 150].map((seed) => ({
       seed,
       fromUs: 5,
       lengthUs: seed * 1_000 * (i + 1),
@@ -52,39 +52,39 @@ const rows = (changes: Partial<RuleRow> = {}): readonly RuleRow[] =>
     ...changes,
   }));
 
-describe.each(SIZES)('the picture of four rules at $widthPx × $heightPx', (size) => {
+describe.each(VIEWPORT_SIZES)('the picture of four rules at $widthPx × $heightPx', (size) => {
   it.each(['standstills', 'waits'] as const)(
     'can be read, and has its %s where they can be pressed',
-    (hanging) => {
-      const { scene, hitTargets, at } = rulesPicture(
+    (metric) => {
+      const { scene, hitTargets, hitTest } = buildRuleComparisonPicture(
         rows(),
-        { hanging, cursor: null },
+        { metric, cursor: null },
         testViewport(size),
       );
-      expect(illegibleIn(scene)).toEqual([]);
+      expect(findIllegibleTexts(scene)).toEqual([]);
       for (const { x, y, w, h, rule } of hitTargets)
-        expect(at!(x + w / 2, y + h / 2)).toMatchObject({ rule });
-      expect(at!(size.widthPx / 2, -100)).toBeNull();
+        expect(hitTest!(x + w / 2, y + h / 2)).toMatchObject({ rule });
+      expect(hitTest!(size.widthPx / 2, -100)).toBeNull();
     },
   );
 });
 
 describe('icicles', () => {
   it('hang on one scale, above the figure that the verdict has', () => {
-    const { hitTargets, scene } = rulesPicture(
+    const { hitTargets, scene } = buildRuleComparisonPicture(
       rows(),
-      { hanging: 'standstills', cursor: null },
+      { metric: 'standstills', cursor: null },
       testViewport(),
     );
     const lengths = hitTargets.filter(({ example }) => example.seed === 150).map(({ h }) => h);
     expect(lengths.map((h) => Math.round((h / lengths[0]!) * 100))).toEqual([100, 200, 300, 400]);
-    expect(verdictOf(rows(), () => true)).toContain('99.4%');
+    expect(summarizeRuleComparison(rows(), () => true)).toContain('99.4%');
     expect(sceneTexts(scene).filter((words) => words.includes('99.4%'))).toHaveLength(4);
   });
 
   it('are the worst of the runs that share a place: one that lost a write, else the longest', () => {
-    const seeds = (row: RuleRow, places: number) =>
-      iciclesOf(row, 'standstills', places).icicles.map(({ example }) => example.seed);
+    const seeds = (row: RuleResultRow, places: number) =>
+      buildDurationBars(row, 'standstills', places).bars.map(({ example }) => example.seed);
     const [safe, lossy] = rows();
     expect([seeds(safe!, 300), seeds(safe!, 10), seeds(lossy!, 10)]).toEqual([
       [7, 8, 150],
@@ -94,13 +94,16 @@ describe('icicles', () => {
   });
 
   it('are waits where writes never stopped', () => {
-    expect([rows(), rows({ standstills: [] })].map(hangingIn)).toEqual(['standstills', 'waits']);
+    expect([rows(), rows({ outages: [] })].map(chooseDurationMetric)).toEqual([
+      'standstills',
+      'waits',
+    ]);
   });
 });
 
 describe('the verdict', () => {
   const judged = (...all: readonly Partial<RuleStatistics>[]) =>
-    all.map((changes, i) => ({ name: NAMES[i]!, figures: figures(changes) }));
+    all.map((changes, i) => ({ name: NAMES[i]!, stats: figures(changes) }));
   const always = { writable: { value: 1, low: 0.99, high: 1 } };
 
   it.each([
@@ -131,6 +134,6 @@ describe('the verdict', () => {
     ],
     [judged({}), false, 'With 4 of 6, writes were available 99.4% of the time.'],
   ] as const)('%#: says what sets rules apart most', (rules, isApart, says) => {
-    expect(verdictOf(rules, () => isApart)).toBe(says);
+    expect(summarizeRuleComparison(rules, () => isApart)).toBe(says);
   });
 });

@@ -18,12 +18,12 @@ import { millis, seconds } from '../../../sim/engine/time.ts';
 import type { DisplayItem, Rect, TextItem } from '../drawing/display.ts';
 import { overlaps } from '../drawing/geometry.ts';
 import { sectorCenter } from '../drawing/hexagon.ts';
-import { measure } from '../measure.testkit.ts';
-import { cellOf, cellsIn, cellUnder } from './comb.ts';
-import { fleetSketch } from './fleet-sketch.ts';
+import { estimateTextWidth } from '../measure.testkit.ts';
+import { cellAtPoint, cellOfGroup, visibleCells } from './comb.ts';
+import { buildFleetPicture } from './fleet-sketch.ts';
 import { formatPageCounts } from './owner-words.ts';
 import { type FleetDisplayOptions, fleetHexGrid, maxFleetZoom } from './plan.ts';
-import { NAMED, sectorTowards } from './shapes.ts';
+import { DETAILED_HEXAGON, sectorIndexAt } from './shapes.ts';
 
 /** A quiet cluster in which these things were done, some time later. */
 function seenAfter(acts: readonly Act[] = [], untilUs: number = millis(50), groups = 4) {
@@ -56,7 +56,7 @@ const drawn = (
   more: Partial<FleetDisplayOptions> = {},
   size = room,
 ): readonly DisplayItem[] => {
-  const { scene } = fleetSketch(fleet, lookAt(more), size, measure);
+  const { scene } = buildFleetPicture(fleet, lookAt(more), size, estimateTextWidth);
   return [...scene.actors, ...scene.front];
 };
 
@@ -81,7 +81,7 @@ function collisions(items: readonly DisplayItem[]): readonly string[] {
 
 /** A camera that brings a group to the middle, so many times closer. */
 function closeTo(fleet: StorageFleet, group: number, k: number) {
-  const { x, y } = cellOf(fleetHexGrid(fleet.groupCount, room), group);
+  const { x, y } = cellOfGroup(fleetHexGrid(fleet.groupCount, room), group);
   return { k, x: room.widthPx / 2 - k * x, y: room.heightPx / 2 - k * y };
 }
 
@@ -90,20 +90,20 @@ describe('the honeycomb', () => {
     'keeps %i cells inside its room and finds each again',
     (count) => {
       const comb = fleetHexGrid(count, room);
-      expect(cellsIn(comb, room.widthPx, room.heightPx)).toHaveLength(count);
+      expect(visibleCells(comb, room.widthPx, room.heightPx)).toHaveLength(count);
       for (const at of [0, 1, Math.floor(count / 2), count - 1].filter((each) => each < count)) {
-        const { x, y } = cellOf(comb, at);
+        const { x, y } = cellOfGroup(comb, at);
         expect(x - comb.r * 0.9).toBeGreaterThan(0);
         expect(y + comb.r).toBeLessThan(room.heightPx);
-        expect(cellUnder(comb, x + comb.r * 0.3, y - comb.r * 0.3)?.at).toBe(at);
+        expect(cellAtPoint(comb, x + comb.r * 0.3, y - comb.r * 0.3)?.group).toBe(at);
       }
     },
   );
 
   it('knows which sector a direction leads to', () => {
     [...'abcdef'].forEach((slot, k) => {
-      const { x, y } = sectorCenter(slot, NAMED);
-      expect(sectorTowards(x, y)).toBe(k);
+      const { x, y } = sectorCenter(slot, DETAILED_HEXAGON);
+      expect(sectorIndexAt(x, y)).toBe(k);
     });
   });
 
@@ -160,7 +160,12 @@ describe('what a hexagon tells', () => {
   });
 
   it('outlines exactly the sectors that a node carries', () => {
-    const { scene } = fleetSketch(lost, lookAt({ hosts: new Set(['B1']) }), room, measure);
+    const { scene } = buildFleetPicture(
+      lost,
+      lookAt({ hosts: new Set(['B1']) }),
+      room,
+      estimateTextWidth,
+    );
     const groups = [...Array(lost.groupCount).keys()].filter((group) =>
       [0, 1, 2, 3, 4, 5].some((k) => lost.segmentAt(group, k)?.host.id === 'B1'),
     );
@@ -168,15 +173,15 @@ describe('what a hexagon tells', () => {
   });
 
   it('tells of a copy, its host and its state, and what it stands for', () => {
-    const sketch = fleetSketch(lost, lookAt(), room, measure);
-    const { x, y } = cellOf(sketch.plan.grid, 0);
-    const at = sectorCenter('a', { ...NAMED, r: sketch.plan.grid.r });
-    const spot = sketch.at?.(x + at.x, y + at.y);
+    const sketch = buildFleetPicture(lost, lookAt(), room, estimateTextWidth);
+    const { x, y } = cellOfGroup(sketch.layout.grid, 0);
+    const at = sectorCenter('a', { ...DETAILED_HEXAGON, r: sketch.layout.grid.r });
+    const spot = sketch.hitTest?.(x + at.x, y + at.y);
     expect(spot?.name).toMatch(
       /^PG 0, segment a on A1: down\. 3 of 6 segments are available, so writes are blocked\./,
     );
     expect(spot?.entity).toEqual({ kind: 'segment', id: '0/a' });
-    expect(sketch.at?.(x, y)?.entity).toEqual({ kind: 'group', id: '0' });
+    expect(sketch.hitTest?.(x, y)?.entity).toEqual({ kind: 'group', id: '0' });
   });
 });
 
@@ -235,19 +240,19 @@ describe('the stripes of a hexagon', () => {
     );
     for (const heightPx of [398, 425, 460, 540]) {
       const room = { widthPx: 700, heightPx };
-      const { grid } = fleetSketch(fleet, lookAt(), room, measure).plan;
+      const { grid } = buildFleetPicture(fleet, lookAt(), room, estimateTextWidth).layout;
       const items = drawn(fleet, {}, room);
       expect(collisions(items)).toEqual([]);
       const texts = items.filter((item): item is TextItem => item.kind === 'text').map(boxOf);
       for (let group = 0; group < fleet.groupCount; group++) {
-        const { x, y } = cellOf(grid, group);
+        const { x, y } = cellOfGroup(grid, group);
         const stripes = stripesOf(items, `PG ${group}.pages of shop`);
         expect(stripes.length).toBeGreaterThan(0);
         for (const stripe of stripes) {
           expect(texts.filter((text) => overlaps(text, stripe))).toEqual([]);
           // Within the hole of the hexagon, whose upper sides fall by one in root three.
           const side = Math.max(x - stripe.x, stripe.x + stripe.w - x);
-          const hole = grid.r * (NAMED.r / 100) * NAMED.hole;
+          const hole = grid.r * (DETAILED_HEXAGON.r / 100) * DETAILED_HEXAGON.hole;
           expect(y - stripe.y + side / Math.sqrt(3)).toBeLessThan(hole);
         }
       }
@@ -260,20 +265,20 @@ describe('the stripes of a hexagon', () => {
     [460, 300],
   ])('lie on no label and on no sector in a room of %i × %i either', (widthPx, heightPx) => {
     const room = { widthPx, heightPx };
-    const { grid } = fleetSketch(shared, lookAt(), room, measure).plan;
+    const { grid } = buildFleetPicture(shared, lookAt(), room, estimateTextWidth).layout;
     expect(grid.r).toBeLessThan(104);
     const items = drawn(shared, {}, room);
     expect(collisions(items)).toEqual([]);
     const texts = items.filter((item): item is TextItem => item.kind === 'text').map(boxOf);
     for (let group = 0; group < shared.groupCount; group++) {
-      const { x, y } = cellOf(grid, group);
+      const { x, y } = cellOfGroup(grid, group);
       const stripes = ['shop', 'crm'].flatMap((name) =>
         stripesOf(items, `PG ${group}.pages of ${name}`),
       );
       for (const stripe of stripes) {
         expect(texts.filter((text) => overlaps(text, stripe))).toEqual([]);
         const side = Math.max(x - stripe.x, stripe.x + stripe.w - x);
-        const hole = grid.r * (NAMED.r / 100) * NAMED.hole;
+        const hole = grid.r * (DETAILED_HEXAGON.r / 100) * DETAILED_HEXAGON.hole;
         expect(y - stripe.y + side / Math.sqrt(3)).toBeLessThan(hole);
       }
     }
@@ -286,11 +291,11 @@ describe('the stripes of a hexagon', () => {
   });
 
   it('are told in words', () => {
-    const sketch = fleetSketch(shared, lookAt(), size, measure);
-    const { x, y } = cellOf(sketch.plan.grid, 0);
+    const sketch = buildFleetPicture(shared, lookAt(), size, estimateTextWidth);
+    const { x, y } = cellOfGroup(sketch.layout.grid, 0);
     const { databases, free } = shared.pages(0)!;
     const shop = databases[0]!.count;
-    expect(sketch.at?.(x, y)?.name).toContain(
+    expect(sketch.hitTest?.(x, y)?.name).toContain(
       `Pages: ${shop} shop, 2 crm, 5 system (storage treats them all alike). PGCL`,
     );
     const fifth = { ...crm(0), database: 'hr', index: 4 };
@@ -328,9 +333,12 @@ describe('the matrix', () => {
     const fleet = extrapolateFleet(seenAfter(), 64);
     const items = drawn(fleet, { form: 'matrix' });
     expect(named(items, /^copy/)).toHaveLength(64 * 6);
-    const sketch = fleetSketch(fleet, lookAt({ form: 'matrix' }), room, measure);
+    const sketch = buildFleetPicture(fleet, lookAt({ form: 'matrix' }), room, estimateTextWidth);
     const box = items.find(({ id }) => id === 'copy 3 c');
     if (box?.kind !== 'rect') throw new Error('no such place');
-    expect(sketch.pointAt(box.x + box.w / 2, box.y + box.h / 2)).toEqual({ group: 3, place: 2 });
+    expect(sketch.cursorAt(box.x + box.w / 2, box.y + box.h / 2)).toEqual({
+      group: 3,
+      slotIndex: 2,
+    });
   });
 });

@@ -1,62 +1,67 @@
 import type { StorageFleet } from '../../../analysis/history/fleet/fleet.ts';
-import type { Measure } from '../drawing/display.ts';
+import type { MeasureText } from '../drawing/display.ts';
 import { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, PictureSize } from '../drawing/picture.ts';
-import { cellUnder } from './comb.ts';
+import { cellAtPoint } from './comb.ts';
 import { describeFleet, describeGroup, describeSegment } from './fleet-words.ts';
-import { drawHexagons } from './hexagons.ts';
-import { drawPointedAt } from './marks.ts';
-import { drawMatrix, matrixCursorAt } from './matrix.ts';
-import { type FleetCursor, type FleetDisplayOptions, type FleetPlan, planFor } from './plan.ts';
-import { NAMED, sectorTowards } from './shapes.ts';
-import { drawSum } from './sum.ts';
-import { drawTexture } from './texture.ts';
+import { drawGroupHexagons } from './hexagons.ts';
+import { drawFleetHighlights } from './marks.ts';
+import { drawPlacementMatrix, matrixCursorAt } from './matrix.ts';
+import {
+  type FleetCursor,
+  type FleetDisplayOptions,
+  type FleetLayout,
+  layoutFleet,
+} from './plan.ts';
+import { DETAILED_HEXAGON, sectorIndexAt } from './shapes.ts';
+import { drawFleetSummary } from './sum.ts';
+import { drawFleetTexture } from './texture.ts';
 
-export interface FleetSketch extends Picture {
-  readonly plan: FleetPlan;
+export interface FleetPicture extends Picture {
+  readonly layout: FleetLayout;
   readonly description: string;
   /** Which group, and which of its places, stands there. */
-  pointAt(px: number, py: number): FleetCursor | null;
+  cursorAt(px: number, py: number): FleetCursor | null;
 }
 
 /** The fleet as a honeycomb, as fine as the room allows, or as a matrix of nodes and groups. */
-export function fleetSketch(
+export function buildFleetPicture(
   fleet: StorageFleet,
   options: FleetDisplayOptions,
   size: PictureSize,
-  measure: Measure,
-): FleetSketch {
-  const plan = planFor(fleet, options, size);
-  const pen = new Pen(plan.colors, measure);
-  const front = new Pen(plan.colors, measure);
+  measure: MeasureText,
+): FleetPicture {
+  const layout = layoutFleet(fleet, options, size);
+  const pen = new Pen(layout.colors, measure);
+  const front = new Pen(layout.colors, measure);
   const asMatrix = options.form === 'matrix';
-  if (asMatrix) drawMatrix(pen, plan);
-  else if (plan.detail === 'texture') drawTexture(pen, plan);
-  else drawHexagons(pen, plan);
+  if (asMatrix) drawPlacementMatrix(pen, layout);
+  else if (layout.detail === 'texture') drawFleetTexture(pen, layout);
+  else drawGroupHexagons(pen, layout);
   if (!asMatrix) {
-    pen.for('sum', 1, () => drawSum(pen, plan));
-    drawPointedAt(front, plan);
+    pen.withOwner('sum', 1, () => drawFleetSummary(pen, layout));
+    drawFleetHighlights(front, layout);
   }
-  if (fleet.extrapolated) drawExtrapolated(front, size);
-  const pointAt = (px: number, py: number): FleetCursor | null =>
-    asMatrix ? matrixCursorAt(plan, px, py) : gridCursorAt(plan, px, py);
-  const at = (px: number, py: number): HitTarget | null => {
-    const cursor = pointAt(px, py);
-    return cursor && cursorHitTarget(plan, cursor, px, py);
+  if (fleet.extrapolated) drawExtrapolatedBadge(front, size);
+  const cursorAt = (px: number, py: number): FleetCursor | null =>
+    asMatrix ? matrixCursorAt(layout, px, py) : gridCursorAt(layout, px, py);
+  const hitTest = (px: number, py: number): HitTarget | null => {
+    const cursor = cursorAt(px, py);
+    return cursor && cursorHitTarget(layout, cursor, px, py);
   };
   const scene = {
     width: size.widthPx,
     height: size.heightPx,
-    background: plan.colors.stage,
+    background: layout.colors.stage,
     ground: [],
     actors: pen.items,
     front: front.items,
   };
-  return { scene, hitTargets: [], plan, description: describeFleet(fleet), pointAt, at };
+  return { scene, hitTargets: [], layout, description: describeFleet(fleet), cursorAt, hitTest };
 }
 
 /** In the picture itself, so that no copy of it goes without. */
-function drawExtrapolated(pen: Pen, { heightPx }: PictureSize): void {
+function drawExtrapolatedBadge(pen: Pen, { heightPx }: PictureSize): void {
   const { stage, warnText } = pen.colors;
   pen.rect('extrapolated paper', 'label', { x: 0, y: heightPx - 22, w: 108, h: 22 }, 0, {
     fill: stage,
@@ -64,23 +69,31 @@ function drawExtrapolated(pen: Pen, { heightPx }: PictureSize): void {
   pen.text('extrapolated', 'extrapolated', 16, heightPx - 5, { face: 'name', fill: warnText });
 }
 
-function gridCursorAt({ grid, detail }: FleetPlan, px: number, py: number): FleetCursor | null {
-  const cell = cellUnder(grid, px, py);
+function gridCursorAt({ grid, detail }: FleetLayout, px: number, py: number): FleetCursor | null {
+  const cell = cellAtPoint(grid, px, py);
   if (cell === null) return null;
   const [dx, dy] = [px - cell.x, py - cell.y];
-  const inHole = dx * dx + dy * dy < (grid.r * NAMED.hole * 0.85) ** 2;
-  const place = detail === 'texture' || inHole ? null : sectorTowards(dx, dy);
-  return { group: cell.at, place };
+  const inHole = dx * dx + dy * dy < (grid.r * DETAILED_HEXAGON.hole * 0.85) ** 2;
+  const slotIndex = detail === 'texture' || inHole ? null : sectorIndexAt(dx, dy);
+  return { group: cell.group, slotIndex };
 }
 
 /** What is told and selected by a place of the picture. */
-function cursorHitTarget(plan: FleetPlan, at: FleetCursor, px: number, py: number): HitTarget {
-  const { fleet } = plan;
-  const segment = at.place === null ? null : fleet.segmentAt(at.group, at.place);
+function cursorHitTarget(
+  layout: FleetLayout,
+  cursor: FleetCursor,
+  px: number,
+  py: number,
+): HitTarget {
+  const { fleet } = layout;
+  const segment =
+    cursor.slotIndex === null ? null : fleet.segmentAt(cursor.group, cursor.slotIndex);
   return {
-    id: `${at.group}/${at.place ?? ''}`,
-    name: segment ? describeSegment(fleet, at.group, segment) : describeGroup(fleet, at.group),
-    entity: entityAtCursor(fleet, at),
+    id: `${cursor.group}/${cursor.slotIndex ?? ''}`,
+    name: segment
+      ? describeSegment(fleet, cursor.group, segment)
+      : describeGroup(fleet, cursor.group),
+    entity: entityAtCursor(fleet, cursor),
     x: px,
     y: py,
     w: 1,
@@ -89,19 +102,19 @@ function cursorHitTarget(plan: FleetPlan, at: FleetCursor, px: number, py: numbe
 }
 
 /** The group and place that a spot of the fleet is for, by its id. */
-export function cursorOf(id: string): FleetCursor {
+export function parseFleetCursor(id: string): FleetCursor {
   const [group = '', place = ''] = id.split('/');
-  return { group: Number(group), place: place === '' ? null : Number(place) };
+  return { group: Number(group), slotIndex: place === '' ? null : Number(place) };
 }
 
 /** What the run knows by that name; null for what is laid out by rule. */
 export function entityAtCursor(
   fleet: StorageFleet,
-  { group, place }: FleetCursor,
+  { group, slotIndex }: FleetCursor,
 ): HitTarget['entity'] {
   const live = fleet.groupView(group);
   if (live === null) return null;
-  const slot = place === null ? null : (fleet.segmentAt(group, place)?.slot ?? null);
-  const held = live.places.find((each) => each.slot === slot);
-  return held ? { kind: 'segment', id: held.segment } : { kind: 'group', id: String(group) };
+  const slot = slotIndex === null ? null : (fleet.segmentAt(group, slotIndex)?.slot ?? null);
+  const member = live.places.find((each) => each.slot === slot);
+  return member ? { kind: 'segment', id: member.segment } : { kind: 'group', id: String(group) };
 }

@@ -32,9 +32,9 @@ export function describeGroup(fleet: StorageFleet, group: number): string {
 
 /** How many copies of a group answer and what follows from it. */
 function describeGroupHealth(fleet: StorageFleet, group: number): string {
-  const held = fleet.healthyCounts[group] ?? 0;
+  const available = fleet.healthyCounts[group] ?? 0;
   const health = HEALTH_LABELS[fleet.health[group] ?? 0];
-  return `${held} of ${countedIn(fleet, group)} segments are available, so ${health}.`;
+  return `${available} of ${countMembers(fleet, group)} segments are available, so ${health}.`;
 }
 
 function describeGroupProgress(fleet: StorageFleet, group: number): string {
@@ -44,7 +44,7 @@ function describeGroupProgress(fleet: StorageFleet, group: number): string {
     : 'Extrapolated, not simulated.';
 }
 
-function countedIn(fleet: StorageFleet, group: number): number {
+function countMembers(fleet: StorageFleet, group: number): number {
   const segments = [0, 1, 2, 3, 4, 5].map((k) => fleet.segmentAt(group, k));
   return segments.filter((segment) => segment !== null && segment.status.name !== 'not counted')
     .length;
@@ -62,35 +62,36 @@ export function describeSegmentState(
   { slot, status, host }: FleetSegment,
 ): string {
   const place = fleet.groupView(group)?.places.find((each) => each.slot === slot);
-  const coming = place?.replacement;
-  if (!coming) return status.label;
-  const filled = coming.hydrated ? 'fully copied' : `${coming.percent}% copied`;
-  if (coming.host === host.id) return `${filled}, replacing segment ${place?.member}`;
-  return `${status.label}; its replacement on ${coming.host} is ${filled}`;
+  const replacement = place?.replacement;
+  if (!replacement) return status.label;
+  const progress = replacement.hydrated ? 'fully copied' : `${replacement.percent}% copied`;
+  if (replacement.host === host.id) return `${progress}, replacing segment ${place?.member}`;
+  return `${status.label}; its replacement on ${replacement.host} is ${progress}`;
 }
 
-interface Left {
+interface LossImpact {
   readonly segments: number;
   readonly minCopies: number;
   /** How many groups have how many copies left. */
   readonly histogram: readonly number[];
   /** Why none of them answers already; null while one does. */
-  readonly away: string | null;
+  readonly downReason: string | null;
 }
 
 /** What the loss of a node, or of several, would leave. */
 export function describeNodeLoss(
   name: string,
-  { segments, minCopies, histogram, away }: Left,
+  { segments, minCopies, histogram, downReason }: LossImpact,
 ): string {
-  const held = formatCount(segments, 'segment');
+  const segmentsText = formatCount(segments, 'segment');
   const all = histogram.reduce((sum, count) => sum + count, 0);
-  const few = histogram[minCopies] ?? 0;
-  const them = few === all ? '' : ` (${formatCount(few, 'has', 'have')} exactly ${minCopies})`;
-  const left = `every protection group has at least ${minCopies} of 6 segments${them}`;
-  return away === null
-    ? `Losing ${name} takes away ${held}. Then ${left}.`
-    : `${name} (${held}): ${away}. Now ${left}.`;
+  const worstCount = histogram[minCopies] ?? 0;
+  const worstText =
+    worstCount === all ? '' : ` (${formatCount(worstCount, 'has', 'have')} exactly ${minCopies})`;
+  const remainder = `every protection group has at least ${minCopies} of 6 segments${worstText}`;
+  return downReason === null
+    ? `Losing ${name} takes away ${segmentsText}. Then ${remainder}.`
+    : `${name} (${segmentsText}): ${downReason}. Now ${remainder}.`;
 }
 
 const FULL_HEALTH = HEALTH_LABELS.length - 1;
@@ -106,11 +107,11 @@ export function describeFleet(fleet: StorageFleet): string {
 }
 
 function describeUnavailableNodes({ hosts, extrapolated }: StorageFleet): string {
-  const away = hosts.filter((host) => host.downReason !== null);
-  const zones = [...new Set(away.map(({ az }) => az))].filter((az) =>
+  const unavailable = hosts.filter((host) => host.downReason !== null);
+  const zones = [...new Set(unavailable.map(({ az }) => az))].filter((az) =>
     hosts.every((host) => host.az !== az || host.downReason !== null),
   );
-  const single = away.filter(({ az }) => !zones.includes(az)).map(({ id }) => id);
+  const single = unavailable.filter(({ az }) => !zones.includes(az)).map(({ id }) => id);
   const names = [
     ...zones.map((az) => `AZ ${az}`),
     ...(single.length + zones.length > 2 && single.length > 1
@@ -119,9 +120,9 @@ function describeUnavailableNodes({ hosts, extrapolated }: StorageFleet): string
   ];
   if (names.length === 0) return '';
 
-  const starting = away.filter((host) => host.isRestarting);
+  const starting = unavailable.filter((host) => host.isRestarting);
   // Nodes that the run does not have go with their zone.
-  const isStarting = away.every(
+  const isStarting = unavailable.every(
     (host) =>
       starting.includes(host) ||
       (extrapolated && zones.includes(host.az) && starting.some(({ az }) => az === host.az)),
@@ -131,21 +132,22 @@ function describeUnavailableNodes({ hosts, extrapolated }: StorageFleet): string
 
 function describeAffectedGroups(fleet: StorageFleet): string {
   const { groupCount, writesOk, health } = fleet;
-  const count = (is: (group: number) => boolean): number =>
-    writesOk.reduce((sum, _, group) => sum + Number(is(group)), 0);
-  const some = (part: number): string => {
+  const count = (predicate: (group: number) => boolean): number =>
+    writesOk.reduce((sum, _, group) => sum + Number(predicate(group)), 0);
+  const subject = (part: number): string => {
     if (groupCount === 1) return 'The protection group';
     return part === groupCount
       ? `All ${formatNumber(groupCount)} protection groups`
       : `${formatNumber(part)} of ${formatNumber(groupCount)} protection groups`;
   };
   const waiting = count((group) => writesOk[group] === 0);
-  if (waiting > 0) return `${some(waiting)} cannot accept writes.`;
-  const healing = count((group) => fleet.repairingMasks[group] !== 0);
-  if (healing > 0) return `${some(healing)} ${plural(healing, 'is', 'are')} being repaired.`;
-  const harmed = count((group) => health[group] !== FULL_HEALTH);
-  if (harmed === 0) return `${some(groupCount)} ${plural(groupCount, 'is', 'are')} healthy.`;
-  if (harmed === groupCount)
-    return `${some(groupCount)} ${plural(groupCount, 'keeps its', 'keep their')} write quorum.`;
-  return `${some(harmed)} ${plural(harmed, 'is', 'are')} degraded, but writes continue.`;
+  if (waiting > 0) return `${subject(waiting)} cannot accept writes.`;
+  const repairing = count((group) => fleet.repairingMasks[group] !== 0);
+  if (repairing > 0)
+    return `${subject(repairing)} ${plural(repairing, 'is', 'are')} being repaired.`;
+  const degraded = count((group) => health[group] !== FULL_HEALTH);
+  if (degraded === 0) return `${subject(groupCount)} ${plural(groupCount, 'is', 'are')} healthy.`;
+  if (degraded === groupCount)
+    return `${subject(groupCount)} ${plural(groupCount, 'keeps its', 'keep their')} write quorum.`;
+  return `${subject(degraded)} ${plural(degraded, 'is', 'are')} degraded, but writes continue.`;
 }

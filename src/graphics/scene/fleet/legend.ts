@@ -5,31 +5,43 @@ import {
 } from '../../../status/components/copies.ts';
 import { sectorPath } from '../drawing/hexagon.ts';
 import type { LegendEntry } from '../drawing/legend.ts';
-import { hatchPath } from '../drawing/sector-hatch.ts';
+import { sectorHatchPath } from '../drawing/sector-hatch.ts';
 import { sectorStyle } from './hexagons.ts';
-import { tonesOf } from './plan.ts';
-import { brokenPath, CLOSED, NAMED } from './shapes.ts';
-import { drawSample } from './stripes.ts';
+import { healthColorsOf } from './plan.ts';
+import { CLOSED_OUTLINE_PATH, DETAILED_HEXAGON, partialOutlinePath } from './shapes.ts';
+import { drawStripeSample } from './stripes.ts';
 
 /** One sector, large enough to tell its fill and its outline. */
-const SCALE = 0.24;
+const SECTOR_SCALE = 0.24;
 /** The sector at the side: as wide as it is high. */
-const SLOT = 'b';
+const SAMPLE_SLOT = 'b';
 const HEALTHY = 4;
 /** A group's outline. */
 const OUTLINE_SCALE = 0.1;
 
-const sector =
+const sectorSymbol =
   (status: SegmentStatus): LegendEntry['draw'] =>
   (pen, { x, y }) => {
-    const at = [x + 16, y, SCALE] as const;
-    const style = sectorStyle(pen.colors, tonesOf(pen.colors), status, HEALTHY, SCALE);
-    pen.path('sector', 'sector', sectorPath(SLOT, NAMED), at, style);
+    const at = [x + 16, y, SECTOR_SCALE] as const;
+    const style = sectorStyle(
+      pen.colors,
+      healthColorsOf(pen.colors),
+      status,
+      HEALTHY,
+      SECTOR_SCALE,
+    );
+    pen.path('sector', 'sector', sectorPath(SAMPLE_SLOT, DETAILED_HEXAGON), at, style);
     if (isDownOrPartitioned(status))
-      pen.path('hatch', 'state', hatchPath(SLOT, NAMED, Math.round(5 / SCALE)), at, {
-        stroke: pen.colors.failStroke,
-        width: 1,
-      });
+      pen.path(
+        'hatch',
+        'state',
+        sectorHatchPath(SAMPLE_SLOT, DETAILED_HEXAGON, Math.round(5 / SECTOR_SCALE)),
+        at,
+        {
+          stroke: pen.colors.failStroke,
+          width: 1,
+        },
+      );
   };
 
 /** What the marks of the fleet mean. */
@@ -37,38 +49,38 @@ export const FLEET_LEGEND: readonly LegendEntry[] = [
   {
     name: 'Up to date',
     description: 'a healthy segment, labeled with its storage node',
-    draw: sector(SEGMENT_STATUSES.well),
+    draw: sectorSymbol(SEGMENT_STATUSES.well),
   },
   {
     name: 'Catching up',
     description: 'reachable, but missing redo records that gossip will fill in',
-    draw: sector(SEGMENT_STATUSES['catching up']),
+    draw: sectorSymbol(SEGMENT_STATUSES['catching up']),
   },
   {
     name: 'Being repaired',
     description: 'a replacement segment; it cannot serve reads until the copy is complete',
-    draw: sector(SEGMENT_STATUSES.filling),
+    draw: sectorSymbol(SEGMENT_STATUSES.filling),
   },
   {
     name: 'Suspect',
     description: 'may have failed, so a replacement is being prepared',
-    draw: sector(SEGMENT_STATUSES.suspected),
+    draw: sectorSymbol(SEGMENT_STATUSES.suspected),
   },
   {
     name: 'Down',
     description: 'its storage node or Availability Zone is down',
-    draw: sector(SEGMENT_STATUSES.down),
+    draw: sectorSymbol(SEGMENT_STATUSES.down),
   },
   {
     name: 'Partitioned',
     description: 'its storage node is running, but unreachable',
-    draw: sector(SEGMENT_STATUSES.isolated),
+    draw: sectorSymbol(SEGMENT_STATUSES.isolated),
   },
   {
     name: 'Closed outline',
     description: 'the protection group has a write quorum',
     draw: (pen, { x, y }) =>
-      pen.path('seal', 'seal', CLOSED, [x, y, OUTLINE_SCALE], {
+      pen.path('seal', 'seal', CLOSED_OUTLINE_PATH, [x, y, OUTLINE_SCALE], {
         stroke: pen.colors.ackStroke,
         width: 2,
       }),
@@ -77,7 +89,7 @@ export const FLEET_LEGEND: readonly LegendEntry[] = [
     name: 'Broken outline',
     description: 'the protection group has no write quorum, so its writes are blocked',
     draw: (pen, { x, y }) =>
-      pen.path('open', 'seal', brokenPath(0b000111), [x, y, OUTLINE_SCALE], {
+      pen.path('open', 'seal', partialOutlinePath(0b000111), [x, y, OUTLINE_SCALE], {
         stroke: pen.colors.failStroke,
         width: 2.5,
       }),
@@ -85,16 +97,16 @@ export const FLEET_LEGEND: readonly LegendEntry[] = [
   {
     name: 'Full-height stripes',
     description: 'pages of the first database, one stripe per page',
-    draw: (pen, { x, y }) => drawSample(pen, 0, x, y),
+    draw: (pen, { x, y }) => drawStripeSample(pen, 0, x, y),
   },
   {
     name: 'Partial stripes',
     description: 'pages of other databases, with a different shape for each of the first four',
-    draw: (pen, { x, y }) => drawSample(pen, 1, x, y),
+    draw: (pen, { x, y }) => drawStripeSample(pen, 1, x, y),
   },
   {
     name: 'Dashes',
     description: 'system pages (undo, catalog and space maps); a gap is a free page',
-    draw: (pen, { x, y }) => drawSample(pen, 'system', x, y),
+    draw: (pen, { x, y }) => drawStripeSample(pen, 'system', x, y),
   },
 ];

@@ -1,38 +1,38 @@
 import type { Pen } from '../drawing/pen.ts';
-import type { FleetCursor, FleetPlan } from './plan.ts';
+import type { FleetCursor, FleetLayout } from './plan.ts';
 
 /** More groups than this do not fit side by side. */
-export const MATRIX_GROUPS = 64;
-const NAMES_PX = 64;
-const HEAD_PX = 26;
+export const MAX_MATRIX_GROUPS = 64;
+const ROW_LABEL_WIDTH_PX = 64;
+const HEADER_PX = 26;
 
-interface Grid {
+interface MatrixGrid {
   readonly columnPx: number;
   readonly rowPx: number;
   readonly left: number;
   readonly top: number;
 }
 
-function gridOf({ fleet, size }: FleetPlan): Grid {
-  const across = size.widthPx - NAMES_PX - 16;
-  const down = size.heightPx - HEAD_PX - 12;
+function layoutMatrix({ fleet, size }: FleetLayout): MatrixGrid {
+  const across = size.widthPx - ROW_LABEL_WIDTH_PX - 16;
+  const down = size.heightPx - HEADER_PX - 12;
   return {
     columnPx: Math.min(110, across / fleet.groupCount),
     rowPx: Math.min(34, down / fleet.hosts.length),
-    left: NAMES_PX,
-    top: HEAD_PX,
+    left: ROW_LABEL_WIDTH_PX,
+    top: HEADER_PX,
   };
 }
 
 /** Storage nodes down, groups across: which node carries which place of which group. */
-export function drawMatrix(pen: Pen, plan: FleetPlan): void {
-  const { fleet, colors } = plan;
-  const grid = gridOf(plan);
+export function drawPlacementMatrix(pen: Pen, layout: FleetLayout): void {
+  const { fleet, colors } = layout;
+  const grid = layoutMatrix(layout);
   const { columnPx, rowPx, left, top } = grid;
   const w = columnPx * fleet.groupCount;
   fleet.hosts.forEach((host, row) => {
     const y = top + row * rowPx;
-    const marked = plan.options.hosts.has(host.id);
+    const marked = layout.options.hosts.has(host.id);
     const box = { x: left, y, w, h: rowPx };
     if (row % 2 === 0) pen.rect(`row ${host.id}`, 'band', box, 0, { fill: colors.band });
     if (host.downReason) pen.hatch(`down ${host.id}`, box, 0, colors.fail, 0.35);
@@ -43,14 +43,18 @@ export function drawMatrix(pen: Pen, plan: FleetPlan): void {
     });
     if (marked) pen.rect(`marked ${host.id}`, 'frame', box, 3, { stroke: colors.text, width: 2 });
   });
-  drawHeads(pen, plan, grid);
+  drawColumnHeaders(pen, layout, grid);
   for (let group = 0; group < fleet.groupCount; group++)
-    for (let k = 0; k < 6; k++) drawPlace(pen, plan, grid, group, k);
-  drawMatrixCursor(pen, plan, grid);
+    for (let k = 0; k < 6; k++) drawSegmentCell(pen, layout, grid, group, k);
+  drawMatrixCursor(pen, layout, grid);
 }
 
 /** Every group's number where there is room, else every fourth's or eighth's. */
-function drawHeads(pen: Pen, { fleet, colors }: FleetPlan, { columnPx, left, top }: Grid): void {
+function drawColumnHeaders(
+  pen: Pen,
+  { fleet, colors }: FleetLayout,
+  { columnPx, left, top }: MatrixGrid,
+): void {
   const step = columnPx >= 22 ? 1 : columnPx >= 9 ? 4 : 8;
   pen.text('heads', 'PG', left - 10, top - 9, {
     face: 'caption',
@@ -65,8 +69,14 @@ function drawHeads(pen: Pen, { fleet, colors }: FleetPlan, { columnPx, left, top
     });
 }
 
-function drawPlace(pen: Pen, plan: FleetPlan, grid: Grid, group: number, k: number): void {
-  const { fleet, tones, colors } = plan;
+function drawSegmentCell(
+  pen: Pen,
+  layout: FleetLayout,
+  grid: MatrixGrid,
+  group: number,
+  k: number,
+): void {
+  const { fleet, healthColors, colors } = layout;
   const segment = fleet.segmentAt(group, k);
   if (segment === null) return;
   const { columnPx, rowPx, left, top } = grid;
@@ -79,11 +89,15 @@ function drawPlace(pen: Pen, plan: FleetPlan, grid: Grid, group: number, k: numb
     h: rowPx - 2 * Math.min(4, gap + 1),
   };
   const health = fleet.health[group] ?? 0;
-  const well = (((fleet.reachableMasks[group] ?? 0) >> k) & 1) === 1;
-  const how = well
-    ? { fill: tones.fill[health] ?? '', stroke: tones.outline[health] ?? '', width: 1 }
+  const isReachable = (((fleet.reachableMasks[group] ?? 0) >> k) & 1) === 1;
+  const style = isReachable
+    ? {
+        fill: healthColors.fill[health] ?? '',
+        stroke: healthColors.outline[health] ?? '',
+        width: 1,
+      }
     : { fill: colors.stage, stroke: colors.failStroke, width: 1.25, dash: [3, 2] };
-  pen.rect(`copy ${group} ${segment.slot}`, 'chip', box, Math.min(4, columnPx / 6), how);
+  pen.rect(`copy ${group} ${segment.slot}`, 'chip', box, Math.min(4, columnPx / 6), style);
   if (columnPx < 14 || rowPx < 14) return;
   pen.text(
     `slot ${group} ${segment.slot}`,
@@ -92,13 +106,17 @@ function drawPlace(pen: Pen, plan: FleetPlan, grid: Grid, group: number, k: numb
     box.y + box.h / 2 + 4,
     {
       face: 'caption',
-      fill: well ? colors.text : colors.failText,
+      fill: isReachable ? colors.text : colors.failText,
       align: 'center',
     },
   );
 }
 
-function drawMatrixCursor(pen: Pen, { options, fleet, colors }: FleetPlan, grid: Grid): void {
+function drawMatrixCursor(
+  pen: Pen,
+  { options, fleet, colors }: FleetLayout,
+  grid: MatrixGrid,
+): void {
   const { cursor } = options;
   if (cursor === null || cursor.group >= fleet.groupCount) return;
   const x = grid.left + cursor.group * grid.columnPx;
@@ -108,21 +126,21 @@ function drawMatrixCursor(pen: Pen, { options, fleet, colors }: FleetPlan, grid:
     w: grid.columnPx,
     h: grid.rowPx * fleet.hosts.length + 22,
   };
-  const row = fleet.hostIndexes[cursor.group * 6 + (cursor.place ?? 0)] ?? 0;
-  const one = { x, y: grid.top + row * grid.rowPx, w: grid.columnPx, h: grid.rowPx };
-  const box = cursor.place === null ? columnBox : one;
+  const row = fleet.hostIndexes[cursor.group * 6 + (cursor.slotIndex ?? 0)] ?? 0;
+  const cellBox = { x, y: grid.top + row * grid.rowPx, w: grid.columnPx, h: grid.rowPx };
+  const box = cursor.slotIndex === null ? columnBox : cellBox;
   pen.rect('cursor', 'frame', box, 3, { stroke: colors.focus, width: 2 });
 }
 
 /** Which place of which group a point of the matrix is; the group alone where its node has none. */
-export function matrixCursorAt(plan: FleetPlan, px: number, py: number): FleetCursor | null {
-  const { fleet } = plan;
-  const { columnPx, rowPx, left, top } = gridOf(plan);
+export function matrixCursorAt(layout: FleetLayout, px: number, py: number): FleetCursor | null {
+  const { fleet } = layout;
+  const { columnPx, rowPx, left, top } = layoutMatrix(layout);
   const group = Math.floor((px - left) / columnPx);
   const row = Math.floor((py - top) / rowPx);
   if (group < 0 || group >= fleet.groupCount || row >= fleet.hosts.length) return null;
   const place = [0, 1, 2, 3, 4, 5].find(
     (k) => fleet.hostIndexes[group * 6 + k] === row && row >= 0,
   );
-  return { group, place: place ?? null };
+  return { group, slotIndex: place ?? null };
 }

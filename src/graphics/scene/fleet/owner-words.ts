@@ -1,5 +1,5 @@
 import type { GroupPages } from '../../../analysis/history/fleet/page-owners.ts';
-import { SHAPE_COUNT } from './stripes.ts';
+import { STRIPE_PATTERN_COUNT } from './stripes.ts';
 
 const formatDatabasePageCounts = ({ databases }: GroupPages): string =>
   databases
@@ -8,17 +8,17 @@ const formatDatabasePageCounts = ({ databases }: GroupPages): string =>
 
 /** Which stripes are a database's, where another one has the same. */
 const sharedStripeNote = (number: number): string =>
-  number < SHAPE_COUNT
+  number < STRIPE_PATTERN_COUNT
     ? ''
-    : ` (database ${number + 1}, same stripes as database ${(number % SHAPE_COUNT) + 1})`;
+    : ` (database ${number + 1}, same stripes as database ${(number % STRIPE_PATTERN_COUNT) + 1})`;
 
-const systemOf = ({ undo, catalogue: catalog, map }: GroupPages): number =>
+const countSystemPages = ({ undo, catalogue: catalog, map }: GroupPages): number =>
   undo.length + catalog.length + map.length;
 
 /** How many pages of a group belong to whom: "5 shop, 2 crm, 5 system, 4 free". */
 export const formatPageCounts = (pages: GroupPages): string =>
-  `${formatDatabasePageCounts(pages)}, ${systemOf(pages)} system, ${pages.free.length} free`;
+  `${formatDatabasePageCounts(pages)}, ${countSystemPages(pages)} system, ${pages.free.length} free`;
 
 /** The same as a sentence, without what is free, and with what storage makes of it. */
 export const describePageOwners = (pages: GroupPages): string =>
-  `Pages: ${formatDatabasePageCounts(pages)}, ${systemOf(pages)} system (storage treats them all alike).`;
+  `Pages: ${formatDatabasePageCounts(pages)}, ${countSystemPages(pages)} system (storage treats them all alike).`;

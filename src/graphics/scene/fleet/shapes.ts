@@ -1,55 +1,55 @@
 import { interpolateNumber } from 'd3-interpolate';
 import { pointBetween, polylinePath } from '../drawing/geometry.ts';
-import { type HexagonShape, outlinePath, sectorPath, sideOf } from '../drawing/hexagon.ts';
+import { type HexagonShape, hexagonPath, sectorPath, sectorSide } from '../drawing/hexagon.ts';
 
 /** Shapes are made once, this large, and drawn at any scale. */
-export const UNIT = 100;
+export const UNIT_RADIUS = 100;
 const SLOTS = 'abcdef';
 
 /** A hexagon with its members named, one with a count, and one of a few pixels. */
-export const NAMED: HexagonShape = { r: 89, hole: 0.52, gap: 2.4, pairGap: 7 };
-export const COUNTED: HexagonShape = { r: 86, hole: 0.62, gap: 4, pairGap: 10 };
-export const TINY: HexagonShape = { r: 92, hole: 0, gap: 0, pairGap: 0 };
+export const DETAILED_HEXAGON: HexagonShape = { r: 89, hole: 0.52, gap: 2.4, pairGap: 7 };
+export const COMPACT_HEXAGON: HexagonShape = { r: 86, hole: 0.62, gap: 4, pairGap: 10 };
+export const TINY_HEXAGON: HexagonShape = { r: 92, hole: 0, gap: 0, pairGap: 0 };
 
-const joined = new Map<string, string>();
+const sectorsPathCache = new Map<string, string>();
 
 /** Several sectors as one path, by their bits. */
 export function sectorsPath(mask: number, shape: HexagonShape): string {
   const key = `${mask} ${shape.r} ${shape.hole} ${shape.gap}`;
-  const cached = joined.get(key);
+  const cached = sectorsPathCache.get(key);
   if (cached !== undefined) return cached;
   const slots = [...SLOTS].filter((_, k) => ((mask >> k) & 1) === 1);
-  const fresh = slots.map((slot) => sectorPath(slot, shape)).join('');
-  joined.set(key, fresh);
-  return fresh;
+  const path = slots.map((slot) => sectorPath(slot, shape)).join('');
+  sectorsPathCache.set(key, path);
+  return path;
 }
 
 /** Inside the cell, so that the outlines of neighbours stay apart. */
-const SEAL = 95;
+const OUTLINE_RADIUS = 95;
 
 /** The closed outline around all sectors. */
-export const CLOSED = outlinePath(SEAL);
+export const CLOSED_OUTLINE_PATH = hexagonPath(OUTLINE_RADIUS);
 
 /** The outline of the sides of some sectors alone, cut short at the corners: broken open. */
-export function brokenPath(mask: number): string {
+export function partialOutlinePath(mask: number): string {
   const sides = [...SLOTS].filter((_, k) => ((mask >> k) & 1) === 1);
   return sides
     .map((slot) => {
-      const [a, b] = sideOf(slot, SEAL);
+      const [a, b] = sectorSide(slot, OUTLINE_RADIUS);
       return polylinePath([pointBetween(a, b, 0.16), pointBetween(a, b, 0.84)]);
     })
     .join('');
 }
 
 /** As much of a sector as has been filled, from the inside out. */
-export function filledPath(slot: string, shape: HexagonShape, percent: number): string {
-  const share = Math.max(0.05, Math.round(percent / 5) / 20);
-  const r = shape.r * interpolateNumber(shape.hole, 1)(share);
+export function partlyFilledSectorPath(slot: string, shape: HexagonShape, percent: number): string {
+  const fraction = Math.max(0.05, Math.round(percent / 5) / 20);
+  const r = shape.r * interpolateNumber(shape.hole, 1)(fraction);
   return sectorPath(slot, { ...shape, r, hole: (shape.hole * shape.r) / r });
 }
 
 /** The sector of a hexagon that a direction from its middle lies in. */
-export function sectorTowards(dx: number, dy: number): number {
+export function sectorIndexAt(dx: number, dy: number): number {
   const clockwise = (Math.atan2(dx, -dy) * 180) / Math.PI;
   // Slots run counter-clockwise from the top.
   return Math.floor(((((360 - clockwise) % 360) + 360) % 360) / 60);

@@ -2,42 +2,54 @@ import { maxIndex } from 'd3-array';
 import type { Point } from '../drawing/display.ts';
 import { polar, polygonPath, polylinePath } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { mixed } from '../theme/colour.ts';
-import { type Cell, type CellRange, cellX, cellY, groupAt, ROOT_3, spanIn } from './comb.ts';
-import type { FleetPlan } from './plan.ts';
-import { sectorsPath, TINY, UNIT } from './shapes.ts';
+import { mixColors } from '../theme/colour.ts';
+import {
+  type CellRange,
+  cellX,
+  cellY,
+  groupAtCell,
+  type HexCell,
+  SQRT_3,
+  visibleCellRange,
+} from './comb.ts';
+import type { FleetLayout } from './plan.ts';
+import { sectorsPath, TINY_HEXAGON, UNIT_RADIUS } from './shapes.ts';
 
 /**
  * Thousands of groups in few strokes: what most of them look like is one woven area, a bar for each row under
  * a net of seams; only those that differ are drawn one by one.
  */
-export function drawTexture(pen: Pen, plan: FleetPlan): void {
-  const { grid, size } = plan;
-  const span = spanIn(grid, size.widthPx, size.heightPx);
-  const usual = mostCommonAppearance(plan);
-  drawBars(pen, plan, span, usual);
-  drawSeams(pen, plan, usual);
-  const rows = new Map<string, Cell[]>();
+export function drawFleetTexture(pen: Pen, layout: FleetLayout): void {
+  const { grid, size } = layout;
+  const span = visibleCellRange(grid, size.widthPx, size.heightPx);
+  const common = mostCommonAppearance(layout);
+  drawRowBars(pen, layout, span, common);
+  drawCellBorders(pen, layout, common);
+  const rows = new Map<string, HexCell[]>();
   for (let row = span.fromRow; row < span.toRow; row++)
     for (let column = span.fromColumn; column < span.toColumn; column++) {
-      const at = groupAt(grid, row, column);
-      const appearance = at < 0 ? usual : appearanceKey(plan, at);
-      if (at < 0 || isWoven(appearance, usual)) continue;
+      const group = groupAtCell(grid, row, column);
+      const appearance = group < 0 ? common : appearanceKey(layout, group);
+      if (group < 0 || hasSameSectors(appearance, common)) continue;
       const key = `${row} ${appearance}`;
       const cells = rows.get(key) ?? [];
       rows.set(key, cells);
-      cells.push({ at, x: cellX(grid, row, column), y: cellY(grid, row) });
+      cells.push({ group, x: cellX(grid, row, column), y: cellY(grid, row) });
     }
-  for (const [key, cells] of rows) drawOdd(pen, plan, key, cells);
-  drawRings(pen, plan, [...rows.values()].flat());
+  for (const [key, cells] of rows) drawOutlierCells(pen, layout, key, cells);
+  drawBlockedRings(pen, layout, [...rows.values()].flat());
 }
 
 /** A cell of few pixels whose writes wait is easily passed over: each has a ring, as long as they are few. */
-function drawRings(pen: Pen, { fleet, grid: { r } }: FleetPlan, cells: readonly Cell[]): void {
-  const waiting = cells.filter(({ at }) => fleet.writesOk[at] === 0);
+function drawBlockedRings(
+  pen: Pen,
+  { fleet, grid: { r } }: FleetLayout,
+  cells: readonly HexCell[],
+): void {
+  const waiting = cells.filter(({ group }) => fleet.writesOk[group] === 0);
   if (waiting.length > MAX_RINGS) return;
-  for (const { at, x, y } of waiting)
-    pen.circle(`waits ${at}`, 'mark', x, y, Math.max(5, r * 1.25), {
+  for (const { group, x, y } of waiting)
+    pen.circle(`waits ${group}`, 'mark', x, y, Math.max(5, r * 1.25), {
       stroke: pen.colors.failText,
       width: 1.5,
     });
@@ -46,37 +58,40 @@ function drawRings(pen: Pen, { fleet, grid: { r } }: FleetPlan, cells: readonly 
 const MAX_RINGS = 200;
 
 /** What a group looks like, as one number: its places that answer, and its tone. */
-const appearanceKey = ({ fleet }: FleetPlan, group: number): number =>
+const appearanceKey = ({ fleet }: FleetLayout, group: number): number =>
   (fleet.reachableMasks[group] ?? 0) * 8 +
-  (fleet.repairingMasks[group] && fleet.writesOk[group] ? HEALING : (fleet.health[group] ?? 0));
+  (fleet.repairingMasks[group] && fleet.writesOk[group]
+    ? REPAIRING_COLOR_INDEX
+    : (fleet.health[group] ?? 0));
 
 /** The tone after those of health. */
-const HEALING = 5;
+const REPAIRING_COLOR_INDEX = 5;
 
 /** Groups that have the usual sectors differ in tone alone, which their bar shows. */
-const isWoven = (appearance: number, usual: number): boolean => appearance >> 3 === usual >> 3;
+const hasSameSectors = (appearance: number, common: number): boolean =>
+  appearance >> 3 === common >> 3;
 
-const toneOf = ({ tones, colors }: FleetPlan, appearance: number): string =>
-  tones.fill[appearance % 8] ?? colors.page;
+const appearanceColor = ({ healthColors, colors }: FleetLayout, appearance: number): string =>
+  healthColors.fill[appearance % 8] ?? colors.page;
 
-function mostCommonAppearance(plan: FleetPlan): number {
+function mostCommonAppearance(layout: FleetLayout): number {
   const counts = new Uint32Array(64 * 8);
-  for (let group = 0; group < plan.fleet.groupCount; group++) {
-    const appearance = appearanceKey(plan, group);
+  for (let group = 0; group < layout.fleet.groupCount; group++) {
+    const appearance = appearanceKey(layout, group);
     counts[appearance] = (counts[appearance] ?? 0) + 1;
   }
   return maxIndex(counts);
 }
 
 /** A bar for each stretch of a row whose groups have one tone. */
-function drawBars(pen: Pen, plan: FleetPlan, span: CellRange, usual: number): void {
-  const { grid } = plan;
-  const half = (ROOT_3 * grid.r) / 2;
+function drawRowBars(pen: Pen, layout: FleetLayout, span: CellRange, common: number): void {
+  const { grid } = layout;
+  const half = (SQRT_3 * grid.r) / 2;
   const pitch = 1.5 * grid.r;
   const appearanceAt = (row: number, column: number): number => {
-    const at = column < span.toColumn ? groupAt(grid, row, column) : -1;
+    const at = column < span.toColumn ? groupAtCell(grid, row, column) : -1;
     if (at < 0) return -1;
-    return isWoven(appearanceKey(plan, at), usual) ? appearanceKey(plan, at) : usual;
+    return hasSameSectors(appearanceKey(layout, at), common) ? appearanceKey(layout, at) : common;
   };
   for (let row = span.fromRow; row < span.toRow; row++)
     for (let column = span.fromColumn; column < span.toColumn; ) {
@@ -87,26 +102,28 @@ function drawBars(pen: Pen, plan: FleetPlan, span: CellRange, usual: number): vo
       const [x, y] = [cellX(grid, row, first) - half, cellY(grid, row) - pitch / 2];
       // The overlap hides the hairline that two edges at broken pixels leave.
       const bar = { x, y, w: 2 * half * (column - first), h: pitch + 0.5 };
-      pen.rect(`row ${row} ${first}`, 'sector', bar, 0, { fill: barTone(plan, appearance) });
+      pen.rect(`row ${row} ${first}`, 'sector', bar, 0, { fill: barColor(layout, appearance) });
     }
 }
 
 /** What many have in common steps back: in full ink it would flicker, and hide those that differ. */
-function barTone(plan: FleetPlan, appearance: number): string {
-  const [tone, { wire, stage }] = [toneOf(plan, appearance), plan.colors];
-  return tone === wire ? tone : mixed(tone, stage, appearance % 8 === HEALING ? 0.25 : 0.55);
+function barColor(layout: FleetLayout, appearance: number): string {
+  const [color, { wire, stage }] = [appearanceColor(layout, appearance), layout.colors];
+  return color === wire
+    ? color
+    : mixColors(color, stage, appearance % 8 === REPAIRING_COLOR_INDEX ? 0.25 : 0.55);
 }
 
 /** The net that makes hexagons of bars, with the sectors of the usual look that are gone left empty. */
-function drawSeams(pen: Pen, { grid, size }: FleetPlan, appearance: number): void {
+function drawCellBorders(pen: Pen, { grid, size }: FleetLayout, appearance: number): void {
   const { r } = grid;
-  const w = ROOT_3 * r;
+  const w = SQRT_3 * r;
   const p = (x: number, y: number): Point => ({ x: x * w, y: y * r });
-  const seams =
+  const borders =
     polygonPath([p(0, 0.5), p(0.5, 0), p(1, 0.5), p(1, 1.5), p(0.5, 2), p(0, 1.5)], 3) +
     polylinePath([p(0.5, 2), p(0.5, 3)], 3);
   const stroke = { stroke: pen.colors.stage, width: Math.max(0.7, r * 0.16) };
-  pen.weave(
+  pen.pattern(
     'seams',
     'sector',
     { x: 0, y: 0, w: size.widthPx, h: size.heightPx },
@@ -117,7 +134,7 @@ function drawSeams(pen: Pen, { grid, size }: FleetPlan, appearance: number): voi
       tileH: 3 * r,
       parts: [
         { d: downSectorsPath(63 - (appearance >> 3), r, w), fill: pen.colors.stage },
-        { d: seams, ...stroke },
+        { d: borders, ...stroke },
       ],
     },
   );
@@ -125,7 +142,7 @@ function drawSeams(pen: Pen, { grid, size }: FleetPlan, appearance: number): voi
 
 /** Sectors of the cells that a tile shows: one whole, and the quarters of four others. */
 function downSectorsPath(mask: number, r: number, w: number): string {
-  const middles = [
+  const centers = [
     [w / 2, r],
     [0, 2.5 * r],
     [w, 2.5 * r],
@@ -134,7 +151,7 @@ function downSectorsPath(mask: number, r: number, w: number): string {
   ] as const;
   const sector = (slot: number, middle: Point): string =>
     polygonPath([middle, polar(60 * (6 - slot), r, middle), polar(60 * (5 - slot), r, middle)], 3);
-  return middles
+  return centers
     .flatMap(([x, y]) =>
       [0, 1, 2, 3, 4, 5]
         .filter((slot) => ((mask >> slot) & 1) === 1)
@@ -145,31 +162,40 @@ function downSectorsPath(mask: number, r: number, w: number): string {
 }
 
 /** Groups of one row that are alike and unlike most: the mark itself, with the sectors that are left. */
-function drawOdd(pen: Pen, plan: FleetPlan, key: string, cells: readonly Cell[]): void {
+function drawOutlierCells(
+  pen: Pen,
+  layout: FleetLayout,
+  key: string,
+  cells: readonly HexCell[],
+): void {
   const appearance = Number(key.slice(key.indexOf(' ')));
-  const { r } = plan.grid;
-  const fill = toneOf(plan, appearance);
+  const { r } = layout.grid;
+  const fill = appearanceColor(layout, appearance);
   const first = cells[0];
   if (first === undefined) return;
-  const scale = (r * 1.02) / UNIT;
+  const scale = (r * 1.02) / UNIT_RADIUS;
   const shifted = (path: string): string =>
-    cells.map(({ x }) => moved(path, (x - first.x) / scale)).join('');
+    cells.map(({ x }) => translatePathX(path, (x - first.x) / scale)).join('');
   const at = [first.x, first.y, scale] as const;
-  pen.path(`ground ${key}`, 'sector', shifted(FULL_CELL_PATH), at, { fill: plan.colors.stage });
-  pen.path(`odd ${key}`, 'sector', shifted(sectorsPath(appearance >> 3, TINY) || RING), at, {
-    fill,
-  });
+  pen.path(`ground ${key}`, 'sector', shifted(FULL_CELL_PATH), at, { fill: layout.colors.stage });
+  pen.path(
+    `odd ${key}`,
+    'sector',
+    shifted(sectorsPath(appearance >> 3, TINY_HEXAGON) || ALL_DOWN_PATH),
+    at,
+    { fill },
+  );
 }
 
-const FULL_CELL_PATH = sectorsPath(63, { ...TINY, r: 99 });
+const FULL_CELL_PATH = sectorsPath(63, { ...TINY_HEXAGON, r: 99 });
 /** A group of which nobody answers. */
-const RING = 'M-30 0L0 -30L30 0L0 30Z';
+const ALL_DOWN_PATH = 'M-30 0L0 -30L30 0L0 30Z';
 
 /** Path data of absolute moves and lines, moved sideways. */
-const moved = (path: string, by: number): string =>
-  by === 0
+const translatePathX = (path: string, dx: number): string =>
+  dx === 0
     ? path
     : path.replace(
         /([ML])(-?[\d.]+) /g,
-        (_, command: string, x: string) => `${command}${(Number(x) + by).toFixed(2)} `,
+        (_, command: string, x: string) => `${command}${(Number(x) + dx).toFixed(2)} `,
       );

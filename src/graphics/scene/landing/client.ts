@@ -2,25 +2,25 @@ import type { WriteLifecycle } from '../../../analysis/history/write-tale.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { LandingLayout } from './layout.ts';
 import type { LandingMoment } from './simple-moment.ts';
-import { drawLead, leadOf } from './writer.ts';
+import { drawInstanceCard, layoutInstanceCard } from './writer.ts';
 
-const CHECK = 'M-3.6 0.2 -1 2.9 3.8 -2.3';
-const DOT_PX = 8;
+const CHECK_PATH = 'M-3.6 0.2 -1 2.9 3.8 -2.3';
+const DOT_RADIUS_PX = 8;
 
 /** `UPDATE shop.orders SET …` by its first word and its table. */
-function shortened(statement: string): string {
+function abbreviateStatement(statement: string): string {
   const [verb = ''] = statement.split(' ');
   const table = /(?:UPDATE|INTO|FROM)\s+(?:\w+\.)?(\w+)/i.exec(statement)?.[1] ?? '';
   return `${verb} ${table} …`;
 }
 
-const tookUs = ({ sinceUs, stages }: WriteLifecycle): number =>
+const commitLatencyUs = ({ sinceUs, stages }: WriteLifecycle): number =>
   (stages[4]?.timeUs ?? sinceUs) - sinceUs;
 
-const milliseconds = (us: number): string => `${(us / 1_000).toFixed(2)} ms`;
+const formatMs = (us: number): string => `${(us / 1_000).toFixed(2)} ms`;
 
 /** What the client knows of its write: that it was asked for, that it waits, that it is there for good. */
-function drawNews(
+function drawWriteStatus(
   pen: Pen,
   write: WriteLifecycle,
   waits: boolean,
@@ -32,10 +32,11 @@ function drawNews(
   const isCommitted = write.stages.length === 5;
   const face = brief ? 'dense' : 'client';
   if (isCommitted) {
-    const label = brief ? 'committed' : `committed in ${milliseconds(tookUs(write))}`;
+    const label = brief ? 'committed' : `committed in ${formatMs(commitLatencyUs(write))}`;
     pen.text('news', label, x, y, { face, fill: colors.ackText });
   } else if (waits) pen.text('news', 'waiting', x, y, { face, fill: colors.redoText });
-  else pen.text('news', shortened(write.text), x, y, { face: 'figure', fill: colors.muted });
+  else
+    pen.text('news', abbreviateStatement(write.text), x, y, { face: 'figure', fill: colors.muted });
 }
 
 /** The client, and below it the instance that it talks to. */
@@ -44,19 +45,22 @@ export function drawClient(pen: Pen, moment: LandingMoment, layout: LandingLayou
   const { client, writer, narrow, short } = layout;
   const { x, y } = client;
   const write = moment.page ? null : moment.write;
-  const waits = write !== null && moment.waits;
-  pen.lines('way', 'edge', [x, y + DOT_PX, x, writer.y], { stroke: colors.wire, width: 1.25 });
+  const waits = write !== null && moment.isStalled;
+  pen.lines('way', 'edge', [x, y + DOT_RADIUS_PX, x, writer.y], {
+    stroke: colors.wire,
+    width: 1.25,
+  });
   const isCommitted = write?.stages.length === 5;
-  pen.circle('client', 'port', x, y, DOT_PX, {
+  pen.circle('client', 'port', x, y, DOT_RADIUS_PX, {
     fill: isCommitted ? colors.ack : waits ? colors.stage : colors.lineStrong,
     ...(waits ? { stroke: colors.redoStroke, width: 2.5 } : {}),
   });
   if (isCommitted)
-    pen.path('heard', 'mark', CHECK, [x, y, 1], { stroke: colors.onAck, width: 1.8 });
+    pen.path('heard', 'mark', CHECK_PATH, [x, y, 1], { stroke: colors.onAck, width: 1.8 });
   const face = narrow ? 'dense' : 'client';
-  const beside = { face, fill: colors.muted, align: 'right' } as const;
-  pen.text('client-name', 'client', x - 17, y + 5, beside);
-  if (write) drawNews(pen, write, waits, x + 17, y + 5, narrow || short);
-  const lead = leadOf(moment, layout, pen.measure);
-  if (lead) drawLead(pen, lead, layout);
+  const labelStyle = { face, fill: colors.muted, align: 'right' } as const;
+  pen.text('client-name', 'client', x - 17, y + 5, labelStyle);
+  if (write) drawWriteStatus(pen, write, waits, x + 17, y + 5, narrow || short);
+  const card = layoutInstanceCard(moment, layout, pen.measure);
+  if (card) drawInstanceCard(pen, card, layout);
 }

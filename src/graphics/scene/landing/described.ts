@@ -1,15 +1,15 @@
 import { findHostView, nodeStatus } from '../../../status/components/machines.ts';
 import type { LandingMoment } from './simple-moment.ts';
-import { tallyOf } from './tally.ts';
+import { tallyAcks } from './tally.ts';
 
 /** What the six plates show, for those who do not see them. */
-export function described(moment: LandingMoment, hosts: readonly string[]): string {
+export function describeLandingScene(moment: LandingMoment, hosts: readonly string[]): string {
   const { view, page } = moment;
   const nodes = hosts.flatMap((id) => {
     const host = findHostView(view, id);
     return host ? `${id} ${nodeStatus(host).label}` : [];
   });
-  const { acked, needed, durable, countsNodes } = tallyOf(moment);
+  const { acked, needed, durable, countsNodes } = tallyAcks(moment);
   const write = durable || countsNodes ? 'is durable' : `has ${acked} of ${needed} acks`;
   const activity = page ? `${page.instance} reads page ${page.page}` : `The latest write ${write}`;
   return `Storage nodes: ${nodes.join(', ')}. ${activity}.`;

@@ -5,10 +5,10 @@ import { clamp } from '../drawing/geometry.ts';
 export const CARD_SLOTS = ['a', 'b', 'c', 'd', 'e', 'f'] as const;
 const ZONES = ['A', 'B', 'C'] as const;
 /** The power sign beside a name. */
-export const POWER_PX = 13;
+export const POWER_ICON_PX = 13;
 
 /** The label of an Availability Zone, centered on its point. */
-export interface ZoneName extends Point {
+export interface ZoneLabel extends Point {
   readonly az: (typeof ZONES)[number];
   readonly prefix: 'Availability Zone' | 'AZ';
   /** Wide enough for the text and its power icon. */
@@ -31,9 +31,9 @@ export interface LandingLayout {
   readonly client: Point;
   /** The writer's node, between the client and the hexagon. It grows wider for a long label. */
   readonly writer: Rect;
-  readonly zones: readonly ZoneName[];
+  readonly zones: readonly ZoneLabel[];
   /** Top of the sentence; the picture ends above it. */
-  readonly sentenceY: number;
+  readonly captionY: number;
 }
 
 const NARROW_PX = 600;
@@ -43,73 +43,73 @@ const SHORT_LABEL_PX = 68;
 const LABEL_HEIGHT_PX = 24;
 
 /** Where a picture has its parts; middles of the plates are told from the middle of the hexagon, in slot order. */
-export interface Shape {
+export interface LandingGeometry {
   readonly cards: readonly (readonly [x: number, y: number])[];
   readonly cardSize: readonly [w: number, h: number];
   readonly r: number;
   readonly centerY: number;
   readonly clientY: number;
-  readonly sentenceY: number;
+  readonly captionY: number;
 }
 
 /** The mirror of the left half is the right half: a b c, then d e f backwards. */
-export const mirrored = (left: Shape['cards']): Shape['cards'] => [
+export const appendMirrored = (left: LandingGeometry['cards']): LandingGeometry['cards'] => [
   ...left,
   ...left.toReversed().map(([x, y]) => [-x, y] as const),
 ];
 
 /** A phone held upright, drawn for 390 × 844. Below 700 px the caption uses smaller type. */
-function upright(widthPx: number, heightPx: number, extraTextPx: number): Shape {
+function portraitGeometry(widthPx: number, heightPx: number, extraTextPx: number): LandingGeometry {
   const isSmall = heightPx < 700;
   const belowPx = widthPx > heightPx ? heightPx * 0.4 : isSmall ? 236 : 268;
-  const sentenceY = heightPx - extraTextPx - belowPx;
-  const clientY = Math.min(isSmall ? 72 : 96, sentenceY / 4);
-  const down = (sentenceY - clientY) / 480;
-  const across = Math.min(widthPx / 390, 1.3);
+  const captionY = heightPx - extraTextPx - belowPx;
+  const clientY = Math.min(isSmall ? 72 : 96, captionY / 4);
+  const scaleY = (captionY - clientY) / 480;
+  const scaleX = Math.min(widthPx / 390, 1.3);
   const left = [
-    [-131 * across, -156 * down],
-    [-139 * across, 0],
-    [-99 * across, 172 * down],
+    [-131 * scaleX, -156 * scaleY],
+    [-139 * scaleX, 0],
+    [-99 * scaleX, 172 * scaleY],
   ] as const;
   return {
-    cards: mirrored(left),
-    cardSize: [96 * Math.min(across, 1), clamp(76 * down, 44, 76)],
-    r: 81 * Math.min(across, down * 1.15, 1.2),
-    centerY: clientY + 230 * down,
+    cards: appendMirrored(left),
+    cardSize: [96 * Math.min(scaleX, 1), clamp(76 * scaleY, 44, 76)],
+    r: 81 * Math.min(scaleX, scaleY * 1.15, 1.2),
+    centerY: clientY + 230 * scaleY,
     clientY,
-    sentenceY,
+    captionY,
   };
 }
 
 /** Anything broader, drawn for 1440 × 900. */
-function broad(widthPx: number, heightPx: number, extraTextPx: number): Shape {
+function wideGeometry(widthPx: number, heightPx: number, extraTextPx: number): LandingGeometry {
   const [clientY, marginPx, belowPx] =
     heightPx < SHORT_PX ? [24, 14, 128] : heightPx < 800 ? [68, 24, 168] : [84, 36, 212];
-  const sentenceY = heightPx - extraTextPx - belowPx;
-  const down = (sentenceY - marginPx - clientY) / 568;
-  const across = Math.min(widthPx / 1440, down * 1.35);
+  const captionY = heightPx - extraTextPx - belowPx;
+  const scaleY = (captionY - marginPx - clientY) / 568;
+  const scaleX = Math.min(widthPx / 1440, scaleY * 1.35);
   const left = [
-    [-Math.max(304 * across, 150), (heightPx < SHORT_PX ? -178 : -192) * down],
-    [-488 * across, 0],
-    [-Math.max(204 * across, 100), 232 * down],
+    [-Math.max(304 * scaleX, 150), (heightPx < SHORT_PX ? -178 : -192) * scaleY],
+    [-488 * scaleX, 0],
+    [-Math.max(204 * scaleX, 100), 232 * scaleY],
   ] as const;
   return {
-    cards: mirrored(left),
-    cardSize: [clamp(176 * Math.min(across, down * 1.1), 124, 210), clamp(96 * down, 44, 120)],
-    r: 141 * Math.min(down, across * 1.2),
-    centerY: clientY + 288 * down,
+    cards: appendMirrored(left),
+    cardSize: [clamp(176 * Math.min(scaleX, scaleY * 1.1), 124, 210), clamp(96 * scaleY, 44, 120)],
+    r: 141 * Math.min(scaleY, scaleX * 1.2),
+    centerY: clientY + 288 * scaleY,
     clientY,
-    sentenceY,
+    captionY,
   };
 }
 
 /** Each label sits between the two nodes of its Availability Zone; there are none if they would not fit. */
-function zoneNames(cards: readonly Rect[], center: Point): readonly ZoneName[] {
+function layoutZoneLabels(cards: readonly Rect[], center: Point): readonly ZoneLabel[] {
   const [a1, a2, b1, b2] = cards;
   if (!a1 || !a2 || !b1 || !b2 || a2.y - a1.y - a1.h < LABEL_HEIGHT_PX) return [];
   const isLong = b2.x - b1.x - b1.w >= LONG_LABEL_PX;
   const [w, h] = [isLong ? LONG_LABEL_PX : SHORT_LABEL_PX, LABEL_HEIGHT_PX];
-  const label = (az: ZoneName['az'], x: number, y: number): ZoneName => {
+  const label = (az: ZoneLabel['az'], x: number, y: number): ZoneLabel => {
     const box = { x: x - w / 2, y: y - h / 2, w, h };
     return { az, x, y, prefix: isLong ? 'Availability Zone' : 'AZ', box };
   };
@@ -122,7 +122,7 @@ function zoneNames(cards: readonly Rect[], center: Point): readonly ZoneName[] {
   ];
 }
 
-function writerRect({ centerY, clientY, r }: Shape, x: number, narrow: boolean): Rect {
+function writerRect({ centerY, clientY, r }: LandingGeometry, x: number, narrow: boolean): Rect {
   const gap = centerY - r - clientY;
   const h = Math.round(clamp(gap * 0.4, 24, narrow ? 44 : 56));
   const w = 2 * Math.round(narrow ? 59 : clamp(r * 0.625, 52, 88));
@@ -133,21 +133,21 @@ function writerRect({ centerY, clientY, r }: Shape, x: number, narrow: boolean):
 export function layoutLanding(widthPx: number, heightPx: number, extraTextPx = 0): LandingLayout {
   const narrow = widthPx < NARROW_PX;
   const short = heightPx < SHORT_PX;
-  const shape = narrow
-    ? upright(widthPx, heightPx, extraTextPx)
-    : broad(widthPx, heightPx, extraTextPx);
-  return placed(shape, { widthPx, heightPx, narrow, short });
+  const geometry = narrow
+    ? portraitGeometry(widthPx, heightPx, extraTextPx)
+    : wideGeometry(widthPx, heightPx, extraTextPx);
+  return layoutFromGeometry(geometry, { widthPx, heightPx, narrow, short });
 }
 
 /** Gives everything its place in a picture of this shape. */
-export function placed(
-  shape: Shape,
+export function layoutFromGeometry(
+  geometry: LandingGeometry,
   size: Pick<LandingLayout, 'widthPx' | 'heightPx' | 'narrow' | 'short'>,
 ): LandingLayout {
   const { widthPx, narrow } = size;
-  const center = { x: widthPx / 2, y: shape.centerY };
-  const [w, h] = shape.cardSize;
-  const cards = shape.cards.map(([x, y]) => ({
+  const center = { x: widthPx / 2, y: geometry.centerY };
+  const [w, h] = geometry.cardSize;
+  const cards = geometry.cards.map(([x, y]) => ({
     x: Math.round(center.x + x - w / 2),
     y: Math.round(center.y + y - h / 2),
     w: Math.round(w),
@@ -156,11 +156,11 @@ export function placed(
   return {
     ...size,
     center,
-    r: shape.r,
+    r: geometry.r,
     cards,
-    client: { x: center.x, y: shape.clientY },
-    writer: writerRect(shape, center.x, narrow),
-    zones: zoneNames(cards, center),
-    sentenceY: shape.sentenceY,
+    client: { x: center.x, y: geometry.clientY },
+    writer: writerRect(geometry, center.x, narrow),
+    zones: layoutZoneLabels(cards, center),
+    captionY: geometry.captionY,
   };
 }

@@ -13,64 +13,72 @@ const GAP_PX = 10;
 
 interface PageMetrics {
   readonly w: number;
-  readonly head: number;
-  readonly pitch: number;
+  readonly headerHeight: number;
+  readonly rowHeight: number;
 }
 
 const pageMetrics = ({ narrow }: LandingLayout): PageMetrics =>
-  narrow ? { w: 94, head: 26, pitch: 17 } : { w: 150, head: 30, pitch: 23 };
+  narrow ? { w: 94, headerHeight: 26, rowHeight: 17 } : { w: 150, headerHeight: 30, rowHeight: 23 };
 
 /** The area that two rectangles share. */
-const shared = (a: Rect, b: Rect): number =>
+const overlapArea = (a: Rect, b: Rect): number =>
   Math.max(0, Math.min(right(a), right(b)) - Math.max(a.x, b.x)) *
   Math.max(0, Math.min(bottom(a), bottom(b)) - Math.max(a.y, b.y));
 
 /** What a page should leave in sight. */
 function obstacles({ cards, center, r, client, writer, zones }: LandingLayout): readonly Rect[] {
-  const beside = ({ x, y }: Point): Rect => ({ x: x - 60, y: y - 12, w: 120, h: 24 });
+  const labelBox = ({ x, y }: Point): Rect => ({ x: x - 60, y: y - 12, w: 120, h: 24 });
   const quorum = { x: center.x - r, y: center.y - r, w: 2 * r, h: 2 * r };
-  return [...cards, quorum, writer, beside(client), ...zones.map(({ box }) => box)];
+  return [...cards, quorum, writer, labelBox(client), ...zones.map(({ box }) => box)];
 }
 
 /** Beside the copy that builds it, where it hides least. */
 export function pageRect(layout: LandingLayout, card: Rect, rows: number): Rect {
-  const { w, head, pitch } = pageMetrics(layout);
-  const h = head + Math.max(3, rows) * pitch + 8;
-  const level = card.y + card.h / 2 - h / 2;
-  const maxY = layout.sentenceY - FADE_PX - h;
-  const across = [
+  const { w, headerHeight, rowHeight } = pageMetrics(layout);
+  const h = headerHeight + Math.max(3, rows) * rowHeight + 8;
+  const centeredY = card.y + card.h / 2 - h / 2;
+  const maxY = layout.captionY - FADE_PX - h;
+  const xCandidates = [
     card.x - w - GAP_PX,
     right(card) + GAP_PX,
     card.x,
     right(card) - w,
     layout.center.x - w / 2,
   ];
-  const down = [level, card.y, bottom(card) - h, card.y - h - GAP_PX, bottom(card) + GAP_PX];
-  const places = across.flatMap((x) =>
-    down.map((y) => ({
+  const yCandidates = [
+    centeredY,
+    card.y,
+    bottom(card) - h,
+    card.y - h - GAP_PX,
+    bottom(card) + GAP_PX,
+  ];
+  const candidates = xCandidates.flatMap((x) =>
+    yCandidates.map((y) => ({
       x: Math.round(clamp(x, 4, layout.widthPx - w - 4)),
       y: Math.round(clamp(y, 56, maxY)),
       w,
       h,
     })),
   );
-  const hidden = (place: Rect): number =>
-    obstacles(layout).reduce((sum, obstacle) => sum + shared(place, obstacle), 0);
-  return places.reduce((best, place) => (hidden(place) < hidden(best) ? place : best));
+  const coveredArea = (candidate: Rect): number =>
+    obstacles(layout).reduce((sum, obstacle) => sum + overlapArea(candidate, obstacle), 0);
+  return candidates.reduce((best, candidate) =>
+    coveredArea(candidate) < coveredArea(best) ? candidate : best,
+  );
 }
 
 /** Where each row stands on its page. */
 export function rowRects(layout: LandingLayout, { x, y, w }: Rect, rows: number): readonly Rect[] {
-  const { head, pitch } = pageMetrics(layout);
+  const { headerHeight, rowHeight } = pageMetrics(layout);
   return Array.from({ length: rows }, (_, k) => ({
     x: x + 7,
-    y: y + head + k * pitch,
+    y: y + headerHeight + k * rowHeight,
     w: w - 14,
-    h: pitch - 2,
+    h: rowHeight - 2,
   }));
 }
 
-const textOf = ({ key, values }: RebuildRow): string =>
+const formatRow = ({ key, values }: RebuildRow): string =>
   [key, ...values.filter((value) => value !== key)].map((value) => value ?? '·').join(' ');
 
 function drawPageFrame(pen: Pen, { page, stages }: PageReadLifecycle, { x, y, w, h }: Rect): void {
@@ -96,20 +104,20 @@ export function drawPage(
   const { rows, lsnByKey } = lifecycle;
   const box = pageRect(layout, card, rows.length);
   drawPageFrame(pen, lifecycle, box);
-  const places = rowRects(layout, box, rows.length);
+  const rowBoxes = rowRects(layout, box, rows.length);
   rows.forEach((row, k) => {
-    const place = places[k];
-    if (!place) return;
+    const rowBox = rowBoxes[k];
+    if (!rowBox) return;
     const lsn = lsnByKey.get(row.key);
     const isWritten = lsn !== undefined;
-    if (isWritten) pen.rect(`row-${k}-lit`, 'drama', place, 3, { fill: colors.redo }, 0.28);
+    if (isWritten) pen.rect(`row-${k}-lit`, 'drama', rowBox, 3, { fill: colors.redo }, 0.28);
     if (isWritten && lsn === selectedLsn) {
-      pen.rect(`row-${k}-asked`, 'drama', place, 3, { stroke: colors.redoStroke, width: 2 });
+      pen.rect(`row-${k}-asked`, 'drama', rowBox, 3, { stroke: colors.redoStroke, width: 2 });
     }
-    pen.text(`row-${k}`, textOf(row), place.x + 6, place.y + place.h / 2 + 4.5, {
+    pen.text(`row-${k}`, formatRow(row), rowBox.x + 6, rowBox.y + rowBox.h / 2 + 4.5, {
       face: layout.narrow ? 'caption' : 'figure',
       fill: isWritten ? colors.redoText : colors.muted,
-      maxWidth: place.w - 10,
+      maxWidth: rowBox.w - 10,
     });
   });
 }

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { Pen } from '../drawing/pen.ts';
-import { measure } from '../measure.testkit.ts';
-import { shades } from '../theme/shades.ts';
+import { estimateTextWidth } from '../measure.testkit.ts';
+import { sceneColors } from '../theme/shades.ts';
 import { CARD_SLOTS, layoutLanding } from './layout.ts';
-import { drawQuorum } from './quorum.ts';
+import { drawQuorumHexagon } from './quorum.ts';
 
 it('fills as many sectors as it counts answers, also for copies that answered and died', () => {
-  const ink = shades('light');
-  const pen = new Pen(ink, measure);
+  const ink = sceneColors('light');
+  const pen = new Pen(ink, estimateTextWidth);
   const seats = CARD_SLOTS.map((slot, k) => ({
     slot,
     name: `N${k}`,
@@ -15,7 +15,7 @@ it('fills as many sectors as it counts answers, also for copies that answered an
     acked: k > 0 && k < 5,
   }));
   const count = { acked: 4, needed: 4, durable: true };
-  drawQuorum(pen, layoutLanding(1200, 800), seats, count);
+  drawQuorumHexagon(pen, layoutLanding(1200, 800), seats, count);
   const filled = pen.items.filter(
     (item) => item.kind === 'path' && item.role === 'sector' && item.fill === ink.ack,
   );

@@ -2,18 +2,18 @@ import type { QuorumMeterView } from '../../../sim/aurora/view/view.ts';
 import { plural } from '../../../text/format.ts';
 import type { PaintStyle } from '../drawing/display.ts';
 import { clamp } from '../drawing/geometry.ts';
-import { outlinePath, sectorCenter, sectorPath } from '../drawing/hexagon.ts';
+import { hexagonPath, sectorCenter, sectorPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { hatchPath } from '../drawing/sector-hatch.ts';
-import type { FaceName } from '../theme/fonts.ts';
-import type { Shades } from '../theme/shades.ts';
+import { sectorHatchPath } from '../drawing/sector-hatch.ts';
+import type { CanvasFontName } from '../theme/fonts.ts';
+import type { SceneColors } from '../theme/shades.ts';
 import type { LandingLayout } from './layout.ts';
-import type { Tally } from './tally.ts';
+import type { AckTally } from './tally.ts';
 
 type SlotState = QuorumMeterView['slots'][number]['state'] | 'read';
 
 /** One place in the quorum. */
-export interface Seat {
+export interface QuorumSlot {
   readonly slot: string;
   readonly name: string;
   readonly state: SlotState;
@@ -22,7 +22,7 @@ export interface Seat {
 }
 
 /** What an answer is worth, from the outline of what is expected to the full colour of what has come. */
-function slotStyle(state: SlotState, colors: Shades): PaintStyle {
+function slotStyle(state: SlotState, colors: SceneColors): PaintStyle {
   switch (state) {
     case 'acked':
       return { fill: colors.ack };
@@ -39,25 +39,26 @@ function slotStyle(state: SlotState, colors: Shades): PaintStyle {
   }
 }
 
-const slotLabelColor = (state: SlotState, colors: Shades): string =>
+const slotLabelColor = (state: SlotState, colors: SceneColors): string =>
   state === 'acked' ? colors.onAck : state === 'down' ? colors.failText : colors.faint;
 
-function countFace(r: number): FaceName {
+function countFace(r: number): CanvasFontName {
   if (r >= 120) return 'countStage';
   if (r >= 90) return 'countHuge';
   return r >= 66 ? 'countLarge' : 'count';
 }
 
-const unitFace = (r: number): FaceName => (r >= 120 ? 'clientName' : r >= 90 ? 'name' : 'caption');
+const unitFace = (r: number): CanvasFontName =>
+  r >= 120 ? 'clientName' : r >= 90 ? 'name' : 'caption';
 
-const holeShare = (r: number): number => (r < 64 ? 0.66 : r < 120 ? 0.54 : 0.5);
+const holeRatio = (r: number): number => (r < 64 ? 0.66 : r < 120 ? 0.54 : 0.5);
 
 /** The quorum: a sector for each copy that faces it, and how many have answered in the middle. */
-export function drawQuorum(
+export function drawQuorumHexagon(
   pen: Pen,
   layout: LandingLayout,
-  seats: readonly Seat[],
-  { acked, needed, durable, countsNodes }: Omit<Tally, 'slots'>,
+  slots: readonly QuorumSlot[],
+  { acked, needed, durable, countsNodes }: Omit<AckTally, 'slots'>,
 ): void {
   const { colors } = pen;
   const { center, r } = layout;
@@ -65,22 +66,22 @@ export function drawQuorum(
   const small = r < 90;
   const shape = {
     r: r - (small ? 6 : 8),
-    hole: holeShare(r),
+    hole: holeRatio(r),
     gap: small ? 4 : 5,
     pairGap: small ? 8 : 11,
   };
-  pen.path('outline', 'seal', outlinePath(r + 1), [x, y, 1], {
+  pen.path('outline', 'seal', hexagonPath(r + 1), [x, y, 1], {
     fill: colors.surface,
     stroke: durable ? colors.ackStroke : colors.lineStrong,
     width: durable ? 4 : 1.25,
   });
-  for (const { slot, name, state, acked: counts } of seats) {
-    pen.for(`seat:${slot}`, 1, () => {
+  for (const { slot, name, state, acked: isCounted } of slots) {
+    pen.withOwner(`seat:${slot}`, 1, () => {
       pen.path('sector', 'sector', sectorPath(slot, shape), [x, y, 1], slotStyle(state, colors));
       if (state === 'down') {
-        if (counts)
+        if (isCounted)
           pen.path('kept', 'sector', sectorPath(slot, shape), [x, y, 1], { fill: colors.ack }, 0.2);
-        const strokes = hatchPath(slot, shape, 7);
+        const strokes = sectorHatchPath(slot, shape, 7);
         pen.path(
           'hatch',
           'state',
@@ -96,13 +97,15 @@ export function drawQuorum(
       pen.text('name', name, x + at.x, y + at.y + 5, { face: 'name', fill, align: 'center' });
     });
   }
-  const isRead = seats.some(({ state }) => state === 'read');
-  const counted = countsNodes
+  const isRead = slots.some(({ state }) => state === 'read');
+  const countLabels = countsNodes
     ? [`${plural(acked, 'node')} up`, 'up']
     : [`of ${needed} acks`, `of ${needed}`];
-  const pending = isRead ? ['node read', 'read'] : counted;
+  const pending = isRead ? ['node read', 'read'] : countLabels;
   const face = unitFace(r);
-  const unit = durable ? 'durable' : pen.wording(pending, face, shape.r * shape.hole * 1.75);
+  const unit = durable
+    ? 'durable'
+    : pen.pickFittingText(pending, face, shape.r * shape.hole * 1.75);
   drawCount(pen, layout, isRead ? 1 : acked, unit, durable);
 }
 

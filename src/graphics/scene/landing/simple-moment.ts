@@ -13,7 +13,7 @@ export interface LandingMoment {
   /** How many copies have to answer for a change. */
   readonly needed: number;
   /** The newest write stands still: too few copies are left to answer for it. */
-  readonly waits: boolean;
+  readonly isStalled: boolean;
   /** The record that somebody wants to know more about. */
   readonly selectedLsn: Lsn | null;
   /** The user is stepping through the write, so the picture also shows its LSNs. */

@@ -9,10 +9,10 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { readMoment } from '../../../web/landing/read-moment.ts';
 import type { DisplayItem, Point, Rect, Scene } from '../drawing/display.ts';
-import { contains, inset, overlaps } from '../drawing/geometry.ts';
-import { measure } from '../measure.testkit.ts';
+import { contains, insetRect, overlaps } from '../drawing/geometry.ts';
+import { estimateTextWidth } from '../measure.testkit.ts';
 import type { Theme } from '../theme/palettes.ts';
-import { changes, unlike, written } from '../written.testkit.ts';
+import { diffScenes, findThemeMismatches, serializeScene } from '../written.testkit.ts';
 import { layoutLanding } from './layout.ts';
 import { drawPage } from './page.ts';
 import type { LandingMoment } from './simple-moment.ts';
@@ -44,8 +44,12 @@ function sceneOf(
   theme: Theme = 'dark',
 ): Scene {
   const look = { theme, shownUs: moment.view.timeUs, rateUs: 500, reducedMotion: false };
-  return createLandingScene(measure).frame(moment, layoutLanding(widthPx, heightPx), look, drawPage)
-    .scene;
+  return createLandingScene(estimateTextWidth).frame(
+    moment,
+    layoutLanding(widthPx, heightPx),
+    look,
+    drawPage,
+  ).scene;
 }
 
 const writing = momentAt(3.5);
@@ -78,11 +82,11 @@ const MOMENTS = {
 
 describe('the simple stage', () => {
   it.each([[PHONE], [SCREEN]])('in the middle of a write at %j', (size) => {
-    expect(written(sceneOf(writing, size))).toMatchSnapshot();
+    expect(serializeScene(sceneOf(writing, size))).toMatchSnapshot();
   });
 
   it.each(Object.entries(MOMENTS))('with %s is otherwise', (_, moment) => {
-    expect(changes(sceneOf(writing, SCREEN), sceneOf(moment, SCREEN))).toMatchSnapshot();
+    expect(diffScenes(sceneOf(writing, SCREEN), sceneOf(moment, SCREEN))).toMatchSnapshot();
   });
 
   it.each([[PHONE], [SCREEN]])(
@@ -98,7 +102,7 @@ describe('the simple stage', () => {
           Rect)[]) {
           expect([...cards, writer].filter((node) => overlaps(node, tag))).toEqual([]);
           const mark = front.find((item) => item.of === tag.of && 'x' in item);
-          expect(mark !== tag && contains(inset(tag, -24), mark as Point)).toBe(true);
+          expect(mark !== tag && contains(insetRect(tag, -24), mark as Point)).toBe(true);
         }
       const texts = frames.flat().flatMap((item) => (item.kind === 'text' ? item.text : []));
       expect(new Set(texts)).toEqual(new Set(['ack', 'redo record']));
@@ -107,10 +111,12 @@ describe('the simple stage', () => {
 
   it('says less of copies that are away on a phone', () => {
     const away = MOMENTS['copies that are away'];
-    expect(changes(sceneOf(writing, PHONE), sceneOf(away, PHONE))).toMatchSnapshot();
+    expect(diffScenes(sceneOf(writing, PHONE), sceneOf(away, PHONE))).toMatchSnapshot();
   });
 
   it.each(Object.entries(MOMENTS))('with %s is the same on a light ground', (_, moment) => {
-    expect(unlike(sceneOf(moment, SCREEN), sceneOf(moment, SCREEN, 'light'))).toEqual([]);
+    expect(findThemeMismatches(sceneOf(moment, SCREEN), sceneOf(moment, SCREEN, 'light'))).toEqual(
+      [],
+    );
   });
 });

@@ -5,33 +5,35 @@ import {
   isNodeReachable,
   nodeStatus,
 } from '../../../status/components/machines.ts';
-import type { DisplayItem, Measure, Rect, Scene } from '../drawing/display.ts';
+import type { DisplayItem, MeasureText, Rect, Scene } from '../drawing/display.ts';
 import { Pen } from '../drawing/pen.ts';
 import type { Lsn } from '../drawing/view-types.ts';
-import { shades } from '../theme/shades.ts';
-import { Tracer } from '../travel/route.ts';
+import { sceneColors } from '../theme/shades.ts';
+import { PathBuilder } from '../travel/route.ts';
 import { drawClient } from './client.ts';
-import { drawThirds } from './ground.ts';
+import { drawZones } from './ground.ts';
 import { CARD_SLOTS, type LandingLayout } from './layout.ts';
-import { drawOthers, otherHosts } from './others.ts';
+import { drawOtherHosts, layoutOtherHosts } from './others.ts';
 import type { drawPage } from './page.ts';
 import { drawNodeCard, type NodeCard, type NodeCardLabel } from './plate.ts';
-import { drawQuorum, type Seat } from './quorum.ts';
+import { drawQuorumHexagon, type QuorumSlot } from './quorum.ts';
 import type { LandingDisplayOptions, LandingMoment } from './simple-moment.ts';
-import { drawTags, lsnRange } from './tags.ts';
-import { type Tally, tallyOf } from './tally.ts';
-import { drawTravellers, drawWave, type LandingRoutes } from './travellers.ts';
-import { wiresOf } from './wires.ts';
+import { drawMessageTags, formatWriteLsnRange } from './tags.ts';
+import { type AckTally, tallyAcks } from './tally.ts';
+import { drawQuorumRipple, drawVisibleFlights, type LandingRoutes } from './travellers.ts';
+import { buildWireRoutes } from './wires.ts';
 
 /** Records that have a place on every plate. */
-const PLACES = 12;
+const MAX_RECENT_RECORDS = 12;
 
 /** The member of each place, in slot order. */
-export const membersInSlots = ({ group }: Pick<LandingMoment, 'group'>): readonly SegmentView[] =>
+export const segmentsInSlotOrder = ({
+  group,
+}: Pick<LandingMoment, 'group'>): readonly SegmentView[] =>
   CARD_SLOTS.flatMap((slot) => group.segments.find((segment) => segment.slot === slot) ?? []);
 
 /** Whose copy stands at each place, in slot order; '' where a rule does with fewer copies. */
-export const hostsInSlots = ({ group }: Pick<LandingMoment, 'group'>): readonly string[] =>
+export const hostsInSlotOrder = ({ group }: Pick<LandingMoment, 'group'>): readonly string[] =>
   CARD_SLOTS.map((slot) => group.segments.find((member) => member.slot === slot)?.host ?? '');
 
 /** The plate of a copy. */
@@ -40,148 +42,171 @@ export function segmentCardRect(
   { cards }: LandingLayout,
   segment: string,
 ): Rect | undefined {
-  const member = membersInSlots(moment).find(({ id }) => id === segment);
-  return member && cards[hostsInSlots(moment).indexOf(member.host)];
+  const member = segmentsInSlotOrder(moment).find(({ id }) => id === segment);
+  return member && cards[hostsInSlotOrder(moment).indexOf(member.host)];
 }
 
 /** The newest records that any copy holds, oldest first. */
-export function newest(segments: readonly SegmentView[]): readonly Lsn[] {
+export function recentLsnsOf(segments: readonly SegmentView[]): readonly Lsn[] {
   const lsns = segments.flatMap(({ recent, ahead }) => [
     ...recent,
     ...ahead.flatMap(({ first, last }) => [first, last]),
   ]);
-  return [...new Set(lsns)].sort((a, b) => a - b).slice(-PLACES);
+  return [...new Set(lsns)].sort((a, b) => a - b).slice(-MAX_RECENT_RECORDS);
 }
 
 /** One node is labeled as the example of its kind. During a step, the node that stored the write first shows LSNs. */
-function labelsOf(moment: LandingMoment): ReadonlyMap<string | undefined, NodeCardLabel> {
+function cardLabels(moment: LandingMoment): ReadonlyMap<string | undefined, NodeCardLabel> {
   const { write, stepping } = moment;
-  const segments = membersInSlots(moment);
+  const segments = segmentsInSlotOrder(moment);
   const first = stepping ? segments.find(({ host }) => host === write?.storedBy) : undefined;
   const example = [segments[0], segments.at(-1)].find((segment) => segment !== first);
   const labels = new Map<string | undefined, NodeCardLabel>();
-  labels.set(example?.host, { kind: 'name', wordings: ['storage node'] });
+  labels.set(example?.host, { kind: 'name', alternatives: ['storage node'] });
   if (first && write) {
-    const range = lsnRange(write);
-    const wordings = write.stages.length === 3 ? [`SCL ${first.scl}`] : [`LSN ${range}`, range];
-    labels.set(first.host, { kind: 'lsn', wordings });
+    const range = formatWriteLsnRange(write);
+    const alternatives = write.stages.length === 3 ? [`SCL ${first.scl}`] : [`LSN ${range}`, range];
+    labels.set(first.host, { kind: 'lsn', alternatives });
   }
   return labels;
 }
 
-function buildNodeCards(moment: LandingMoment, { slots }: Tally): readonly NodeCard[] {
+function buildNodeCards(moment: LandingMoment, { slots }: AckTally): readonly NodeCard[] {
   const { view, write, page, selectedLsn } = moment;
-  const labels = labelsOf(moment);
-  const segments = membersInSlots(moment);
-  const places = newest(segments);
-  const fresh = (!page && write?.records) || [];
+  const labels = cardLabels(moment);
+  const segments = segmentsInSlotOrder(moment);
+  const recentLsns = recentLsnsOf(segments);
+  const writeLsns = (!page && write?.records) || [];
   return segments.map((segment) => {
     const host = findHostView(view, segment.host);
-    const seat = slots.find(({ host }) => host === segment.host);
-    const away = host && !isNodeReachable(host) ? nodeStatus(host) : null;
-    const off = host !== undefined && isDownOrDestroyed(host);
-    const acked = seat?.state === 'acked';
+    const meterSlot = slots.find(({ host }) => host === segment.host);
+    const downStatus = host && !isNodeReachable(host) ? nodeStatus(host) : null;
+    const isPoweredOff = host !== undefined && isDownOrDestroyed(host);
+    const acked = meterSlot?.state === 'acked';
     const label = labels.get(segment.host);
-    return { name: segment.host, away, off, segment, places, fresh, acked, selectedLsn, label };
+    return {
+      name: segment.host,
+      downStatus,
+      isPoweredOff,
+      segment,
+      recentLsns,
+      writeLsns,
+      acked,
+      selectedLsn,
+      label,
+    };
   });
 }
 
-function seatState({ page }: LandingMoment, { slots }: Tally, card: NodeCard): Seat['state'] {
+function slotState(
+  { page }: LandingMoment,
+  { slots }: AckTally,
+  card: NodeCard,
+): QuorumSlot['state'] {
   if (page?.segment === card.segment.id) return 'read';
-  if (card.away) return 'down';
+  if (card.downStatus) return 'down';
   return slots.find(({ host }) => host === card.name)?.state ?? 'missing';
 }
 
 /** Machines, client and quorum: what an event may change. */
-export function actorItems(
+export function buildActorLayer(
   moment: LandingMoment,
   layout: LandingLayout,
   routes: LandingRoutes,
   pen: Pen,
 ): readonly DisplayItem[] {
-  const tally = tallyOf(moment);
+  const tally = tallyAcks(moment);
   const cards = buildNodeCards(moment, tally);
-  const places = hostsInSlots(moment);
+  const hosts = hostsInSlotOrder(moment);
   for (const card of cards) {
-    const k = places.indexOf(card.name);
+    const k = hosts.indexOf(card.name);
     const box = layout.cards[k];
     const wire = routes.wires[k];
     if (!box || !wire) continue;
-    const up = card.away === null;
+    const up = card.downStatus === null;
     const stroke = { stroke: pen.colors.wire, width: 1.25, ...(up ? {} : { dash: [3, 5] }) };
-    pen.for(card.name, 1, () => {
+    pen.withOwner(card.name, 1, () => {
       pen.poly('wire', 'edge', wire.samples, stroke);
       drawNodeCard(pen, card, box, layout);
     });
   }
-  drawOthers(pen, otherHosts(moment.view, places, layout), layout);
+  drawOtherHosts(pen, layoutOtherHosts(moment.view, hosts, layout), layout);
   drawClient(pen, moment, layout);
-  const seats = cards.map((card) => ({
+  const slots = cards.map((card) => ({
     slot: card.segment.slot,
     name: card.name,
-    state: seatState(moment, tally, card),
+    state: slotState(moment, tally, card),
     acked: card.acked,
   }));
-  drawQuorum(pen, layout, seats, tally);
+  drawQuorumHexagon(pen, layout, slots, tally);
   return pen.items;
 }
 
 /** The ways that messages take in a picture of this layout. */
 export function buildLandingRoutes(layout: LandingLayout): LandingRoutes {
   const { client, writer } = layout;
-  const clientRoute = new Tracer().to(client.x, client.y).to(client.x, writer.y).route();
-  return { wires: wiresOf(layout), client: clientRoute };
+  const clientRoute = new PathBuilder()
+    .lineTo(client.x, client.y)
+    .lineTo(client.x, writer.y)
+    .toRoute();
+  return { wires: buildWireRoutes(layout), client: clientRoute };
 }
 
 /**
  * The simple stage, frame by frame: the ground is made for a layout, plates and quorum for an event, and only
  * what moves for every frame.
  */
-export function createLandingScene(measure: Measure) {
-  let grounded: {
+export function createLandingScene(measure: MeasureText) {
+  let groundCache: {
     layout: LandingLayout;
     theme: string;
     ground: readonly DisplayItem[];
     routes: LandingRoutes;
   } | null = null;
-  let acted: { moment: LandingMoment; actors: readonly DisplayItem[] } | null = null;
+  let actorCache: { moment: LandingMoment; actors: readonly DisplayItem[] } | null = null;
   return {
-    /** `withPage`: what draws a page, which is wanted long after the first picture. */
+    /** `pageRenderer`: what draws a page, which is wanted long after the first picture. */
     frame(
       moment: LandingMoment,
       layout: LandingLayout,
       options: LandingDisplayOptions,
-      withPage?: typeof drawPage,
+      pageRenderer?: typeof drawPage,
     ) {
-      const colors = shades(options.theme);
-      const isFresh = grounded?.layout !== layout || grounded.theme !== options.theme;
-      if (grounded === null || isFresh) {
+      const colors = sceneColors(options.theme);
+      const isGroundDirty = groundCache?.layout !== layout || groundCache.theme !== options.theme;
+      if (groundCache === null || isGroundDirty) {
         const pen = new Pen(colors, measure);
-        drawThirds(pen, layout);
-        grounded = {
+        drawZones(pen, layout);
+        groundCache = {
           layout,
           theme: options.theme,
           ground: pen.items,
           routes: buildLandingRoutes(layout),
         };
-        acted = null;
+        actorCache = null;
       }
-      const { ground, routes } = grounded;
-      const isNew = acted?.moment !== moment;
-      if (acted === null || isNew) {
-        acted = { moment, actors: actorItems(moment, layout, routes, new Pen(colors, measure)) };
+      const { ground, routes } = groundCache;
+      const isNewMoment = actorCache?.moment !== moment;
+      if (actorCache === null || isNewMoment) {
+        actorCache = {
+          moment,
+          actors: buildActorLayer(moment, layout, routes, new Pen(colors, measure)),
+        };
       }
       const pen = new Pen(colors, measure);
-      const hosts = hostsInSlots(moment);
-      drawWave(pen, moment, layout, options);
-      drawTravellers(pen, moment, hosts, routes, layout, options);
-      drawTags(pen, moment, hosts, routes, layout, options);
+      const hosts = hostsInSlotOrder(moment);
+      drawQuorumRipple(pen, moment, layout, options);
+      drawVisibleFlights(pen, moment, hosts, routes, layout, options);
+      drawMessageTags(pen, moment, hosts, routes, layout, options);
       const { page, selectedLsn } = moment;
       const card = page && segmentCardRect(moment, layout, page.segment);
-      if (page && card) withPage?.(pen, page, layout, card, selectedLsn);
+      if (page && card) pageRenderer?.(pen, page, layout, card, selectedLsn);
       const size = { width: layout.widthPx, height: layout.heightPx, background: colors.stage };
-      const scene: Scene = { ...size, ground, actors: acted.actors, front: pen.items };
-      return { scene, dirty: { ground: isFresh, actors: isFresh || isNew, front: true } };
+      const scene: Scene = { ...size, ground, actors: actorCache.actors, front: pen.items };
+      return {
+        scene,
+        dirty: { ground: isGroundDirty, actors: isGroundDirty || isNewMoment, front: true },
+      };
     },
   };
 }

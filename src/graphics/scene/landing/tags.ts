@@ -3,25 +3,30 @@ import type { WriteLifecycle } from '../../../analysis/history/write-tale.ts';
 import type { Point, Rect } from '../drawing/display.ts';
 import { bottom, clamp, overlaps, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { sized } from '../theme/fonts.ts';
+import { createCanvasFont } from '../theme/fonts.ts';
 import type { LandingLayout } from './layout.ts';
 import type { LandingDisplayOptions, LandingMoment } from './simple-moment.ts';
-import { flightsShown, type LandingRoutes, placeOn, routeForFlight } from './travellers.ts';
+import {
+  flightPosition,
+  type LandingRoutes,
+  routeForFlight,
+  visibleFlights,
+} from './travellers.ts';
 
 /** From the center of a mark to the edge of its tag. */
 const GAP_PX = 15;
-const DIRECTIONS = 24;
+const DIRECTION_COUNT = 24;
 
 /** `1007–1009`, or `1007` for a single record. */
-export const lsnRange = ({ records, commitLsn }: WriteLifecycle): string =>
+export const formatWriteLsnRange = ({ records, commitLsn }: WriteLifecycle): string =>
   [...new Set([records[0] ?? commitLsn, commitLsn])].join('–');
 
-function isFree(box: Rect, layout: LandingLayout, taken: readonly Rect[]): boolean {
+function isFree(box: Rect, layout: LandingLayout, occupied: readonly Rect[]): boolean {
   const { center, r, widthPx } = layout;
   const dx = clamp(center.x, box.x, right(box)) - center.x;
   const dy = clamp(center.y, box.y, bottom(box)) - center.y;
   const isOnScreen = box.x >= 0 && right(box) <= widthPx;
-  return isOnScreen && Math.hypot(dx, dy) > r && !taken.some((each) => overlaps(each, box));
+  return isOnScreen && Math.hypot(dx, dy) > r && !occupied.some((each) => overlaps(each, box));
 }
 
 /** Above a mark, in radians clockwise. The wires below the hexagon are steep, so there a tag would cover the trail. */
@@ -29,9 +34,14 @@ const preferredAngle = ({ x, y }: Point, { center, r }: LandingLayout): number =
   y > center.y + r / 2 ? (Math.sign(x - center.x) * Math.PI) / 2 : 0;
 
 /** Places around a mark, the preferred one first. Small steps let a tag slide around obstacles instead of jumping. */
-const placesAround = (mark: Point, layout: LandingLayout, w: number, h: number): readonly Rect[] =>
-  Array.from({ length: DIRECTIONS }, (_, k) => {
-    const turn = (Math.ceil(k / 2) * (k % 2 ? 2 : -2) * Math.PI) / DIRECTIONS;
+const candidateRects = (
+  mark: Point,
+  layout: LandingLayout,
+  w: number,
+  h: number,
+): readonly Rect[] =>
+  Array.from({ length: DIRECTION_COUNT }, (_, k) => {
+    const turn = (Math.ceil(k / 2) * (k % 2 ? 2 : -2) * Math.PI) / DIRECTION_COUNT;
     const angle = preferredAngle(mark, layout) + turn;
     const [dx, dy] = pointRadial(angle, 1);
     const edge = Math.max(Math.abs(dx), Math.abs(dy));
@@ -40,7 +50,7 @@ const placesAround = (mark: Point, layout: LandingLayout, w: number, h: number):
   });
 
 /** Names one redo record and one ack in flight. A tag stays with the oldest mark that has room for it. */
-export function drawTags(
+export function drawMessageTags(
   pen: Pen,
   moment: LandingMoment,
   hosts: readonly string[],
@@ -51,27 +61,30 @@ export function drawTags(
 ): void {
   const { write, stepping } = moment;
   const { colors } = pen;
-  const face = sized('ui', layout.narrow ? 12 : 14, 600);
+  const face = createCanvasFont('ui', layout.narrow ? 12 : 14, 600);
   const { cards, writer, zones, client, widthPx } = layout;
   const clientRow = { x: 0, y: 0, w: widthPx, h: client.y + 12 };
-  const taken = [...obstacles, ...cards, writer, clientRow, ...zones.map(({ box }) => box)];
-  const redo = stepping && write?.stages.length === 2 ? `LSN ${lsnRange(write)}` : 'redo record';
+  const occupied = [...obstacles, ...cards, writer, clientRow, ...zones.map(({ box }) => box)];
+  const redo =
+    stepping && write?.stages.length === 2 ? `LSN ${formatWriteLsnRange(write)}` : 'redo record';
   const tags = [
     ['redo', redo, colors.redo, colors.redoText],
     ['ack', 'ack', colors.ack, colors.ackText],
   ] as const;
   for (const [kind, text, color, fill] of tags) {
     const [w, h] = [pen.measure(text, face.font) + face.size + 2, face.size + 10];
-    const flights = flightsShown(moment)
+    const flights = visibleFlights(moment)
       .filter((flight) => flight.kind === kind && flight.lost === null)
       .sort((a, b) => a.sentUs - b.sentUs || b.dueUs - a.dueUs);
     for (const flight of flights) {
       const route = routeForFlight(flight, hosts, routes, layout);
-      const places = route ? placesAround(placeOn(route, flight, shownUs), layout, w, h) : [];
-      const box = places.find((place) => isFree(place, layout, taken));
+      const candidates = route
+        ? candidateRects(flightPosition(route, flight, shownUs), layout, w, h)
+        : [];
+      const box = candidates.find((candidate) => isFree(candidate, layout, occupied));
       if (!box) continue;
-      taken.push(box);
-      pen.for(String(flight.id), 1, () => {
+      occupied.push(box);
+      pen.withOwner(String(flight.id), 1, () => {
         pen.rect('tag', 'label', box, 6, { fill: colors.surface });
         pen.rect('tag-tint', 'label', box, 6, { fill: color }, 0.17);
         const baseline = box.y + h / 2 + face.size * 0.35;

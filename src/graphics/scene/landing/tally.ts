@@ -3,21 +3,24 @@ import { findHostView, isNodeReachable } from '../../../status/components/machin
 import type { LandingMoment } from './simple-moment.ts';
 
 /** The acks that the hexagon shows. Captions and the screen-reader description use the same count. */
-export type Tally = Omit<QuorumMeterView, 'lsn'> & {
+export type AckTally = Omit<QuorumMeterView, 'lsn'> & {
   /** The last write is durable, but no new one can be: `acked` is the number of nodes that are up. */
   readonly countsNodes?: true;
 };
 
 /** The meter follows the last record sent, so it still shows the previous write until a new one leaves the writer. */
-const isStale = ({ lsn, durable }: QuorumMeterView, { write, stepping }: LandingMoment): boolean =>
+const isMeterStale = (
+  { lsn, durable }: QuorumMeterView,
+  { write, stepping }: LandingMoment,
+): boolean =>
   write?.stages.length === 1 &&
   lsn < (write.records[0] ?? Infinity) &&
   (durable || stepping === true);
 
-export function tallyOf(moment: LandingMoment): Tally {
+export function tallyAcks(moment: LandingMoment): AckTally {
   const { view, group, page, needed } = moment;
   const { meter, healthy, writesOk } = group;
-  if (!meter || page || isStale(meter, moment))
+  if (!meter || page || isMeterStale(meter, moment))
     return { slots: [], acked: 0, needed, durable: false };
   // An ack stays valid after its node fails, but the count must never exceed the nodes that are left.
   if (writesOk) return { ...meter, acked: Math.min(meter.acked, healthy) };

@@ -1,25 +1,25 @@
 import { interpolateNumber } from 'd3-interpolate';
 import type { FlightView } from '../../../sim/aurora/view/view.ts';
-import { drawGlyph, drawLoss, glyphs, tint } from '../drawing/glyphs.ts';
-import { outlinePath } from '../drawing/hexagon.ts';
+import { drawGlyph, drawLostMessageMark, glyphColors, MESSAGE_GLYPHS } from '../drawing/glyphs.ts';
+import { hexagonPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Micros } from '../drawing/view-types.ts';
-import { travelled } from '../travel/progress.ts';
-import { pointOn, type Route } from '../travel/route.ts';
+import { flightPathFraction } from '../travel/progress.ts';
+import { pointOnRoute, type Route } from '../travel/route.ts';
 import type { LandingLayout } from './layout.ts';
 import type { LandingDisplayOptions, LandingMoment } from './simple-moment.ts';
 import { routeBetweenNodes } from './wires.ts';
 
 /** What is shown between the quorum and a copy; the way back is the same way. */
-const OUTWARD: readonly FlightView['kind'][] = ['redo', 'page-request', 'recovery'];
-const INWARD: readonly FlightView['kind'][] = ['ack', 'page', 'refusal', 'recovery-answer'];
-const AMONG: readonly FlightView['kind'][] = ['gossip', 'gossip-fill', 'hydration'];
+const OUTBOUND_KINDS: readonly FlightView['kind'][] = ['redo', 'page-request', 'recovery'];
+const INBOUND_KINDS: readonly FlightView['kind'][] = ['ack', 'page', 'refusal', 'recovery-answer'];
+const PEER_KINDS: readonly FlightView['kind'][] = ['gossip', 'gossip-fill', 'hydration'];
 
 /** A trail shows where its message was in this share of a second of the screen. */
-const TAIL = 0.26;
-const TAIL_POINTS = 9;
+const TRAIL_SECONDS = 0.26;
+const TRAIL_POINTS = 9;
 /** A wave lasts so much of a second of the screen. */
-const WAVE = 1.1;
+const RIPPLE_SECONDS = 1.1;
 const waveScale = interpolateNumber(1, 4.4);
 const waveAlpha = interpolateNumber(0.7, 0);
 const waveWidth = interpolateNumber(3.5, 0.5);
@@ -34,7 +34,7 @@ export interface LandingRoutes {
 /** A route, and whether it is gone from its end. */
 export interface DirectedRoute {
   readonly route: Route;
-  readonly back: boolean;
+  readonly isReversed: boolean;
 }
 
 /** By which way a message goes; null for those that this picture leaves out. */
@@ -45,33 +45,33 @@ export function routeForFlight(
   layout: LandingLayout,
 ): DirectedRoute | null {
   const [from, to] = [hosts.indexOf(fromHost), hosts.indexOf(toHost)];
-  const wire = (k: number, back: boolean): DirectedRoute | null => {
+  const wire = (k: number, isReversed: boolean): DirectedRoute | null => {
     const route = routes.wires[k];
-    return route ? { route, back } : null;
+    return route ? { route, isReversed } : null;
   };
-  if (OUTWARD.includes(kind)) return wire(to, false);
-  if (INWARD.includes(kind)) return wire(from, true);
-  if (AMONG.includes(kind) && from >= 0 && to >= 0) {
-    return { route: routeBetweenNodes(layout, from, to), back: false };
+  if (OUTBOUND_KINDS.includes(kind)) return wire(to, false);
+  if (INBOUND_KINDS.includes(kind)) return wire(from, true);
+  if (PEER_KINDS.includes(kind) && from >= 0 && to >= 0) {
+    return { route: routeBetweenNodes(layout, from, to), isReversed: false };
   }
-  if (kind === 'query') return { route: routes.client, back: false };
-  return kind === 'reply' ? { route: routes.client, back: true } : null;
+  if (kind === 'query') return { route: routes.client, isReversed: false };
+  return kind === 'reply' ? { route: routes.client, isReversed: true } : null;
 }
 
-function drawTail(
+function drawTrail(
   pen: Pen,
   flight: FlightView,
   route: DirectedRoute,
   { shownUs, rateUs }: LandingDisplayOptions,
 ): void {
   const points: number[] = [];
-  for (let k = 0; k < TAIL_POINTS; k++) {
-    const thenUs = shownUs - (rateUs * TAIL * k) / (TAIL_POINTS - 1);
-    const { x, y } = placeOn(route, flight, thenUs);
+  for (let k = 0; k < TRAIL_POINTS; k++) {
+    const sampleUs = shownUs - (rateUs * TRAIL_SECONDS * k) / (TRAIL_POINTS - 1);
+    const { x, y } = flightPosition(route, flight, sampleUs);
     points.push(x, y);
-    if (thenUs <= flight.sentUs) break;
+    if (sampleUs <= flight.sentUs) break;
   }
-  const { stroke } = tint(pen.colors, glyphs[flight.kind].color);
+  const { stroke } = glyphColors(pen.colors, MESSAGE_GLYPHS[flight.kind].color);
   pen.items.push({
     kind: 'tail',
     id: `${flight.id}.tail`,
@@ -83,9 +83,13 @@ function drawTail(
   });
 }
 
-export function placeOn({ route, back }: DirectedRoute, flight: FlightView, atUs: Micros) {
-  const share = travelled(flight, atUs);
-  return pointOn(route, back ? 1 - share : share);
+export function flightPosition(
+  { route, isReversed }: DirectedRoute,
+  flight: FlightView,
+  atUs: Micros,
+) {
+  const progress = flightPathFraction(flight, atUs);
+  return pointOnRoute(route, isReversed ? 1 - progress : progress);
 }
 
 /** A message on its way, where it is at this moment. */
@@ -96,17 +100,18 @@ export function drawFlight(
   options: LandingDisplayOptions,
   scale: number,
 ): void {
-  const { x, y } = placeOn(route, flight, options.shownUs);
-  const doom = flight.lost === null ? 0 : travelled(flight, options.shownUs) / flight.reach;
-  if (!options.reducedMotion && doom < 0.9) drawTail(pen, flight, route, options);
-  pen.for(String(flight.id), 1, () => {
-    if (doom < 0.9) drawGlyph(pen, flight.kind, x, y, { scale });
-    else drawLoss(pen, x, y, 1);
+  const { x, y } = flightPosition(route, flight, options.shownUs);
+  const lossProgress =
+    flight.lost === null ? 0 : flightPathFraction(flight, options.shownUs) / flight.reach;
+  if (!options.reducedMotion && lossProgress < 0.9) drawTrail(pen, flight, route, options);
+  pen.withOwner(String(flight.id), 1, () => {
+    if (lossProgress < 0.9) drawGlyph(pen, flight.kind, x, y, { scale });
+    else drawLostMessageMark(pen, x, y, 1);
   });
 }
 
 /** A step shows only its own messages: no writes during a read, and no late acks for the previous write. */
-export function flightsShown({
+export function visibleFlights({
   view,
   page,
   write,
@@ -121,7 +126,7 @@ export function flightsShown({
 }
 
 /** All messages that this picture shows. */
-export function drawTravellers(
+export function drawVisibleFlights(
   pen: Pen,
   moment: LandingMoment,
   hosts: readonly string[],
@@ -130,33 +135,33 @@ export function drawTravellers(
   options: LandingDisplayOptions,
 ): void {
   const scale = layout.narrow ? 1.15 : 1.5;
-  for (const flight of flightsShown(moment)) {
+  for (const flight of visibleFlights(moment)) {
     const route = routeForFlight(flight, hosts, routes, layout);
     if (route) drawFlight(pen, flight, route, options, scale);
   }
 }
 
 /** When the newest write became durable; null while it has not. */
-function durableUs({ write, page, group, stepping }: LandingMoment): Micros | null {
+function durableAtUs({ write, page, group, stepping }: LandingMoment): Micros | null {
   // A step pauses time, which would freeze the wave across the picture.
   return page || stepping || !group.writesOk ? null : (write?.stages[3]?.timeUs ?? null);
 }
 
 /** The fourth answer is told to the last row of the room: an outline that grows and fades. */
-export function drawWave(
+export function drawQuorumRipple(
   pen: Pen,
   moment: LandingMoment,
   { center, r }: LandingLayout,
   { shownUs, rateUs, reducedMotion }: LandingDisplayOptions,
 ): void {
-  const sinceUs = durableUs(moment);
+  const sinceUs = durableAtUs(moment);
   if (sinceUs === null || reducedMotion) return;
-  const share = (shownUs - sinceUs) / (rateUs * WAVE);
-  if (share < 0 || share >= 1) return;
-  pen.for('wave', waveAlpha(share), () =>
-    pen.path('outline', 'light', outlinePath(r), [center.x, center.y, waveScale(share)], {
+  const progress = (shownUs - sinceUs) / (rateUs * RIPPLE_SECONDS);
+  if (progress < 0 || progress >= 1) return;
+  pen.withOwner('wave', waveAlpha(progress), () =>
+    pen.path('outline', 'light', hexagonPath(r), [center.x, center.y, waveScale(progress)], {
       stroke: pen.colors.ackStroke,
-      width: waveWidth(share),
+      width: waveWidth(progress),
     }),
   );
 }

@@ -5,78 +5,86 @@ import {
   isNodeReachable,
   nodeStatus,
 } from '../../../status/components/machines.ts';
-import type { Measure, Rect } from '../drawing/display.ts';
+import type { MeasureText, Rect } from '../drawing/display.ts';
 import { bottom } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { type Face, faces, sized } from '../theme/fonts.ts';
+import { type CanvasFont, canvasFonts, createCanvasFont } from '../theme/fonts.ts';
 import type { LandingLayout } from './layout.ts';
 import type { LandingMoment } from './simple-moment.ts';
 
 /** The instance between the client and storage: the writer, or the replica whose read is shown. */
-interface Lead {
+interface InstanceCard {
   readonly id: string;
   readonly name: string;
   /** Its state, its role or its VDL; may be empty. */
   readonly detail: string;
   readonly isWriter: boolean;
-  readonly away: boolean;
+  readonly isUnreachable: boolean;
   readonly bounds: Rect;
   /** The width of its text and power icon. */
   readonly contentPx: number;
 }
 
 /** A lower node has its name and detail on one line. */
-const TWO_LINES_PX = 42;
+const TWO_LINE_MIN_HEIGHT_PX = 42;
 const ICON_PX = 18;
-const DETAIL = sized('ui', 12, 600);
+const DETAIL_FACE = createCanvasFont('ui', 12, 600);
 
-const nameFace = ({ h }: Rect): Face => (h >= 52 ? faces.plate : faces.countSmall);
+const nameFace = ({ h }: Rect): CanvasFont =>
+  h >= 52 ? canvasFonts.plate : canvasFonts.countSmall;
 
-export function leadOf(
+export function layoutInstanceCard(
   { view, page, write, stepping }: LandingMoment,
   { writer: box }: LandingLayout,
-  measure: Measure,
-): Lead | null {
-  const lead = page
+  measure: MeasureText,
+): InstanceCard | null {
+  const instance = page
     ? findInstanceView(view, page.instance)
     : (findRecoveringInstance(view) ?? currentWriter(view));
-  if (!lead) return null;
-  const { id } = lead;
-  const away = !isNodeReachable(lead);
-  const isWriter = lead.role !== 'replica';
+  if (!instance) return null;
+  const { id } = instance;
+  const isUnreachable = !isNodeReachable(instance);
+  const isWriter = instance.role !== 'replica';
   const name = !isWriter ? id : id === 'W' ? 'Writer' : `Writer ${id}`;
   const vdl = stepping && write && write.stages.length > 3 ? `VDL ${view.volume.vdl}` : '';
-  const detail = away ? nodeStatus(lead).label : isWriter ? vdl : 'read replica';
-  const [nameW, detailW] = [measure(name, nameFace(box).font), measure(detail, DETAIL.font)];
-  const textW = box.h < TWO_LINES_PX ? nameW + detailW + 6 : Math.max(nameW, detailW);
+  const detail = isUnreachable ? nodeStatus(instance).label : isWriter ? vdl : 'read replica';
+  const [nameW, detailW] = [measure(name, nameFace(box).font), measure(detail, DETAIL_FACE.font)];
+  const textW = box.h < TWO_LINE_MIN_HEIGHT_PX ? nameW + detailW + 6 : Math.max(nameW, detailW);
   const contentPx = textW + ICON_PX + box.w / 10;
   const w = Math.max(box.w, contentPx + 28);
   const bounds = { ...box, x: box.x + (box.w - w) / 2, w };
-  return { id, name, detail, isWriter, away, bounds, contentPx };
+  return { id, name, detail, isWriter, isUnreachable, bounds, contentPx };
 }
 
-export function drawLead(pen: Pen, lead: Lead, { center, r }: LandingLayout): void {
+export function drawInstanceCard(pen: Pen, card: InstanceCard, { center, r }: LandingLayout): void {
   const { colors } = pen;
-  const { id, name, detail, isWriter, away, bounds, contentPx } = lead;
+  const { id, name, detail, isWriter, isUnreachable, bounds, contentPx } = card;
   const solid = {
     stroke: isWriter ? colors.text : colors.lineStrong,
     width: isWriter ? 2.25 : 1.25,
   };
-  const edge = away ? { stroke: colors.failStroke, width: 2, dash: [6, 4] } : solid;
+  const edge = isUnreachable ? { stroke: colors.failStroke, width: 2, dash: [6, 4] } : solid;
   pen.lines('stem', 'edge', [center.x, bottom(bounds), center.x, center.y - r], edge);
-  pen.for(id, 1, () =>
+  pen.withOwner(id, 1, () =>
     pen.rect('plate', 'frame', bounds, bounds.h / 2, { fill: colors.surface, ...edge }),
   );
   const face = nameFace(bounds);
-  const isStacked = detail !== '' && bounds.h >= TWO_LINES_PX;
+  const isStacked = detail !== '' && bounds.h >= TWO_LINE_MIN_HEIGHT_PX;
   const left = bounds.x + (bounds.w - contentPx) / 2;
   const y = bounds.y + bounds.h / 2;
   const nameY = isStacked ? y - 2 : y + face.size * 0.35;
-  const fill = away ? colors.failText : colors.text;
+  const fill = isUnreachable ? colors.failText : colors.text;
   const nameW = pen.text('writer-name', name, left, nameY, { face, fill });
   const [detailX, detailY] = isStacked ? [left, y + 14] : [left + nameW + 6, nameY];
-  const detailFill = away ? fill : isWriter ? colors.ackText : colors.muted;
-  pen.text('writer-detail', detail, detailX, detailY, { face: DETAIL, fill: detailFill });
-  drawIcon(pen, 'power', left + contentPx - ICON_PX / 2, y, ICON_PX, away ? fill : colors.faint);
+  const detailFill = isUnreachable ? fill : isWriter ? colors.ackText : colors.muted;
+  pen.text('writer-detail', detail, detailX, detailY, { face: DETAIL_FACE, fill: detailFill });
+  drawIcon(
+    pen,
+    'power',
+    left + contentPx - ICON_PX / 2,
+    y,
+    ICON_PX,
+    isUnreachable ? fill : colors.faint,
+  );
 }

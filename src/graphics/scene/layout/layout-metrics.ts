@@ -1,12 +1,12 @@
 import { clamp } from '../drawing/geometry.ts';
-import type { Topology, Viewport } from './layout-types.ts';
+import type { ClusterTopology, LayoutSize } from './layout-types.ts';
 
 /** The least size of what a finger presses, and of what a mouse does. */
-export const FINGER_PX = 44;
-export const MOUSE_PX = 24;
+export const TOUCH_TARGET_PX = 44;
+export const MOUSE_TARGET_PX = 24;
 
 /** The distances of each size of stage, from its top down. */
-const SIZES = {
+const SIZE_PRESETS = {
   phone: {
     zoneGap: 5,
     pad: 4,
@@ -77,10 +77,11 @@ const SIZES = {
   },
 } as const;
 
-type SizeName = keyof typeof SIZES;
+type SizePresetName = keyof typeof SIZE_PRESETS;
 
 /** Every distance of a layout, decided once from the viewport and the numbers of things. */
-export interface LayoutMetrics extends Readonly<Record<keyof (typeof SIZES)['tall'], number>> {
+export interface LayoutMetrics
+  extends Readonly<Record<keyof (typeof SIZE_PRESETS)['tall'], number>> {
   readonly narrow: boolean;
   readonly zoneWidth: number;
   readonly nodeCols: number;
@@ -89,51 +90,55 @@ export interface LayoutMetrics extends Readonly<Record<keyof (typeof SIZES)['tal
   readonly nodesY: number;
 }
 
-const NARROW_PX = 600;
-const FLAT_PX = 300;
-const TALL_PX = 600;
+const NARROW_WIDTH_PX = 600;
+const FLAT_HEIGHT_PX = 300;
+const TALL_HEIGHT_PX = 600;
 /** With less height a phone's nodes have no room for their sign of power. */
-const SIGNED_FROM_PX = 420;
+const COMPACT_HEIGHT_PX = 420;
 /** Between the hexagon and the nodes messages have to be seen. */
 const MIN_MESSAGE_GAP_PX = 56;
-const TIGHT_AIR_PX = 28;
-const TIGHT_NODE_PX = 48;
+const COMPACT_MESSAGE_GAP_PX = 28;
+const COMPACT_NODE_PX = 48;
 const MIN_HEXAGON_RADIUS_PX = 18;
 /** There everything stands closer. */
-const CLOSE = { foot: 14, drop: 24 } as const;
+const COMPACT_OVERRIDES = { foot: 14, drop: 24 } as const;
 
-function sizeOf({ widthPx, heightPx }: Viewport): SizeName {
-  if (heightPx < FLAT_PX) return 'flat';
-  if (widthPx < NARROW_PX) return 'phone';
-  return heightPx < TALL_PX ? 'low' : 'tall';
+function chooseSizePreset({ widthPx, heightPx }: LayoutSize): SizePresetName {
+  if (heightPx < FLAT_HEIGHT_PX) return 'flat';
+  if (widthPx < NARROW_WIDTH_PX) return 'phone';
+  return heightPx < TALL_HEIGHT_PX ? 'low' : 'tall';
 }
 
 /** Two nodes side by side, as a group has its copies, and more only where rows would be too low. */
-function gridOf(count: number, width: number, height: number, gap: number, rowGap: number) {
-  const maxCols = Math.max(1, Math.floor((width + gap) / (FINGER_PX + gap)));
+function chooseNodeGrid(count: number, width: number, height: number, gap: number, rowGap: number) {
+  const maxCols = Math.max(1, Math.floor((width + gap) / (TOUCH_TARGET_PX + gap)));
   const rowsIn = (cols: number): number => Math.ceil(count / cols);
   let cols = Math.min(2, count, maxCols);
-  while (cols < maxCols && rowsIn(cols) * (FINGER_PX + rowGap) - rowGap > height) cols++;
+  while (cols < maxCols && rowsIn(cols) * (TOUCH_TARGET_PX + rowGap) - rowGap > height) cols++;
   return { cols: Math.max(1, cols), rows: Math.max(1, rowsIn(Math.max(1, cols))) };
 }
 
 /** What stands in the fullest zone. */
-function maxNodesPerZone({ zones, hosts }: Topology): number {
+function maxNodesPerZone({ zones, hosts }: ClusterTopology): number {
   return Math.max(1, ...zones.map((az) => hosts.filter((host) => host.az === az).length));
 }
 
-export function metricsFor(topology: Topology, viewport: Viewport): LayoutMetrics {
+export function computeLayoutMetrics(
+  topology: ClusterTopology,
+  viewport: LayoutSize,
+): LayoutMetrics {
   const { widthPx, heightPx } = viewport;
-  const name = sizeOf(viewport);
-  const isClose = name === 'phone' && heightPx < SIGNED_FROM_PX;
-  const size = { ...SIZES[name], ...(isClose ? CLOSE : {}) };
-  const narrow = widthPx < NARROW_PX;
+  const name = chooseSizePreset(viewport);
+  const isCompact = name === 'phone' && heightPx < COMPACT_HEIGHT_PX;
+  const size = { ...SIZE_PRESETS[name], ...(isCompact ? COMPACT_OVERRIDES : {}) };
+  const narrow = widthPx < NARROW_WIDTH_PX;
   const zoneWidth = Math.floor((widthPx - 2 * size.zoneGap) / 3);
   const inner = zoneWidth - 2 * size.pad;
   const rowGap = narrow || name === 'flat' ? 4 : 12;
   const top = size.rowY + size.drop;
-  const availableHeight = heightPx - size.foot - top - 2 * MIN_HEXAGON_RADIUS_PX - TIGHT_AIR_PX;
-  const { cols, rows } = gridOf(
+  const availableHeight =
+    heightPx - size.foot - top - 2 * MIN_HEXAGON_RADIUS_PX - COMPACT_MESSAGE_GAP_PX;
+  const { cols, rows } = chooseNodeGrid(
     maxNodesPerZone(topology),
     inner,
     availableHeight,
@@ -141,9 +146,13 @@ export function metricsFor(topology: Topology, viewport: Viewport): LayoutMetric
     rowGap,
   );
   // Above a phone's sheet the group keeps its number, whatever stands below it.
-  const nodes = isClose && rows > 1 ? TIGHT_NODE_PX : size.nodes;
-  const ideal = rows > 1 || isClose ? nodes : size.node;
-  const node = clamp(Math.floor((availableHeight + rowGap) / rows - rowGap), MOUSE_PX, ideal);
+  const nodes = isCompact && rows > 1 ? COMPACT_NODE_PX : size.nodes;
+  const ideal = rows > 1 || isCompact ? nodes : size.node;
+  const node = clamp(
+    Math.floor((availableHeight + rowGap) / rows - rowGap),
+    MOUSE_TARGET_PX,
+    ideal,
+  );
   const nodesY = heightPx - size.foot - rows * (node + rowGap) + rowGap;
   const r = Math.floor((nodesY - MIN_MESSAGE_GAP_PX - top) / 2);
   return {

@@ -1,15 +1,17 @@
 import type { Rect } from '../drawing/display.ts';
 import { center, rect, right } from '../drawing/geometry.ts';
 import type { EntityKind } from '../drawing/picture.ts';
-import { takesTurns } from './layout-groups.ts';
-import { FINGER_PX, type LayoutMetrics, MOUSE_PX } from './layout-metrics.ts';
+import { cyclesGroupsOnTap } from './layout-groups.ts';
+import { type LayoutMetrics, MOUSE_TARGET_PX, TOUCH_TARGET_PX } from './layout-metrics.ts';
 import type { ClusterLayout, GridHitTarget, LayoutOptions } from './layout-types.ts';
 
-type Placed = Omit<ClusterLayout, 'hitTargets'>;
+type LayoutWithoutTargets = Omit<ClusterLayout, 'hitTargets'>;
 
 /** What a finger needs, or a mouse. */
-export const minTargetSizePx = (m: LayoutMetrics, { coarse }: LayoutOptions): number =>
-  coarse || m.narrow ? FINGER_PX : MOUSE_PX;
+export const minTargetSizePx = (
+  metrics: LayoutMetrics,
+  { coarsePointer }: LayoutOptions,
+): number => (coarsePointer || metrics.narrow ? TOUCH_TARGET_PX : MOUSE_TARGET_PX);
 
 /** The same box, or a larger one around its middle. */
 export function expandToMinSize(box: Rect, minSizePx: number): Rect {
@@ -24,70 +26,74 @@ const entityTarget = (kind: EntityKind, id: string, box: Rect) => ({
   ...box,
 });
 
-function zoneTargets({ zones }: Placed): readonly GridHitTarget[] {
+function zoneTargets({ zones }: LayoutWithoutTargets): readonly GridHitTarget[] {
   return zones.map(({ az, header }, col) => ({
     ...entityTarget('zone', az, header),
-    power: rect(right(header) - FINGER_PX, header.y, FINGER_PX, header.h),
+    powerButton: rect(right(header) - TOUCH_TARGET_PX, header.y, TOUCH_TARGET_PX, header.h),
     row: 0,
     col,
   }));
 }
 
 function instanceTargets(
-  { zones, instances }: Placed,
+  { zones, instances }: LayoutWithoutTargets,
   minSizePx: number,
 ): readonly GridHitTarget[] {
-  return [...instances.values()].map(({ id, az, rect: box, power }) => ({
+  return [...instances.values()].map(({ id, az, rect: box, powerButton }) => ({
     ...entityTarget('instance', id, expandToMinSize(box, minSizePx)),
-    power: power && expandToMinSize(power, minSizePx),
+    powerButton: powerButton && expandToMinSize(powerButton, minSizePx),
     row: 1,
     col: zones.findIndex((zone) => zone.az === az),
   }));
 }
 
 function groupTargets(
-  { groups, hexagon: { x, y, r } }: Placed,
+  { groups, hexagon: { x, y, r } }: LayoutWithoutTargets,
   count: number,
-  m: LayoutMetrics,
+  metrics: LayoutMetrics,
   options: LayoutOptions,
 ): readonly GridHitTarget[] {
   const groupTarget = (id: number, box: Rect, col: number): GridHitTarget => ({
     ...entityTarget('group', String(id), box),
-    power: null,
+    powerButton: null,
     row: 2,
     col,
   });
   if (count < 2) return [];
-  if (takesTurns(m, options)) {
+  if (cyclesGroupsOnTap(metrics, options)) {
     const next = options.focusGroup === 'all' ? 0 : (options.focusGroup + 1) % count;
     return [
       groupTarget(
         next,
-        expandToMinSize(rect(x - r * 0.866, y - r, r * 1.732, 2 * r), FINGER_PX),
+        expandToMinSize(rect(x - r * 0.866, y - r, r * 1.732, 2 * r), TOUCH_TARGET_PX),
         0,
       ),
     ];
   }
   return groups.map((each, col) =>
-    groupTarget(each.id, expandToMinSize(rect(each.x, each.y, 0, 0), MOUSE_PX), col),
+    groupTarget(each.id, expandToMinSize(rect(each.x, each.y, 0, 0), MOUSE_TARGET_PX), col),
   );
 }
 
 /** Nodes; where one has several copies, each with its own log to press, if that is high enough. */
-function hostTargets({ zones, hosts }: Placed, m: LayoutMetrics, minSizePx: number) {
+function hostTargets(
+  { zones, hosts }: LayoutWithoutTargets,
+  metrics: LayoutMetrics,
+  minSizePx: number,
+) {
   return [...hosts.values()].flatMap((host): readonly GridHitTarget[] => {
     const zone = zones.findIndex(({ az }) => az === host.az);
-    const place = { row: 3 + host.row, col: zone * m.nodeCols + host.col };
-    const { id, rect: box, power, visibleSegments, segments } = host;
-    const logs =
+    const cell = { row: 3 + host.row, col: zone * metrics.nodeCols + host.col };
+    const { id, rect: box, powerButton, visibleSegments, segments } = host;
+    const targeted =
       visibleSegments.length < 2
         ? []
         : visibleSegments.filter((segment) => segment.rect.h >= minSizePx);
-    const held = segments.filter((segment) => !logs.some((log) => log.id === segment));
+    const untargeted = segments.filter((segment) => !targeted.some((log) => log.id === segment));
     return [
-      { ...entityTarget('node', id, box), power, segments: held, ...place },
-      ...logs.map((segment): GridHitTarget => {
-        return { ...entityTarget('segment', segment.id, segment.rect), power: null, ...place };
+      { ...entityTarget('node', id, box), powerButton, segments: untargeted, ...cell },
+      ...targeted.map((segment): GridHitTarget => {
+        return { ...entityTarget('segment', segment.id, segment.rect), powerButton: null, ...cell };
       }),
     ];
   });
@@ -95,25 +101,25 @@ function hostTargets({ zones, hosts }: Placed, m: LayoutMetrics, minSizePx: numb
 
 /** Everything that can be pressed, in grid order: client, services, zones, instances, groups, nodes row by row. */
 export function buildClusterHitTargets(
-  placed: Placed,
+  layout: LayoutWithoutTargets,
   client: Rect,
   groups: number,
-  m: LayoutMetrics,
+  metrics: LayoutMetrics,
   options: LayoutOptions,
 ): readonly GridHitTarget[] {
-  const minSizePx = minTargetSizePx(m, options);
-  const services = placed.services.map(({ id, rect: box }, k): GridHitTarget => {
-    return { ...entityTarget('service', id, box), power: null, row: -1, col: 1 + k };
+  const minSizePx = minTargetSizePx(metrics, options);
+  const services = layout.services.map(({ id, rect: box }, k): GridHitTarget => {
+    return { ...entityTarget('service', id, box), powerButton: null, row: -1, col: 1 + k };
   });
-  const inOrder = [
-    ...zoneTargets(placed),
-    ...instanceTargets(placed, minSizePx),
-    ...groupTargets(placed, groups, m, options),
-    ...hostTargets(placed, m, minSizePx),
+  const sorted = [
+    ...zoneTargets(layout),
+    ...instanceTargets(layout, minSizePx),
+    ...groupTargets(layout, groups, metrics, options),
+    ...hostTargets(layout, metrics, minSizePx),
   ].sort((a, b) => a.row - b.row || a.col - b.col);
   return [
-    { ...entityTarget('client', 'clients', client), power: null, row: -1, col: 0 },
+    { ...entityTarget('client', 'clients', client), powerButton: null, row: -1, col: 0 },
     ...services,
-    ...inOrder,
+    ...sorted,
   ];
 }

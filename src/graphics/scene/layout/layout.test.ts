@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Rect } from '../drawing/display.ts';
 import { encloses, overlaps, rect } from '../drawing/geometry.ts';
-import { restingView } from '../fixtures.testkit.ts';
-import { type ClusterLayout, layoutCluster, topologyOf } from './layout.ts';
+import { idleClusterView } from '../fixtures.testkit.ts';
+import { type ClusterLayout, clusterTopologyOf, layoutCluster } from './layout.ts';
 
 const SIZES = [
   [320, 300],
@@ -18,9 +18,9 @@ const SIZES = [
 
 function layoutOf(size: readonly [number, number], hostsPerZone: number, replicas: number) {
   const [widthPx, heightPx] = size;
-  const view = restingView({ hostsPerZone, replicas, groups: 4 });
-  const options = { coarse: widthPx < 560, focusGroup: 0 };
-  return layoutCluster(topologyOf(view), { widthPx, heightPx }, options);
+  const view = idleClusterView({ hostsPerZone, replicas, groups: 4 });
+  const options = { coarsePointer: widthPx < 560, focusGroup: 0 };
+  return layoutCluster(clusterTopologyOf(view), { widthPx, heightPx }, options);
 }
 
 /** On the lowest stages more than four nodes a zone have no room. */
@@ -56,8 +56,8 @@ const hold = (offences: (layout: ClusterLayout) => readonly string[]): void =>
 describe('what stands beside the cluster', () => {
   const marks = (hasStatus: boolean, selected: string | null, widthPx = 1088) => {
     const services = ['control', 'S3', 'restored'].map((id) => ({ id, hasStatus }));
-    const topology = { ...topologyOf(restingView()), services };
-    const options = { coarse: widthPx < 560, focusGroup: 0, selected };
+    const topology = { ...clusterTopologyOf(idleClusterView()), services };
+    const options = { coarsePointer: widthPx < 560, focusGroup: 0, selected };
     const layout = layoutCluster(topology, { widthPx, heightPx: 640 }, options);
     return layout.hitTargets.filter(({ entity }) => entity.kind === 'service').map(({ id }) => id);
   };
@@ -110,7 +110,10 @@ describe('a layout', () => {
     );
     hold(({ hitTargets }) =>
       hitTargets
-        .filter(({ power, ...box }) => power && !(min(power) >= 24 && encloses(box, power)))
+        .filter(
+          ({ powerButton, ...box }) =>
+            powerButton && !(min(powerButton) >= 24 && encloses(box, powerButton)),
+        )
         .map(({ id }) => `power of ${id}`),
     );
   });
@@ -144,12 +147,15 @@ describe('what can be pressed', () => {
     );
   });
   it('is at most 25 buttons where there is one group', () => {
-    const view = restingView({ hostsPerZone: 2, replicas: 2, groups: 1 });
+    const view = idleClusterView({ hostsPerZone: 2, replicas: 2, groups: 1 });
     const size = { widthPx: 1088, heightPx: 692 };
-    const { hitTargets } = layoutCluster(topologyOf(view), size, { coarse: false, focusGroup: 0 });
-    expect(hitTargets.length + hitTargets.filter(({ power }) => power).length).toBeLessThanOrEqual(
-      25,
-    );
+    const { hitTargets } = layoutCluster(clusterTopologyOf(view), size, {
+      coarsePointer: false,
+      focusGroup: 0,
+    });
+    expect(
+      hitTargets.length + hitTargets.filter(({ powerButton }) => powerButton).length,
+    ).toBeLessThanOrEqual(25);
   });
   it('takes a finger from group to group on the large hexagon', () => {
     const { hitTargets } = layoutOf([390, 508], 2, 2);
@@ -171,9 +177,9 @@ describe('a crowd', () => {
     );
   });
   it('shows the focused group where a host holds more segments than fit', () => {
-    const view = restingView({ hostsPerZone: 2, replicas: 0, groups: 40 });
-    const options = { coarse: false, focusGroup: 33 };
-    const layout = layoutCluster(topologyOf(view), { widthPx: 724, heightPx: 507 }, options);
+    const view = idleClusterView({ hostsPerZone: 2, replicas: 0, groups: 40 });
+    const options = { coarsePointer: false, focusGroup: 33 };
+    const layout = layoutCluster(clusterTopologyOf(view), { widthPx: 724, heightPx: 507 }, options);
     expect(layout.segments.has('33/a')).toBe(true);
     expect(layout.groups.map(({ id }) => id)).toContain(33);
     expect(

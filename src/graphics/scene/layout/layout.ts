@@ -1,74 +1,83 @@
 import type { Az } from '../../../sim/aurora/volume/topology.ts';
 import type { Rect } from '../drawing/display.ts';
-import { clamp, inset, rect, right } from '../drawing/geometry.ts';
-import { placeGroups } from './layout-groups.ts';
-import { placeInstances } from './layout-instances.ts';
-import { FINGER_PX, type LayoutMetrics, metricsFor } from './layout-metrics.ts';
-import { placeNodes } from './layout-nodes.ts';
-import { placeServices } from './layout-services.ts';
+import { clamp, insetRect, rect, right } from '../drawing/geometry.ts';
+import { layoutGroups } from './layout-groups.ts';
+import { layoutInstances } from './layout-instances.ts';
+import { computeLayoutMetrics, type LayoutMetrics, TOUCH_TARGET_PX } from './layout-metrics.ts';
+import { layoutNodes } from './layout-nodes.ts';
+import { layoutServices } from './layout-services.ts';
 import { buildClusterHitTargets, expandToMinSize, minTargetSizePx } from './layout-spots.ts';
 import type {
   ClusterLayout,
-  HexagonPlace,
-  HostPlace,
-  InstancePlace,
+  ClusterTopology,
+  HexagonLayout,
+  HostLayout,
+  InstanceLayout,
+  InstanceStackLayout,
   LayoutOptions,
-  StackPlace,
-  Topology,
-  Viewport,
-  ZonePlace,
+  LayoutSize,
+  ZoneLayout,
 } from './layout-types.ts';
 
 /** A zone's name and its sign of power, at its top left. */
-const HEADER_PX = { narrow: 52, wide: 62 } as const;
+const ZONE_HEADER_WIDTH_PX = { narrow: 52, wide: 62 } as const;
 
-function placeZone(az: Az, at: number, { heightPx }: Viewport, m: LayoutMetrics): ZonePlace {
-  const x = at * (m.zoneWidth + m.zoneGap);
-  const w = FINGER_PX + HEADER_PX[m.narrow ? 'narrow' : 'wide'];
-  const header = rect(x, m.narrow ? 0 : 3, w, FINGER_PX);
-  return { az, band: rect(x, 0, m.zoneWidth, heightPx), header };
+function layoutZone(
+  az: Az,
+  index: number,
+  { heightPx }: LayoutSize,
+  metrics: LayoutMetrics,
+): ZoneLayout {
+  const x = index * (metrics.zoneWidth + metrics.zoneGap);
+  const w = TOUCH_TARGET_PX + ZONE_HEADER_WIDTH_PX[metrics.narrow ? 'narrow' : 'wide'];
+  const header = rect(x, metrics.narrow ? 0 : 3, w, TOUCH_TARGET_PX);
+  return { az, band: rect(x, 0, metrics.zoneWidth, heightPx), header };
 }
 
 /** Wires go around the outer side of the hexagon, and need so much room there. */
-const AROUND_PX = 34;
+const WIRE_CLEARANCE_PX = 34;
 
 /** The group at hand, below whoever it hangs from. */
-function placeHexagon(
-  lead: InstancePlace | undefined,
-  zones: readonly ZonePlace[],
-  m: LayoutMetrics,
-): HexagonPlace {
+function layoutHexagon(
+  writer: InstanceLayout | undefined,
+  zones: readonly ZoneLayout[],
+  metrics: LayoutMetrics,
+): HexagonLayout {
   const [first, last] = [zones[0]?.band, zones.at(-1)?.band];
-  const x = lead ? lead.rect.x + lead.rect.w / 2 : m.zoneWidth / 2;
-  const half = m.r * 0.866 + AROUND_PX;
-  const [left, end] = [first?.x ?? 0, last ? right(last) : m.zoneWidth];
-  return { x: clamp(x, left + half, end - half), y: m.rowY + m.drop + m.r, r: m.r };
+  const x = writer ? writer.rect.x + writer.rect.w / 2 : metrics.zoneWidth / 2;
+  const half = metrics.r * 0.866 + WIRE_CLEARANCE_PX;
+  const [left, end] = [first?.x ?? 0, last ? right(last) : metrics.zoneWidth];
+  return {
+    x: clamp(x, left + half, end - half),
+    y: metrics.rowY + metrics.drop + metrics.r,
+    r: metrics.r,
+  };
 }
 
 /** Above whoever answers, a little aside of what hangs below. */
-const placeClient = ({ x, y, w }: Rect, m: LayoutMetrics): ClusterLayout['client'] => ({
-  x: Math.round(x + w / 2 - m.r * 0.2),
-  y: y - m.client,
-  r: m.narrow ? 5 : 7,
+const layoutClient = ({ x, y, w }: Rect, metrics: LayoutMetrics): ClusterLayout['client'] => ({
+  x: Math.round(x + w / 2 - metrics.r * 0.2),
+  y: y - metrics.client,
+  r: metrics.narrow ? 5 : 7,
 });
 
 /** A page is rebuilt below the group, or from the instances down where that is too low. */
-function placeRebuilds(
-  zones: readonly ZonePlace[],
-  { y, r }: HexagonPlace,
-  m: LayoutMetrics,
+function layoutRebuildAreas(
+  zones: readonly ZoneLayout[],
+  { y, r }: HexagonLayout,
+  metrics: LayoutMetrics,
 ): ReadonlyMap<Az, Rect> {
   const [first, last] = [zones[0]?.band, zones.at(-1)?.band];
   if (!first || !last) return new Map();
-  const foot = m.nodesY - 8;
+  const bottomY = metrics.nodesY - 8;
   const below = y + r + 8;
   const top = Math.round(
-    foot - below >= MIN_REBUILD_HEIGHT_PX ? below : m.rowY + m.capsule / 2 + 6,
+    bottomY - below >= MIN_REBUILD_HEIGHT_PX ? below : metrics.rowY + metrics.capsule / 2 + 6,
   );
   return new Map(
     zones.map(({ az, band }) => {
-      const { x, w } = m.narrow ? { x: first.x, w: right(last) - first.x } : band;
-      return [az, inset(rect(x, top, w, foot - top), m.narrow ? 4 : 6, 0)];
+      const { x, w } = metrics.narrow ? { x: first.x, w: right(last) - first.x } : band;
+      return [az, insetRect(rect(x, top, w, bottomY - top), metrics.narrow ? 4 : 6, 0)];
     }),
   );
 }
@@ -80,56 +89,59 @@ const MIN_REBUILD_HEIGHT_PX = 120;
  * at hand below, and the nodes at the foot. The same input gives the same layout.
  */
 export function layoutCluster(
-  topology: Topology,
-  viewport: Viewport,
+  topology: ClusterTopology,
+  viewport: LayoutSize,
   options: LayoutOptions,
 ): ClusterLayout {
-  const m = metricsFor(topology, viewport);
+  const metrics = computeLayoutMetrics(topology, viewport);
   const selected = options.selected ?? null;
-  const zones = topology.zones.map((az, at) => placeZone(az, at, viewport, m));
-  const instances = new Map<string, InstancePlace>();
-  const hosts = new Map<string, HostPlace>();
-  const stacks: StackPlace[] = [];
+  const zones = topology.zones.map((az, index) => layoutZone(az, index, viewport, metrics));
+  const instances = new Map<string, InstanceLayout>();
+  const hosts = new Map<string, HostLayout>();
+  const stacks: InstanceStackLayout[] = [];
   for (const { az, band } of zones) {
-    const { places, stack } = placeInstances(az, band, topology, m, selected);
-    for (const place of places) instances.set(place.id, place);
+    const { instances: places, stack } = layoutInstances(az, band, topology, metrics, selected);
+    for (const instance of places) instances.set(instance.id, instance);
     if (stack) stacks.push(stack);
     const zoneHosts = topology.hosts.filter((host) => host.az === az);
-    for (const host of placeNodes(zoneHosts, band, m, options)) hosts.set(host.id, host);
+    for (const host of layoutNodes(zoneHosts, band, metrics, options)) hosts.set(host.id, host);
   }
-  const lead = instances.get(topology.lead ?? '');
-  const hexagon = placeHexagon(lead, zones, m);
-  const client = placeClient(lead?.rect ?? rect(hexagon.x, m.rowY, 0, 0), m);
-  const clientBox = expandToMinSize(rect(client.x, client.y, 0, 0), minTargetSizePx(m, options));
+  const writer = instances.get(topology.writerId ?? '');
+  const hexagon = layoutHexagon(writer, zones, metrics);
+  const client = layoutClient(writer?.rect ?? rect(hexagon.x, metrics.rowY, 0, 0), metrics);
+  const clientBox = expandToMinSize(
+    rect(client.x, client.y, 0, 0),
+    minTargetSizePx(metrics, options),
+  );
   const copies = [...hosts.values()].flatMap((host) => host.visibleSegments);
-  const zone = zones.find(({ az }) => az === lead?.az);
-  const placed = {
+  const zone = zones.find(({ az }) => az === writer?.az);
+  const layout = {
     viewport,
-    narrow: m.narrow,
+    narrow: metrics.narrow,
     client,
-    services: placeServices(topology.services, selected, zones, clientBox, m),
+    services: layoutServices(topology.services, selected, zones, clientBox, metrics),
     zones,
     instances,
     stacks,
     hexagon,
-    groups: placeGroups(topology.groups, hexagon, zone, zones, m, options),
+    groups: layoutGroups(topology.groups, hexagon, zone, zones, metrics, options),
     hosts,
     segments: new Map(copies.map((segment) => [segment.id, segment])),
-    later: topology.later,
-    nodesY: m.nodesY,
-    rebuild: placeRebuilds(zones, hexagon, m),
+    replacementSlots: topology.replacementSlots,
+    nodesY: metrics.nodesY,
+    rebuildAreas: layoutRebuildAreas(zones, hexagon, metrics),
   };
   return {
-    ...placed,
-    hitTargets: buildClusterHitTargets(placed, clientBox, topology.groups, m, options),
+    ...layout,
+    hitTargets: buildClusterHitTargets(layout, clientBox, topology.groups, metrics, options),
   };
 }
 
 export type {
   ClusterLayout,
+  ClusterTopology,
   GridHitTarget,
   LayoutOptions,
-  Topology,
-  Viewport,
+  LayoutSize,
 } from './layout-types.ts';
-export { topologyOf } from './layout-types.ts';
+export { clusterTopologyOf } from './layout-types.ts';

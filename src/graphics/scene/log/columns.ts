@@ -21,14 +21,14 @@ export type LogColumn =
  * The columns for the records of one group, or of all, in the order of LSNs. A recovery leaves a hole in
  * them: its bounds stand in one column.
  */
-export function columnsOf(
+export function buildLogColumns(
   entries: readonly RedoRecordHistory[],
   group: number | 'all',
   { volume }: Pick<ClusterView, 'volume'>,
 ): readonly LogColumn[] {
   const columns: LogColumn[] = [];
   const ranges = [...volume.ranges];
-  const cancel = (before: Lsn): void => {
+  const addAnnulledBefore = (before: Lsn): void => {
     const [range] = ranges;
     if (range === undefined || range.upTo >= before) return;
     ranges.shift();
@@ -37,15 +37,15 @@ export function columnsOf(
     if (first <= range.upTo) columns.push({ kind: 'cancelled', first, last: range.upTo });
   };
   for (const entry of entries) {
-    cancel(entry.lsn);
+    addAnnulledBefore(entry.lsn);
     if (group === 'all' || entry.group === group) columns.push({ kind: 'record', entry });
-    else fold(columns, entry);
+    else collapseOtherGroup(columns, entry);
   }
-  cancel(Number.POSITIVE_INFINITY);
+  addAnnulledBefore(Number.POSITIVE_INFINITY);
   return columns;
 }
 
-function fold(columns: LogColumn[], { lsn, group }: RedoRecordHistory): void {
+function collapseOtherGroup(columns: LogColumn[], { lsn, group }: RedoRecordHistory): void {
   const last = columns.at(-1);
   if (last?.kind !== 'others') {
     columns.push({ kind: 'others', count: 1, first: lsn, last: lsn, groups: [group] });

@@ -5,19 +5,19 @@ import { isDownOrDestroyed } from '../../../status/components/machines.ts';
 import type { Point, Rect } from '../drawing/display.ts';
 import { clamp } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { drawPower } from '../machines/power.ts';
-import { faces } from '../theme/fonts.ts';
+import { drawPowerButton } from '../machines/power.ts';
+import { canvasFonts } from '../theme/fonts.ts';
 import {
-  drawBar,
-  drawGap,
-  drawGossiped,
+  drawGapMarker,
+  drawGossipMarker,
+  drawRecordBar,
   type RecordBarStyle,
   recordBarStyle,
-  tickOf,
+  tickLineCoords,
 } from './bars.ts';
-import { edgeOf, type LogPlan, lineY } from './plan.ts';
-import { cellStateOf } from './rows.ts';
-import type { Ruler } from './rulers.ts';
+import { type LogLayout, lsnRightEdgeX, trackBaselineY } from './plan.ts';
+import { recordCellState } from './rows.ts';
+import type { LogTrack } from './rulers.ts';
 
 /** Records in a row that a copy lacks, by where they would stand. */
 interface Gap {
@@ -27,37 +27,37 @@ interface Gap {
 }
 
 /** For each column in the picture, whether every copy has answered for it. */
-export const everywhereIn = ({ columns, from, to, rulers }: LogPlan): readonly boolean[] =>
+export const columnsAckedByAll = ({ columns, from, to, tracks }: LogLayout): readonly boolean[] =>
   columns.slice(from, to).map(
     (column) =>
       column.kind === 'record' &&
-      rulers.every(({ segmentOf }) => {
+      tracks.every(({ segmentOf }) => {
         const segment = segmentOf(column.entry.group);
-        return !segment || cellStateOf(segment, column.entry) === 'acknowledged';
+        return !segment || recordCellState(segment, column.entry) === 'acknowledged';
       }),
   );
 
 /** Where the sign of power of a dead copy stands. */
-export const powerAt = (plan: LogPlan, row: number): Point => ({
-  x: plan.right - 12,
-  y: lineY(plan, row) - Math.min(24, plan.rowPx * 0.4),
+export const powerButtonCenter = (layout: LogLayout, row: number): Point => ({
+  x: layout.right - 12,
+  y: trackBaselineY(layout, row) - Math.min(24, layout.rowPx * 0.4),
 });
 
 /** One ruler: its name, its records, and where it breaks off. */
-export function drawLogRuler(
+export function drawLogTrack(
   pen: Pen,
-  plan: LogPlan,
+  layout: LogLayout,
   row: number,
-  everywhere: readonly boolean[],
+  ackedByAll: readonly boolean[],
 ): void {
-  const ruler = plan.rulers[row];
-  if (!ruler) return;
+  const track = layout.tracks[row];
+  if (!track) return;
   const { colors } = pen;
-  const { left, right, narrow, rowPx, view } = plan;
-  const y = lineY(plan, row);
-  const { gaps, endX } = drawRecords(pen, plan, ruler, y, everywhere);
+  const { left, right, narrow, rowPx, view } = layout;
+  const y = trackBaselineY(layout, row);
+  const { gaps, endX } = drawRecords(pen, layout, track, y, ackedByAll);
   const isUnavailable =
-    ruler.segment !== null && isDownOrPartitioned(segmentStatus(view, ruler.segment));
+    track.segment !== null && isDownOrPartitioned(segmentStatus(view, track.segment));
   const ends = [
     left,
     ...gaps.flatMap(({ fromX, toX }) => [fromX, toX]),
@@ -73,39 +73,49 @@ export function drawLogRuler(
     const dashed = { stroke: colors.failStroke, width: 1.5, dash: [5, 4] };
     pen.lines('gone', 'state', [endX, y, right, y], dashed);
   }
-  pen.text('name', ruler.name, narrow ? 8 : 24, y, {
+  pen.text('name', track.name, narrow ? 8 : 24, y, {
     face: rowPx < 24 ? 'name' : narrow ? 'clientName' : 'plate',
     fill: isUnavailable ? colors.failText : colors.text,
     maxWidth: left - 10,
   });
   const labelY = y - Math.min(16, rowPx * 0.25);
-  for (const gap of gaps) drawMissing(pen, gap, y, labelY);
-  if (!ruler.segment) return;
-  drawSegmentStatus(pen, plan, ruler.segment, { x: endX + 12, y: labelY });
-  if (isDownOrDestroyed(ruler.segment)) drawPower(pen, powerAt(plan, row), 18, true);
+  for (const gap of gaps) drawLabeledGap(pen, gap, y, labelY);
+  if (!track.segment) return;
+  drawSegmentStatus(pen, layout, track.segment, { x: endX + 12, y: labelY });
+  if (isDownOrDestroyed(track.segment))
+    drawPowerButton(pen, powerButtonCenter(layout, row), 18, true);
 }
 
-function drawMissing(pen: Pen, gap: Gap, y: number, labelY: number): void {
+function drawLabeledGap(pen: Pen, gap: Gap, y: number, labelY: number): void {
   const { fromX, toX, count } = gap;
-  const how = {
+  const textStyle = {
     face: 'name',
     fill: pen.colors.failText,
     align: 'center',
   } as const;
-  drawGap(pen, `gap ${fromX}`, fromX, toX, y);
-  const text = pen.wording([`${count} missing`, `${count}`, ''], how.face, toX - fromX + 6);
-  pen.text(`missing ${fromX}`, text, (fromX + toX) / 2, labelY, how);
+  drawGapMarker(pen, `gap ${fromX}`, fromX, toX, y);
+  const text = pen.pickFittingText(
+    [`${count} missing`, `${count}`, ''],
+    textStyle.face,
+    toX - fromX + 6,
+  );
+  pen.text(`missing ${fromX}`, text, (fromX + toX) / 2, labelY, textStyle);
 }
 
 /** How a copy stands that is not well, behind its last record. */
-function drawSegmentStatus(pen: Pen, plan: LogPlan, segment: SegmentView, { x, y }: Point): void {
-  const status = segmentStatus(plan.view, segment);
-  const face = plan.narrow ? 'name' : 'clientName';
-  const w = pen.measure(status.label, faces[face].font);
+function drawSegmentStatus(
+  pen: Pen,
+  layout: LogLayout,
+  segment: SegmentView,
+  { x, y }: Point,
+): void {
+  const status = segmentStatus(layout.view, segment);
+  const face = layout.narrow ? 'name' : 'clientName';
+  const w = pen.measure(status.label, canvasFonts[face].font);
   // The label steps past the VDL line rather than lying across it.
-  const vdlX = plan.safe && edgeOf(plan, plan.safe.lsn);
+  const vdlX = layout.durable && lsnRightEdgeX(layout, layout.durable.lsn);
   const left = vdlX !== null && vdlX > x && vdlX < x + w + 6 ? vdlX + 12 : x;
-  if (status.icon === null || left + w > plan.right - 28) return;
+  if (status.icon === null || left + w > layout.right - 28) return;
   const fill = isDownOrPartitioned(status) ? pen.colors.failText : pen.colors.muted;
   pen.text('condition', status.label, left, y, { face, fill });
 }
@@ -113,36 +123,36 @@ function drawSegmentStatus(pen: Pen, plan: LogPlan, segment: SegmentView, { x, y
 /** Draws what a ruler has; tells what it lacks, and where its last record ends. */
 function drawRecords(
   pen: Pen,
-  plan: LogPlan,
-  ruler: Ruler,
+  layout: LogLayout,
+  track: LogTrack,
   y: number,
-  everywhere: readonly boolean[],
+  ackedByAll: readonly boolean[],
 ) {
-  const { columns, from, to, xOf, columnPx, rowPx } = plan;
+  const { columns, from, to, xOf, columnPx, rowPx } = layout;
   const [w, h] = [clamp(columnPx * 0.38, 3, 12), Math.min(56, rowPx * 0.64)];
   const ticks: number[] = [];
   const gaps: Gap[] = [];
-  let endX = plan.left;
-  let before: RecordBarStyle = 'none';
-  for (let at = from; at < to; at++) {
-    const column = columns[at];
-    const segment = column?.kind === 'record' && ruler.segmentOf(column.entry.group);
+  let endX = layout.left;
+  let previousStyle: RecordBarStyle = 'none';
+  for (let index = from; index < to; index++) {
+    const column = columns[index];
+    const segment = column?.kind === 'record' && track.segmentOf(column.entry.group);
     if (!segment) continue;
     const { entry } = column;
-    const style = recordBarStyle(segment, entry, everywhere[at - from] ?? false);
-    const box: Rect = { x: xOf(at) + (columnPx - w) / 2, y: y - h, w, h };
-    if (style === 'gap') widen(gaps, before === 'gap', xOf(at), xOf(at + 1));
-    else if (style === 'everywhere') ticks.push(...tickOf(box));
-    else drawBar(pen, `${style} ${entry.lsn}`, style, box);
-    drawOrigin(pen, entry, segment, style, box);
-    if (style !== 'none') endX = xOf(at + 1);
-    before = style;
+    const style = recordBarStyle(segment, entry, ackedByAll[index - from] ?? false);
+    const box: Rect = { x: xOf(index) + (columnPx - w) / 2, y: y - h, w, h };
+    if (style === 'gap') addOrExtendGap(gaps, previousStyle === 'gap', xOf(index), xOf(index + 1));
+    else if (style === 'everywhere') ticks.push(...tickLineCoords(box));
+    else drawRecordBar(pen, `${style} ${entry.lsn}`, style, box);
+    drawGossipOrigin(pen, entry, segment, style, box);
+    if (style !== 'none') endX = xOf(index + 1);
+    previousStyle = style;
   }
   pen.lines('everywhere', 'ruler', ticks, { stroke: pen.colors.tick, width: 1.25 });
   return { gaps, endX };
 }
 
-function drawOrigin(
+function drawGossipOrigin(
   pen: Pen,
   entry: RedoRecordHistory,
   { id }: SegmentView,
@@ -151,11 +161,11 @@ function drawOrigin(
 ): void {
   if (entry.stored.get(id)?.via !== 'gossip') return;
   const top = style === 'everywhere' ? box.y + box.h / 2 : box.y;
-  drawGossiped(pen, `gossip ${entry.lsn}`, box.x + box.w / 2, top - 6);
+  drawGossipMarker(pen, `gossip ${entry.lsn}`, box.x + box.w / 2, top - 6);
 }
 
-function widen(gaps: Gap[], goesOn: boolean, fromX: number, toX: number): void {
-  const last = goesOn ? gaps.at(-1) : undefined;
+function addOrExtendGap(gaps: Gap[], extendsLast: boolean, fromX: number, toX: number): void {
+  const last = extendsLast ? gaps.at(-1) : undefined;
   if (!last) gaps.push({ fromX, toX, count: 1 });
   else Object.assign(last, { toX, count: last.count + 1 });
 }

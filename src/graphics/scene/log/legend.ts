@@ -1,54 +1,54 @@
 import { rect } from '../drawing/geometry.ts';
 import type { LegendEntry } from '../drawing/legend.ts';
 import {
-  drawBar,
   drawConsistencyPoint,
-  drawGap,
-  drawGossiped,
+  drawGapMarker,
+  drawGossipMarker,
+  drawRecordBar,
   type RecordBarStyle,
 } from './bars.ts';
 
-const bar =
+const barSwatch =
   (style: RecordBarStyle): LegendEntry['draw'] =>
   (pen, { x, y }) =>
-    drawBar(pen, 'bar', style, rect(x - 4, y - 9, 8, 18));
+    drawRecordBar(pen, 'bar', style, rect(x - 4, y - 9, 8, 18));
 
 /** What the marks of the log mean. */
 export const LOG_LEGEND: readonly LegendEntry[] = [
   {
     name: 'Stored',
     description: 'on this segment’s disk, but its ack has not reached the writer',
-    draw: bar('stored'),
+    draw: barSwatch('stored'),
   },
   {
     name: 'Acknowledged',
     description: 'the writer has received this segment’s ack',
-    draw: bar('answered'),
+    draw: barSwatch('answered'),
   },
   {
     name: 'Acknowledged by all',
     description: 'every segment has acknowledged the record',
-    draw: bar('everywhere'),
+    draw: barSwatch('everywhere'),
   },
   {
     name: 'Missing',
     description: 'a gap: the segment has later records, but not these',
-    draw: (pen, { x, y }) => drawGap(pen, 'gap', x - 8, x + 8, y + 2),
+    draw: (pen, { x, y }) => drawGapMarker(pen, 'gap', x - 8, x + 8, y + 2),
   },
   {
     name: 'After a gap',
     description: 'stored, but does not count toward the write quorum until the gap is filled',
-    draw: bar('ahead'),
+    draw: barSwatch('ahead'),
   },
   {
     name: 'Filled by gossip',
     description: 'the record came from a peer segment, not from the writer',
-    draw: (pen, { x, y }) => drawGossiped(pen, 'gossip', x, y),
+    draw: (pen, { x, y }) => drawGossipMarker(pen, 'gossip', x, y),
   },
   {
     name: 'Truncated',
     description: 'truncated by crash recovery; its LSN is never reused',
-    draw: bar('annulled'),
+    draw: barSwatch('annulled'),
   },
   {
     name: 'Durable LSN (VDL)',

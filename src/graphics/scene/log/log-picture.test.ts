@@ -3,8 +3,14 @@ import { LogHistory } from '../../../analysis/history/log-history.ts';
 import { interventionAt, recordRun } from '../../../analysis/history/messages/played.testkit.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { hitTargetAt, type PictureSize } from '../drawing/picture.ts';
-import { illegibleIn, itemsIn, SIZES, sceneTexts, testViewport } from '../texts.testkit.ts';
-import { logPicture } from './log-picture.ts';
+import {
+  findIllegibleTexts,
+  sceneItems,
+  sceneTexts,
+  testViewport,
+  VIEWPORT_SIZES,
+} from '../texts.testkit.ts';
+import { renderLogPicture } from './log-picture.ts';
 import { describeLogCursor } from './log-words.ts';
 import type { LogDisplayOptions } from './plan.ts';
 
@@ -13,7 +19,7 @@ const LOOK: LogDisplayOptions = {
   selected: null,
   hovered: null,
   columnPx: null,
-  back: 0,
+  scrollColumns: 0,
   cursor: null,
 };
 
@@ -26,11 +32,11 @@ function logAt(
   const { events, view } = recordRun(untilMs, interventions);
   const history = new LogHistory();
   for (const event of events) history.read(event);
-  return logPicture(view, history.entries, { ...LOOK, ...look }, testViewport(size));
+  return renderLogPicture(view, history.entries, { ...LOOK, ...look }, testViewport(size));
 }
 
 const named = ({ scene }: ReturnType<typeof logAt>, name: RegExp) =>
-  itemsIn(scene).filter(({ id }) => name.test(id));
+  sceneItems(scene).filter(({ id }) => name.test(id));
 
 const RECOVERED = [
   interventionAt(20, { op: 'crash', target: 'W' }),
@@ -39,7 +45,7 @@ const RECOVERED = [
 
 describe('the log as rulers', () => {
   it('has one column a record of the group and folds those of others', () => {
-    const { columns } = logAt(40, { group: 0 }).plan;
+    const { columns } = logAt(40, { group: 0 }).layout;
     const own = columns.flatMap((column) => (column.kind === 'record' ? column.entry.group : []));
     expect(own.length).toBeGreaterThan(3);
     expect(new Set(own)).toEqual(new Set([0]));
@@ -49,16 +55,16 @@ describe('the log as rulers', () => {
 
   it('has six rulers, also for all groups', () => {
     const names = (group: LogDisplayOptions['group']) =>
-      logAt(10, { group }).plan.rulers.map(({ name }) => name);
+      logAt(10, { group }).layout.tracks.map(({ name }) => name);
     expect(names(0)).toEqual(['A1', 'A2', 'B1', 'B2', 'C1', 'C2']);
     expect(names('all')).toHaveLength(6);
   });
 
   it('shows the newest records, and older ones when read further back', () => {
-    const now = logAt(300).plan;
+    const now = logAt(300).layout;
     expect(now.to).toBe(now.columns.length);
     expect(now.from).toBeGreaterThan(0);
-    expect(logAt(300, { back: 10 }).plan.to).toBe(now.to - 10);
+    expect(logAt(300, { scrollColumns: 10 }).layout.to).toBe(now.to - 10);
   });
 
   it('draws the line behind the last safe record and before the next', () => {
@@ -67,15 +73,15 @@ describe('the log as rulers', () => {
       const [line] = named(picture, /^safe$/);
       const x = line?.kind === 'lines' ? line.points[0]! : Number.NaN;
       for (const spot of picture.hitTargets.filter(({ entity }) => entity?.kind === 'record'))
-        expect(spot.x < x).toBe(Number(spot.entity?.id) <= picture.plan.view.volume.vdl);
+        expect(spot.x < x).toBe(Number(spot.entity?.id) <= picture.layout.view.volume.vdl);
     }
   });
 
-  it.each(SIZES)('can be read in $widthPx × $heightPx', (size) => {
+  it.each(VIEWPORT_SIZES)('can be read in $widthPx × $heightPx', (size) => {
     const down = [interventionAt(100, { op: 'crash', target: 'A1' })];
     for (const group of [0, 'all'] as const) {
-      expect(illegibleIn(logAt(160, { group }, down, size).scene)).toEqual([]);
-      expect(illegibleIn(logAt(200, { group }, RECOVERED, size).scene)).toEqual([]);
+      expect(findIllegibleTexts(logAt(160, { group }, down, size).scene)).toEqual([]);
+      expect(findIllegibleTexts(logAt(200, { group }, RECOVERED, size).scene)).toEqual([]);
     }
   });
 
@@ -88,9 +94,9 @@ describe('the log as rulers', () => {
   });
 
   it('hatches what a recovery annulled, with its bounds', () => {
-    const { scene, plan } = logAt(200, {}, RECOVERED);
-    const [range] = plan.view.volume.ranges;
-    expect(plan.columns.filter(({ kind }) => kind === 'cancelled')).toHaveLength(1);
+    const { scene, layout } = logAt(200, {}, RECOVERED);
+    const [range] = layout.view.volume.ranges;
+    expect(layout.columns.filter(({ kind }) => kind === 'cancelled')).toHaveLength(1);
     expect(sceneTexts(scene)).toEqual(
       expect.arrayContaining(['truncated', `${range!.above + 1}–${range!.upTo}`]),
     );
@@ -114,7 +120,7 @@ describe('the log as rulers', () => {
     expect(hitTargetAt(picture, first!.x + 1, 200)?.name).toMatch(
       /^Redo record \d+, PG 0, page \d+/,
     );
-    const at = picture.plan.columns.findIndex(({ kind }) => kind === 'record');
-    expect(describeLogCursor(picture.plan, 0, at)).toMatch(/^LSN \d+ on A1: acknowledged/);
+    const at = picture.layout.columns.findIndex(({ kind }) => kind === 'record');
+    expect(describeLogCursor(picture.layout, 0, at)).toMatch(/^LSN \d+ on A1: acknowledged/);
   });
 });

@@ -3,33 +3,33 @@ import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts
 import { findRecoveringInstance } from '../../../status/components/machines.ts';
 import { capitalize, formatCount, plural, spellCount } from '../../../text/format.ts';
 
-import { rangeText } from '../drawing/amount-words.ts';
-import type { LogPlan } from './plan.ts';
-import { cellStateOf, describeRecordOnSegment } from './rows.ts';
+import { formatLsnRange } from '../drawing/amount-words.ts';
+import type { LogLayout } from './plan.ts';
+import { describeRecordOnSegment, recordCellState } from './rows.ts';
 
 /** What the log says first: how far it is safe, and who has all of that. */
-export function describeDurableLsn({ safe, groups, view, options }: LogPlan): string {
+export function describeDurableLsn({ durable, groups, view, options }: LogLayout): string {
   if (groups.length === 0) return `PG ${options.group} does not exist yet.`;
-  if (safe === null) {
+  if (durable === null) {
     const id = findRecoveringInstance(view)?.id;
     return `${id === 'W' ? 'The writer' : id} is asking the segments for their SCLs to find the VDL.`;
   }
-  const count = min(safe.completeSegments, ({ length }) => length) ?? 0;
-  const isAlike = safe.completeSegments.every(({ length }) => length === count);
-  const segments = capitalize(`${isAlike ? '' : 'at least '}${spellCount(count, 'segment')}`);
-  const which = groups.length === 1 ? ` of PG ${groups[0]?.id}` : ' of each PG';
-  const subject = view.groups.length === 1 ? segments : segments + which;
-  return `The durable LSN (VDL) is ${safe.lsn}. ${subject} ${plural(count, 'is', 'are')} complete up to it.`;
+  const count = min(durable.completeSegments, ({ length }) => length) ?? 0;
+  const allEqual = durable.completeSegments.every(({ length }) => length === count);
+  const segments = capitalize(`${allEqual ? '' : 'at least '}${spellCount(count, 'segment')}`);
+  const groupSuffix = groups.length === 1 ? ` of PG ${groups[0]?.id}` : ' of each PG';
+  const subject = view.groups.length === 1 ? segments : segments + groupSuffix;
+  return `The durable LSN (VDL) is ${durable.lsn}. ${subject} ${plural(count, 'is', 'are')} complete up to it.`;
 }
 
 /** A record and who has it, in a sentence. */
-export function describeRecord(entry: RedoRecordHistory, { view }: LogPlan): string {
+export function describeRecord(entry: RedoRecordHistory, { view }: LogLayout): string {
   const { lsn, group, page, cpl, volumeDurableUs, durableUs, annulled } = entry;
-  const of = `Redo record ${lsn}, PG ${group}, page ${page}${cpl ? ', end of its mini-transaction' : ''}`;
-  if (annulled) return `${of}: truncated by crash recovery.`;
+  const prefix = `Redo record ${lsn}, PG ${group}, page ${page}${cpl ? ', end of its mini-transaction' : ''}`;
+  if (annulled) return `${prefix}: truncated by crash recovery.`;
   const segments = view.groups[group]?.segments ?? [];
-  const has = segments.filter((segment) =>
-    ['stored', 'acknowledged'].includes(cellStateOf(segment, entry)),
+  const holders = segments.filter((segment) =>
+    ['stored', 'acknowledged'].includes(recordCellState(segment, entry)),
   );
   const durable =
     volumeDurableUs !== null
@@ -37,20 +37,20 @@ export function describeRecord(entry: RedoRecordHistory, { view }: LogPlan): str
       : durableUs !== null
         ? 'waiting for earlier records to become durable'
         : 'not durable yet';
-  return `${of}: stored on ${has.length} of ${segments.length} segments, ${durable}.`;
+  return `${prefix}: stored on ${holders.length} of ${segments.length} segments, ${durable}.`;
 }
 
 /** What stands under the cursor, in words. */
-export function describeLogCursor(plan: LogPlan, row: number, column: number): string {
-  const at = plan.columns[column];
-  if (at === undefined) return '';
-  if (at.kind === 'others')
-    return `${formatCount(at.count, 'redo record')} of other protection groups, LSN ${rangeText(at.first, at.last, 1)}`;
-  if (at.kind === 'cancelled')
-    return `LSNs ${at.first} to ${at.last} were truncated by crash recovery`;
-  const { entry } = at;
-  const segment = plan.rulers[row]?.segmentOf(entry.group);
-  const here =
+export function describeLogCursor(layout: LogLayout, row: number, column: number): string {
+  const current = layout.columns[column];
+  if (current === undefined) return '';
+  if (current.kind === 'others')
+    return `${formatCount(current.count, 'redo record')} of other protection groups, LSN ${formatLsnRange(current.first, current.last, 1)}`;
+  if (current.kind === 'cancelled')
+    return `LSNs ${current.first} to ${current.last} were truncated by crash recovery`;
+  const { entry } = current;
+  const segment = layout.tracks[row]?.segmentOf(entry.group);
+  const segmentText =
     segment && `LSN ${entry.lsn} on ${segment.host}: ${describeRecordOnSegment(segment, entry)}. `;
-  return `${here ?? ''}${describeRecord(entry, plan)}`;
+  return `${segmentText ?? ''}${describeRecord(entry, layout)}`;
 }

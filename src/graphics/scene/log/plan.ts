@@ -3,10 +3,10 @@ import type { ClusterView, GroupView, SegmentView } from '../../../sim/aurora/vi
 import { findRecoveringInstance } from '../../../status/components/machines.ts';
 import { clamp } from '../drawing/geometry.ts';
 import type { PictureSize } from '../drawing/picture.ts';
-import { NARROW_PX } from '../drawing/sheets.ts';
+import { NARROW_VIEWPORT_PX } from '../drawing/sheets.ts';
 import type { Lsn } from '../drawing/view-types.ts';
-import { columnsOf, type LogColumn } from './columns.ts';
-import { completeTo, type Ruler, rulersOf } from './rulers.ts';
+import { buildLogColumns, type LogColumn } from './columns.ts';
+import { buildLogTracks, type LogTrack, segmentsCompleteTo } from './rulers.ts';
 
 /** How the log is looked at. */
 export interface LogDisplayOptions {
@@ -17,24 +17,24 @@ export interface LogDisplayOptions {
   /** Null lets the picture choose. */
   readonly columnPx: number | null;
   /** How many of the newest columns lie off to the right. */
-  readonly back: number;
+  readonly scrollColumns: number;
   readonly cursor: { readonly row: number; readonly column: number } | null;
 }
 
 export const MIN_COLUMN_PX = 6;
 export const MAX_COLUMN_PX = 40;
 /** Below this, capsules and figures take less room. */
-const LOW_PX = 340;
+const COMPACT_HEIGHT_PX = 340;
 /** LSNs that nobody was given take the room of so many records. */
 const ANNULLED_RANGE_COLUMNS = 3;
-const ZONES_APART_PX = 8;
+const ZONE_GAP_PX = 8;
 
 /** Where everything of the log stands. */
-export interface LogPlan extends PictureSize {
+export interface LogLayout extends PictureSize {
   readonly view: ClusterView;
   readonly options: LogDisplayOptions;
   readonly groups: readonly GroupView[];
-  readonly rulers: readonly Ruler[];
+  readonly tracks: readonly LogTrack[];
   /** All columns, oldest first, and which of them are in the picture. */
   readonly columns: readonly LogColumn[];
   readonly from: number;
@@ -48,7 +48,7 @@ export interface LogPlan extends PictureSize {
   readonly bottom: number;
   readonly rowPx: number;
   /** What is safe, and who has all of that in each group; null while a new writer has to find out. */
-  readonly safe: {
+  readonly durable: {
     readonly lsn: Lsn;
     readonly completeSegments: readonly (readonly SegmentView[])[];
   } | null;
@@ -58,65 +58,75 @@ export interface LogPlan extends PictureSize {
   yOf(row: number): number;
 }
 
-export function logPlan(
+export function planLogLayout(
   view: ClusterView,
   entries: readonly RedoRecordHistory[],
   options: LogDisplayOptions,
   { widthPx, heightPx }: PictureSize,
-): LogPlan {
+): LogLayout {
   const groups = view.groups.filter(({ id }) => options.group === 'all' || id === options.group);
-  const rulers = rulersOf(groups);
-  const columns = columnsOf(entries, options.group, view);
-  const narrow = widthPx < NARROW_PX;
+  const tracks = buildLogTracks(groups);
+  const columns = buildLogColumns(entries, options.group, view);
+  const narrow = widthPx < NARROW_VIEWPORT_PX;
   const [left, right] = narrow ? [44, widthPx - 10] : [92, widthPx - 36];
   const columnPx = options.columnPx ?? (narrow ? 16 : 24);
-  const widthOf = (at: number): number =>
-    columnPx * (columns[at]?.kind === 'cancelled' ? ANNULLED_RANGE_COLUMNS : 1);
+  const widthOf = (index: number): number =>
+    columnPx * (columns[index]?.kind === 'cancelled' ? ANNULLED_RANGE_COLUMNS : 1);
   // The newest record leaves room for a sign of power.
-  const { from, to, xs } = fitted(columns.length, options.back, widthOf, right - left - 44);
-  const top = heightPx < LOW_PX ? 34 : clamp(heightPx * 0.15, 56, 100);
-  const bottom = heightPx - (heightPx < LOW_PX ? 26 : 42);
-  const zones = [...new Set(rulers.map(({ az }) => az))];
-  const rowPx = Math.max(4, (bottom - top - (zones.length - 1) * ZONES_APART_PX) / rulers.length);
+  const { from, to, xs } = fitColumns(
+    columns.length,
+    options.scrollColumns,
+    widthOf,
+    right - left - 44,
+  );
+  const top = heightPx < COMPACT_HEIGHT_PX ? 34 : clamp(heightPx * 0.15, 56, 100);
+  const bottom = heightPx - (heightPx < COMPACT_HEIGHT_PX ? 26 : 42);
+  const zones = [...new Set(tracks.map(({ az }) => az))];
+  const rowPx = Math.max(4, (bottom - top - (zones.length - 1) * ZONE_GAP_PX) / tracks.length);
   const recovery = findRecoveringInstance(view)?.recovery;
   const lsn = recovery ? recovery.vdl : view.volume.vdl;
   return {
-    ...{ view, options, groups, rulers, columns, from, to, columnPx, narrow },
+    ...{ view, options, groups, tracks, columns, from, to, columnPx, narrow },
     ...{ widthPx, heightPx, left, right, top, bottom, rowPx },
-    safe: lsn === null ? null : { lsn, completeSegments: completeTo(lsn, groups, entries) },
+    durable:
+      lsn === null ? null : { lsn, completeSegments: segmentsCompleteTo(lsn, groups, entries) },
     xOf: (column) => left + (xs[column - from] ?? 0),
-    yOf: (row) => top + row * rowPx + zones.indexOf(rulers[row]?.az ?? '') * ZONES_APART_PX,
+    yOf: (row) => top + row * rowPx + zones.indexOf(tracks[row]?.az ?? '') * ZONE_GAP_PX,
   };
 }
 
 /** The columns that fit, up to so many before the newest, and where each begins. */
-function fitted(count: number, back: number, widthOf: (at: number) => number, availablePx: number) {
-  let to = clamp(count - back, Math.min(1, count), count);
+function fitColumns(
+  count: number,
+  scrollColumns: number,
+  widthOf: (index: number) => number,
+  availablePx: number,
+) {
+  let to = clamp(count - scrollColumns, Math.min(1, count), count);
   let from = to;
-  let takenPx = 0;
-  for (; from > 0 && takenPx + widthOf(from - 1) <= availablePx; from--)
-    takenPx += widthOf(from - 1);
-  for (; from === 0 && to < count && takenPx + widthOf(to) <= availablePx; to++)
-    takenPx += widthOf(to);
+  let usedPx = 0;
+  for (; from > 0 && usedPx + widthOf(from - 1) <= availablePx; from--) usedPx += widthOf(from - 1);
+  for (; from === 0 && to < count && usedPx + widthOf(to) <= availablePx; to++)
+    usedPx += widthOf(to);
   const xs = [0];
-  for (let at = from; at < to; at++) xs.push((xs.at(-1) ?? 0) + widthOf(at));
+  for (let index = from; index < to; index++) xs.push((xs.at(-1) ?? 0) + widthOf(index));
   return { from, to, xs };
 }
 
-const lastIn = (column: LogColumn): Lsn =>
+const lastLsnOf = (column: LogColumn): Lsn =>
   column.kind === 'record' ? column.entry.lsn : column.last;
 
 /** The right edge of the last column at or below an LSN; null where that lies beyond the picture's end. */
-export function edgeOf({ columns, from, to, xOf }: LogPlan, lsn: Lsn): number | null {
+export function lsnRightEdgeX({ columns, from, to, xOf }: LogLayout, lsn: Lsn): number | null {
   const next = columns[to];
-  if (next && lastIn(next) <= lsn) return null;
-  for (let at = to - 1; at >= from; at--) {
-    const column = columns[at];
-    if (column && lastIn(column) <= lsn) return xOf(at + 1);
+  if (next && lastLsnOf(next) <= lsn) return null;
+  for (let index = to - 1; index >= from; index--) {
+    const column = columns[index];
+    if (column && lastLsnOf(column) <= lsn) return xOf(index + 1);
   }
   return xOf(from);
 }
 
 /** The line of a ruler: its records stand on it. */
-export const lineY = ({ yOf, rowPx }: LogPlan, row: number): number =>
+export const trackBaselineY = ({ yOf, rowPx }: LogLayout, row: number): number =>
   Math.round(yOf(row) + rowPx * 0.82) + 0.5;

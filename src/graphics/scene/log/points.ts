@@ -1,66 +1,73 @@
 import type { Rect } from '../drawing/display.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
-import type { Lettering, Pen } from '../drawing/pen.ts';
-import { faces, sized } from '../theme/fonts.ts';
+import type { Pen, TextStyle } from '../drawing/pen.ts';
+import { canvasFonts, createCanvasFont } from '../theme/fonts.ts';
 import { drawConsistencyPoint } from './bars.ts';
 import type { LogColumn } from './columns.ts';
-import { edgeOf, type LogPlan, lineY } from './plan.ts';
+import { type LogLayout, lsnRightEdgeX, trackBaselineY } from './plan.ts';
 
-const SAFE_FACE = sized('mono', 15, 650);
+const VDL_FONT = createCanvasFont('mono', 15, 650);
 
 /** Something written below the rulers. */
-interface Figure extends Pick<Lettering, 'fill'> {
+interface AxisLabel extends Pick<TextStyle, 'fill'> {
   readonly x: number;
   readonly text: string;
-  readonly isSafe?: boolean;
+  readonly isVdl?: boolean;
 }
 
 /** The line across all rulers up to which everything is safe, and the numbers below them. */
-export function drawPoints(pen: Pen, plan: LogPlan): void {
+export function drawLsnMarkers(pen: Pen, layout: LogLayout): void {
   const { colors } = pen;
-  const { safe, top, bottom, groups, view } = plan;
-  const safeX = safe && edgeOf(plan, safe.lsn);
-  const figures: Figure[] = [];
-  if (safe && safeX !== null) {
-    drawSafe(pen, plan, safeX);
-    figures.push({ x: safeX, text: `VDL ${safe.lsn}`, fill: colors.ackText, isSafe: true });
+  const { durable, top, bottom, groups, view } = layout;
+  const vdlX = durable && lsnRightEdgeX(layout, durable.lsn);
+  const labels: AxisLabel[] = [];
+  if (durable && vdlX !== null) {
+    drawVdlLine(pen, layout, vdlX);
+    labels.push({ x: vdlX, text: `VDL ${durable.lsn}`, fill: colors.ackText, isVdl: true });
   }
   // The points that lead up to it show where they are ahead of it.
   const [only] = groups.length === 1 ? groups : [];
-  const ahead = [
+  const completeLsns = [
     ['VCL', view.volume.vcl],
     ...(only ? [['PGCL', only.pgcl] as const] : []),
   ] as const;
-  for (const [name, lsn] of safe ? ahead : []) {
-    const x = edgeOf(plan, lsn);
-    if (x === null || x <= (figures.at(-1)?.x ?? 0)) continue;
+  for (const [name, lsn] of durable ? completeLsns : []) {
+    const x = lsnRightEdgeX(layout, lsn);
+    if (x === null || x <= (labels.at(-1)?.x ?? 0)) continue;
     pen.lines(name, 'ruler', [x, top, x, bottom], {
       stroke: colors.ackStroke,
       width: 1.25,
       dash: [5, 4],
     });
-    figures.push({ x, text: name, fill: colors.ackText });
+    labels.push({ x, text: name, fill: colors.ackText });
   }
-  drawFigures(pen, plan, [...figures, ...recordFigures(pen, plan)]);
+  drawAxisLabels(pen, layout, [...labels, ...recordAxisLabels(pen, layout)]);
 }
 
-function drawSafe(pen: Pen, plan: LogPlan, x: number): void {
+function drawVdlLine(pen: Pen, layout: LogLayout, x: number): void {
   const { colors } = pen;
-  const { top, bottom, rulers, safe, groups, rowPx } = plan;
+  const { top, bottom, tracks, durable, groups, rowPx } = layout;
   pen.lines('safe', 'seal', [x, top - 2, x, bottom + 2], { stroke: colors.ackStroke, width: 3 });
-  rulers.forEach(({ segmentOf }, row) => {
-    const hasAll = groups.every(({ id }, i) =>
-      safe?.completeSegments[i]?.some((segment) => segment === segmentOf(id)),
+  tracks.forEach(({ segmentOf }, row) => {
+    const isComplete = groups.every(({ id }, i) =>
+      durable?.completeSegments[i]?.some((segment) => segment === segmentOf(id)),
     );
     const dot = { fill: colors.ack, stroke: colors.band, width: 2 };
-    if (hasAll)
-      pen.circle(`safe ${row}`, 'mark', x, lineY(plan, row), Math.min(6.5, rowPx / 4), dot);
+    if (isComplete)
+      pen.circle(
+        `safe ${row}`,
+        'mark',
+        x,
+        trackBaselineY(layout, row),
+        Math.min(6.5, rowPx / 4),
+        dot,
+      );
   });
 }
 
 /** Marks consistency points; names the record that is selected, and the first and last in the picture. */
-function recordFigures(pen: Pen, plan: LogPlan): readonly Figure[] {
-  const { columns, from, to, xOf, columnPx, bottom, options } = plan;
+function recordAxisLabels(pen: Pen, layout: LogLayout): readonly AxisLabel[] {
+  const { columns, from, to, xOf, columnPx, bottom, options } = layout;
   const records = columns
     .slice(from, to)
     .flatMap((column, i) =>
@@ -68,8 +75,8 @@ function recordFigures(pen: Pen, plan: LogPlan): readonly Figure[] {
     );
   for (const { lsn, cpl, x } of records)
     if (cpl) drawConsistencyPoint(pen, `cpl ${lsn}`, x, bottom + 6);
-  const named = [records.find(({ lsn }) => lsn === options.selected), records.at(-1), records[0]];
-  return named.flatMap((record, i) =>
+  const labeled = [records.find(({ lsn }) => lsn === options.selected), records.at(-1), records[0]];
+  return labeled.flatMap((record, i) =>
     record
       ? {
           x: record.x,
@@ -81,20 +88,20 @@ function recordFigures(pen: Pen, plan: LogPlan): readonly Figure[] {
 }
 
 /** In their order, as far as they have room. */
-function drawFigures(
+function drawAxisLabels(
   pen: Pen,
-  { bottom, heightPx, widthPx }: LogPlan,
-  all: readonly Figure[],
+  { bottom, heightPx, widthPx }: LogLayout,
+  labels: readonly AxisLabel[],
 ): void {
-  const taken: (readonly [number, number])[] = [];
-  for (const { x, text, fill, isSafe } of all) {
-    const face = isSafe ? SAFE_FACE : faces.figure;
+  const occupied: (readonly [number, number])[] = [];
+  for (const { x, text, fill, isVdl } of labels) {
+    const face = isVdl ? VDL_FONT : canvasFonts.figure;
     const half = pen.measure(text, face.font) / 2 + 4;
     const middle = clamp(x, half, widthPx - half);
-    if (taken.some(([left, right]) => middle + half > left && middle - half < right)) continue;
-    taken.push([middle - half, middle + half]);
+    if (occupied.some(([left, right]) => middle + half > left && middle - half < right)) continue;
+    occupied.push([middle - half, middle + half]);
     const y = Math.min(heightPx - 3, bottom + 26);
-    pen.text(`figure ${taken.length}`, text, middle, y, { face, fill, align: 'center' });
+    pen.text(`figure ${occupied.length}`, text, middle, y, { face, fill, align: 'center' });
   }
 }
 
@@ -107,14 +114,16 @@ const isAnnulled = (
 };
 
 /** What recoveries have annulled, across all rulers: where each range is, and what it is called. */
-export function annulledIn(plan: LogPlan): readonly (Rect & { readonly lsns: string })[] {
-  const { view, columns, from, to, xOf, top, bottom } = plan;
-  const shown = columns.slice(from, to);
+export function annulledRangeRects(
+  layout: LogLayout,
+): readonly (Rect & { readonly label: string })[] {
+  const { view, columns, from, to, xOf, top, bottom } = layout;
+  const visible = columns.slice(from, to);
   return view.volume.ranges.flatMap((range) => {
-    const first = shown.findIndex((column) => isAnnulled(column, range));
+    const first = visible.findIndex((column) => isAnnulled(column, range));
     if (first < 0) return [];
-    const last = shown.findLastIndex((column) => isAnnulled(column, range));
+    const last = visible.findLastIndex((column) => isAnnulled(column, range));
     const [x, endX] = [xOf(from + first), xOf(from + last + 1)];
-    return { ...rect(x, top, endX - x, bottom - top), lsns: `${range.above + 1}–${range.upTo}` };
+    return { ...rect(x, top, endX - x, bottom - top), label: `${range.above + 1}–${range.upTo}` };
   });
 }

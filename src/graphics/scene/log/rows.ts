@@ -2,26 +2,29 @@ import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts
 import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts';
 
 /** What the table of the log tells of each record. */
-export type LogRow = { readonly name: string; readonly more: string } & (
+export type LogTableRow = { readonly name: string; readonly detail: string } & (
   | { readonly kind: 'writer' }
   | { readonly kind: 'copy'; readonly segment: SegmentView }
 );
 
 /** The writer, and the copies of the groups shown. */
-export const logRows = ({ groups }: ClusterView, group: number | 'all'): readonly LogRow[] => [
-  { kind: 'writer', name: 'Writer', more: '' },
+export const logTableRows = (
+  { groups }: ClusterView,
+  group: number | 'all',
+): readonly LogTableRow[] => [
+  { kind: 'writer', name: 'Writer', detail: '' },
   ...groups
     .filter(({ id }) => group === 'all' || id === group)
     .flatMap(({ id, segments }) =>
-      segments.map((segment): LogRow => {
-        const more = `(${group === 'all' ? `PG ${id}, ` : ''}segment ${segment.member})`;
-        return { kind: 'copy', name: segment.host, more, segment };
+      segments.map((segment): LogTableRow => {
+        const detail = `(${group === 'all' ? `PG ${id}, ` : ''}segment ${segment.member})`;
+        return { kind: 'copy', name: segment.host, detail, segment };
       }),
     ),
 ];
 
 /** Whether a copy has a record, and what is missing when it has not. */
-export type CellState =
+export type RecordCellState =
   | 'elsewhere'
   | 'annulled'
   | 'acknowledged'
@@ -30,18 +33,18 @@ export type CellState =
   | 'sent'
   | 'waits';
 
-export function cellStateOf(segment: SegmentView, entry: RedoRecordHistory): CellState {
+export function recordCellState(segment: SegmentView, entry: RedoRecordHistory): RecordCellState {
   if (entry.group !== segment.group) return 'elsewhere';
   if (entry.annulled) return 'annulled';
   const { lsn } = entry;
-  const beyond = segment.ahead.some(({ first, last }) => lsn >= first && lsn <= last);
-  if (lsn <= segment.scl || beyond)
+  const isAfterGap = segment.ahead.some(({ first, last }) => lsn >= first && lsn <= last);
+  if (lsn <= segment.scl || isAfterGap)
     return segment.ackedScl >= lsn || entry.acked.has(segment.id) ? 'acknowledged' : 'stored';
   if (entry.sentUs === null) return 'waits';
   return segment.highest > lsn ? 'gap' : 'sent';
 }
 
-const CELL_STATE_LABELS: Readonly<Record<CellState, string>> = {
+const CELL_STATE_LABELS: Readonly<Record<RecordCellState, string>> = {
   elsewhere: 'in another protection group',
   annulled: 'truncated by crash recovery',
   acknowledged: 'acknowledged',
@@ -53,18 +56,18 @@ const CELL_STATE_LABELS: Readonly<Record<CellState, string>> = {
 
 /** How a record stands at a copy, in words. */
 export function describeRecordOnSegment(segment: SegmentView, entry: RedoRecordHistory): string {
-  const how = entry.stored.get(segment.id)?.via;
-  const by =
-    how === 'gossip'
+  const source = entry.stored.get(segment.id)?.via;
+  const sourceText =
+    source === 'gossip'
       ? ', received by gossip'
-      : how === 'base page'
+      : source === 'base page'
         ? ', received as part of a page image'
         : '';
-  return `${CELL_STATE_LABELS[cellStateOf(segment, entry)]}${by}`;
+  return `${CELL_STATE_LABELS[recordCellState(segment, entry)]}${sourceText}`;
 }
 
 /** One cell in words. */
-export function describeLogCell(row: LogRow, entry: RedoRecordHistory): string {
+export function describeLogCell(row: LogTableRow, entry: RedoRecordHistory): string {
   if (row.kind === 'copy') return describeRecordOnSegment(row.segment, entry);
   return entry.sentUs === null ? 'waiting in a batch' : 'sent';
 }

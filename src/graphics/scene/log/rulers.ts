@@ -3,7 +3,7 @@ import type { GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../drawing/view-types.ts';
 
 /** One copy's log; of several groups, that of the copies in the same place of each. */
-export interface Ruler {
+export interface LogTrack {
   readonly name: string;
   readonly az: string;
   /** The copy, where it is one. */
@@ -13,7 +13,7 @@ export interface Ruler {
 }
 
 /** The rulers of one group, or of all, zone by zone. */
-export function rulersOf(groups: readonly GroupView[]): readonly Ruler[] {
+export function buildLogTracks(groups: readonly GroupView[]): readonly LogTrack[] {
   const [first] = groups;
   const segments = (first?.segments ?? []).toSorted((a, b) => (a.slot < b.slot ? -1 : 1));
   if (groups.length === 1)
@@ -33,7 +33,7 @@ export function rulersOf(groups: readonly GroupView[]): readonly Ruler[] {
 }
 
 /** For each group, its copies that have all of its records up to an LSN. */
-export function completeTo(
+export function segmentsCompleteTo(
   lsn: Lsn,
   groups: readonly GroupView[],
   entries: readonly RedoRecordHistory[],
@@ -43,9 +43,9 @@ export function completeTo(
     const entry = entries[i];
     if (!entry || entry.annulled || last.has(entry.group)) continue;
     // The one that is asked for may be older than all that are kept.
-    const at = entry.lsn > lsn ? entry.prevSegmentLsn : entry.lsn;
-    if (at <= lsn && (groups.length > 1 || entry.group === groups[0]?.id))
-      last.set(entry.group, at);
+    const groupLsn = entry.lsn > lsn ? entry.prevSegmentLsn : entry.lsn;
+    if (groupLsn <= lsn && (groups.length > 1 || entry.group === groups[0]?.id))
+      last.set(entry.group, groupLsn);
   }
   return groups.map(({ id, pgcl, segments }) => {
     const needed = last.get(id) ?? Math.min(pgcl, lsn);

@@ -2,7 +2,7 @@ import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts'
 import { isDownOrPartitioned, segmentStatus } from '../../../status/components/copies.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { faces } from '../theme/fonts.ts';
+import { canvasFonts } from '../theme/fonts.ts';
 
 /** How a copy stands, in as few words as there are; its sign says the rest. */
 function badgeText({ percent, damage, state }: SegmentView): string {
@@ -17,7 +17,7 @@ const ICON_PX = 13;
  * What is wrong with a copy or going on with it, at the end of its ruler, and whether it has pages where some have
  * not. Returns the width it took. Its machine says for itself that it is away.
  */
-export function drawNote(
+export function drawSegmentBadge(
   pen: Pen,
   view: ClusterView,
   segment: SegmentView,
@@ -36,7 +36,7 @@ export function drawNote(
   if (icon === null || isDownOrPartitioned(status) || status.name === 'catching up') return end - x;
   const fill = { warn: colors.warnText, fail: colors.failText, well: colors.muted }[tone];
   const text = badgeText(segment);
-  if (text && pen.measure(text, faces.dense.font) + ICON_PX + 4 <= availablePx / 2)
+  if (text && pen.measure(text, canvasFonts.dense.font) + ICON_PX + 4 <= availablePx / 2)
     x -= pen.text('state', text, x, y, { face: 'dense', fill, align: 'right' }) + 3;
   drawIcon(pen, icon, x - ICON_PX / 2, y - 4.5, ICON_PX, fill);
   return end - x + ICON_PX + 5;

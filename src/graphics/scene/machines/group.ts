@@ -2,25 +2,25 @@ import type { ClusterView, GroupView, SegmentView } from '../../../sim/aurora/vi
 import type { RecoveryView } from '../../../sim/aurora/volume/view-change.ts';
 import { findRecoveringInstance } from '../../../status/components/machines.ts';
 import { plural } from '../../../text/format.ts';
-import { outlinePath, sectorPath, sideOf } from '../drawing/hexagon.ts';
+import { hexagonPath, sectorPath, sectorSide } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { GroupPlace, HexagonPlace } from '../layout/layout-types.ts';
+import type { GroupHexagonLayout, HexagonLayout } from '../layout/layout-types.ts';
 import {
   drawGroupHexagon,
-  type Middle,
+  type HexagonCenterLabel,
+  hexagonShapeFor,
   type SegmentAppearance,
   type SegmentSector,
   segmentSectorsOf,
-  shapeOf,
 } from '../world/copies.ts';
 import {
   type MemberSector,
-  type QuorumReading,
-  readingsOf,
+  type QuorumSetStatus,
   recoveryQuorumSets,
+  writeQuorumSets,
 } from './quorum-readings.ts';
 
-const LOOKS: Readonly<Record<MemberSector['state'], SegmentAppearance>> = {
+const SECTOR_STYLES: Readonly<Record<MemberSector['state'], SegmentAppearance>> = {
   acked: 'safe',
   stored: 'stored',
   sent: 'sent',
@@ -30,7 +30,7 @@ const LOOKS: Readonly<Record<MemberSector['state'], SegmentAppearance>> = {
 };
 
 /** Middles and size of two or four hexagons that share the place of one. */
-function placesFor(count: number, { x, y, r }: HexagonPlace): readonly HexagonPlace[] {
+function layoutSubHexagons(count: number, { x, y, r }: HexagonLayout): readonly HexagonLayout[] {
   const [across, small] = count === 2 ? [0.4, 0.38] : [0.34, 0.3];
   const rows = count === 2 ? [-0.06] : [-0.34, 0.34];
   return rows.flatMap((down) =>
@@ -38,24 +38,28 @@ function placesFor(count: number, { x, y, r }: HexagonPlace): readonly HexagonPl
   );
 }
 
-const LETTERED_PX = 30;
-const COUNTED_PX = 28;
-const WORDED_PX = 84;
+const MEMBER_LETTER_MIN_RADIUS_PX = 30;
+const COUNT_MIN_RADIUS_PX = 28;
+const CAPTION_MIN_RADIUS_PX = 84;
 /** From this radius, "of 4 acks" fits between the sectors. */
-const UNIT_PX = 100;
+const UNIT_MIN_RADIUS_PX = 100;
 
 /** Where a place changes hands the old member is dashed and the new one dotted, each with its letter beside it. */
-function drawChanges(pen: Pen, { x, y, r }: HexagonPlace, { sectors }: QuorumReading): void {
-  for (const { slot, member, part } of sectors) {
-    if (part === 'settled') continue;
-    const tone = part === 'new' ? pen.colors.text : pen.colors.warnText;
-    pen.path(`${part}-${member}`, 'mark', sectorPath(slot, shapeOf(r)), [x, y, 1], {
+function drawMembershipChanges(
+  pen: Pen,
+  { x, y, r }: HexagonLayout,
+  { sectors }: QuorumSetStatus,
+): void {
+  for (const { slot, member, role } of sectors) {
+    if (role === 'settled') continue;
+    const tone = role === 'new' ? pen.colors.text : pen.colors.warnText;
+    pen.path(`${role}-${member}`, 'mark', sectorPath(slot, hexagonShapeFor(r)), [x, y, 1], {
       stroke: tone,
       width: 1.75,
-      dash: part === 'new' ? [1, 3] : [5, 3],
+      dash: role === 'new' ? [1, 3] : [5, 3],
     });
-    if (r < LETTERED_PX) continue;
-    const [a, b] = sideOf(slot, r + 11);
+    if (r < MEMBER_LETTER_MIN_RADIUS_PX) continue;
+    const [a, b] = sectorSide(slot, r + 11);
     pen.text(`letter-${member}`, member, x + (a.x + b.x) / 2, y + (a.y + b.y) / 2 + 4.5, {
       face: 'name',
       fill: tone,
@@ -66,112 +70,133 @@ function drawChanges(pen: Pen, { x, y, r }: HexagonPlace, { sectors }: QuorumRea
 }
 
 /** A number alone is larger; the smallest hexagons have no room for one. */
-function fitting(middle: Middle, { r }: HexagonPlace): Middle {
-  if (r < COUNTED_PX) return { ...middle, big: '' };
-  return middle.small === undefined ? { ...middle, bigPx: Math.round(r * 0.58) } : middle;
+function fitCenterLabel(label: HexagonCenterLabel, { r }: HexagonLayout): HexagonCenterLabel {
+  if (r < COUNT_MIN_RADIUS_PX) return { ...label, value: '' };
+  return label.caption === undefined ? { ...label, valuePx: Math.round(r * 0.58) } : label;
 }
 
-function drawReading(
+function drawQuorumSet(
   pen: Pen,
-  place: HexagonPlace,
+  place: HexagonLayout,
   group: GroupView,
-  reading: QuorumReading,
-  middle: Middle,
+  quorumSet: QuorumSetStatus,
+  label: HexagonCenterLabel,
   idPrefix: string,
 ): void {
-  const hosts = new Map(group.segments.map((segment) => [segment.member, segment]));
-  const sectors = reading.sectors.map(({ slot, member, state }): SegmentSector => {
-    const segment = hosts.get(member);
+  const segmentByMember = new Map(group.segments.map((segment) => [segment.member, segment]));
+  const sectors = quorumSet.sectors.map(({ slot, member, state }): SegmentSector => {
+    const segment = segmentByMember.get(member);
     const id = `${idPrefix}${segment?.id ?? member}`;
-    return { id, slot, host: segment?.host ?? '', appearance: LOOKS[state] };
+    return { id, slot, host: segment?.host ?? '', appearance: SECTOR_STYLES[state] };
   });
-  drawGroupHexagon(pen, place, sectors, fitting(middle, place));
-  drawChanges(pen, place, reading);
+  drawGroupHexagon(pen, place, sectors, fitCenterLabel(label, place));
+  drawMembershipChanges(pen, place, quorumSet);
 }
 
 /** How many have answered, of how many that have to. */
-function middleOf(
+function ackCountLabel(
   { writesOk }: GroupView,
-  { acked, needed, sealed }: QuorumReading,
-  opens: boolean,
+  { acked, needed, hasQuorum }: QuorumSetStatus,
+  isRecovering: boolean,
   r: number,
-): Middle {
-  const safe = sealed && (opens || writesOk);
-  const unit = opens || r < UNIT_PX ? '' : ' acks';
-  const small = safe && !opens ? 'durable' : needed === null ? '' : `of ${needed}${unit}`;
-  return { big: String(acked), sealed: safe, ...(r < WORDED_PX || small === '' ? {} : { small }) };
+): HexagonCenterLabel {
+  const isDurable = hasQuorum && (isRecovering || writesOk);
+  const unit = isRecovering || r < UNIT_MIN_RADIUS_PX ? '' : ' acks';
+  const caption =
+    isDurable && !isRecovering ? 'durable' : needed === null ? '' : `of ${needed}${unit}`;
+  return {
+    value: String(acked),
+    hasQuorum: isDurable,
+    ...(r < CAPTION_MIN_RADIUS_PX || caption === '' ? {} : { caption }),
+  };
 }
 
 /** A group to which nothing was written yet: what there is of it. */
-function drawIdle(
+function drawIdleGroup(
   pen: Pen,
   view: ClusterView,
   group: GroupView,
-  place: HexagonPlace,
+  place: HexagonLayout,
   isSmall: boolean,
 ): void {
-  const idle = ({ state }: SegmentView): SegmentAppearance =>
+  const idleStyle = ({ state }: SegmentView): SegmentAppearance =>
     state === 'absent' ? 'empty' : 'rest';
-  const sectors = segmentSectorsOf({ view, group }, idle).map((sector, k) => {
+  const sectors = segmentSectorsOf({ view, group }, idleStyle).map((sector, k) => {
     return { ...sector, id: group.segments[k]?.id ?? sector.host };
   });
-  const small = isSmall ? {} : { small: plural(group.healthy, 'copy', 'copies') };
-  drawGroupHexagon(pen, place, sectors, fitting({ big: String(group.healthy), ...small }, place));
+  const small = isSmall ? {} : { caption: plural(group.healthy, 'copy', 'copies') };
+  drawGroupHexagon(
+    pen,
+    place,
+    sectors,
+    fitCenterLabel({ value: String(group.healthy), ...small }, place),
+  );
 }
 
 /** What the hexagon tells: who has answered a recovery, or who has the newest record; nothing before the first. */
 function displayedQuorumSets(group: GroupView, recovery: RecoveryView | null) {
   if (recovery) return recoveryQuorumSets(group, recovery);
-  return group.meter ? readingsOf(group, group.meter) : [];
+  return group.meter ? writeQuorumSets(group, group.meter) : [];
 }
 
 /**
  * The group at hand: who has its newest record, or has answered whoever opens the volume. While members change
  * there is one hexagon for each set that has to agree.
  */
-export function drawGroup(
+export function drawFocusedGroup(
   pen: Pen,
   view: ClusterView,
   group: GroupView,
-  place: HexagonPlace,
+  place: HexagonLayout,
 ): void {
-  const isSmall = place.r < WORDED_PX;
+  const isSmall = place.r < CAPTION_MIN_RADIUS_PX;
   const recovery = findRecoveringInstance(view)?.recovery ?? null;
-  const readings = displayedQuorumSets(group, recovery);
-  const [only, second] = readings;
+  const quorumSets = displayedQuorumSets(group, recovery);
+  const [only, second] = quorumSets;
   if (!only) {
-    drawIdle(pen, view, group, place, isSmall);
+    drawIdleGroup(pen, view, group, place, isSmall);
     return;
   }
-  const middle = (reading: QuorumReading, { r }: HexagonPlace): Middle =>
-    middleOf(group, reading, recovery !== null, r);
+  const labelOf = (quorumSet: QuorumSetStatus, { r }: HexagonLayout): HexagonCenterLabel =>
+    ackCountLabel(group, quorumSet, recovery !== null, r);
   if (!second) {
-    drawReading(pen, place, group, only, middle(only, place), '');
+    drawQuorumSet(pen, place, group, only, labelOf(only, place), '');
     return;
   }
-  drawAround(pen, place, readings);
-  const places = placesFor(readings.length, place);
-  for (const [k, at] of places.entries()) {
-    const reading = readings[k];
-    if (!reading) continue;
-    const idPrefix = reading.members.join('');
-    pen.for(`${pen.owner}.${idPrefix}`, 1, () =>
-      drawReading(pen, at, group, reading, middle(reading, at), `${idPrefix}:`),
+  drawQuorumSetsOutline(pen, place, quorumSets);
+  const places = layoutSubHexagons(quorumSets.length, place);
+  for (const [k, subHexagon] of places.entries()) {
+    const quorumSet = quorumSets[k];
+    if (!quorumSet) continue;
+    const idPrefix = quorumSet.members.join('');
+    pen.withOwner(`${pen.owner}.${idPrefix}`, 1, () =>
+      drawQuorumSet(
+        pen,
+        subHexagon,
+        group,
+        quorumSet,
+        labelOf(quorumSet, subHexagon),
+        `${idPrefix}:`,
+      ),
     );
   }
 }
 
 /** All the sets together, and how they are joined. */
-function drawAround(pen: Pen, { x, y, r }: HexagonPlace, readings: readonly QuorumReading[]): void {
+function drawQuorumSetsOutline(
+  pen: Pen,
+  { x, y, r }: HexagonLayout,
+  quorumSets: readonly QuorumSetStatus[],
+): void {
   const { colors } = pen;
-  pen.path('around', 'seal', outlinePath(r + 1), [x, y, 1], {
+  pen.path('around', 'seal', hexagonPath(r + 1), [x, y, 1], {
     fill: colors.surface,
     stroke: colors.lineStrong,
     width: 1.25,
   });
   // Four of them leave no room for words.
-  if (readings.length > 2) return;
-  const joiner = readings[1]?.joiner ?? '';
+  if (quorumSets.length > 2) return;
+  const joiner = quorumSets[1]?.operator ?? '';
   pen.text('joiner', joiner, x, y + r * 0.62, {
     face: 'dense',
     fill: colors.muted,
@@ -182,26 +207,30 @@ function drawAround(pen: Pen, { x, y, r }: HexagonPlace, readings: readonly Quor
 /** A group among the others: full the one at hand, dashed and crossed one that cannot be written. */
 export function drawSmallGroup(
   pen: Pen,
-  { id, x, y, r }: GroupPlace,
+  { id, x, y, r }: GroupHexagonLayout,
   { writesOk }: GroupView,
-  isAtHand: boolean,
+  isFocused: boolean,
 ): void {
   const { colors } = pen;
-  pen.for(`group:${id}`, 1, () => {
+  pen.withOwner(`group:${id}`, 1, () => {
     const edge = writesOk
-      ? { stroke: isAtHand ? colors.text : colors.lineStrong, width: 1.25 }
+      ? { stroke: isFocused ? colors.text : colors.lineStrong, width: 1.25 }
       : { stroke: colors.failStroke, width: 1.75, dash: [3, 2] };
-    const fill = isAtHand ? colors.text : colors.surface;
-    pen.path('small', 'seal', outlinePath(r), [x, y, 1], { fill, ...edge });
+    const fill = isFocused ? colors.text : colors.surface;
+    pen.path('small', 'seal', hexagonPath(r), [x, y, 1], { fill, ...edge });
   });
 }
 
 /** How many groups found no room beside the others. */
-export function drawMoreGroups(pen: Pen, places: readonly GroupPlace[], more: number): void {
+export function drawHiddenGroupCount(
+  pen: Pen,
+  places: readonly GroupHexagonLayout[],
+  hiddenCount: number,
+): void {
   const [first, last] = [places[0], places.at(-1)];
-  if (!first || !last || more <= 0) return;
+  if (!first || !last || hiddenCount <= 0) return;
   const x = Math.max(...places.map((place) => place.x)) + last.r + 8;
-  pen.text('more-groups', `+${more}`, x, (first.y + last.y) / 2 + 4.5, {
+  pen.text('more-groups', `+${hiddenCount}`, x, (first.y + last.y) / 2 + 4.5, {
     face: 'dense',
     fill: pen.colors.muted,
   });

@@ -10,46 +10,49 @@ export interface MemberSector {
   readonly member: string;
   /** Struck: its zone was given up, and its place counts no more. */
   readonly state: MeterState | 'struck';
-  readonly part: 'settled' | 'old' | 'new';
+  readonly role: 'settled' | 'old' | 'new';
 }
 
 /** One part of a quorum expression, as the hexagon that has to be sealed. */
-export interface QuorumReading {
+export interface QuorumSetStatus {
   /** How it is joined to the one before. */
-  readonly joiner: 'and' | 'or' | null;
+  readonly operator: 'and' | 'or' | null;
   readonly members: readonly string[];
   readonly sectors: readonly MemberSector[];
   readonly acked: number;
   /** So many have to say so; null where the part is an expression itself. */
   readonly needed: number | null;
-  readonly sealed: boolean;
+  readonly hasQuorum: boolean;
 }
 
-type Expression = GroupView['write'];
+type QuorumExpression = GroupView['write'];
 
 /** The outermost parts of an expression, in reading order. */
-function partsOf(quorum: Expression): readonly (readonly [QuorumReading['joiner'], Expression])[] {
+function topLevelOperands(
+  quorum: QuorumExpression,
+): readonly (readonly [QuorumSetStatus['operator'], QuorumExpression])[] {
   if ('k' in quorum) return [[null, quorum]];
-  const [operator, parts] =
+  const [operator, operands] =
     'and' in quorum ? (['and', quorum.and] as const) : (['or', quorum.or] as const);
-  return parts.map((part, k) => [k === 0 ? null : operator, part] as const);
+  return operands.map((operand, k) => [k === 0 ? null : operator, operand] as const);
 }
 
 /** Whether these members satisfy an expression. */
-function isMet(quorum: Expression, has: ReadonlySet<string>): boolean {
-  if ('k' in quorum) return quorum.of.filter((member) => has.has(member)).length >= quorum.k;
+function isSatisfied(quorum: QuorumExpression, ackedMembers: ReadonlySet<string>): boolean {
+  if ('k' in quorum)
+    return quorum.of.filter((member) => ackedMembers.has(member)).length >= quorum.k;
   return 'and' in quorum
-    ? quorum.and.every((part) => isMet(part, has))
-    : quorum.or.some((part) => isMet(part, has));
+    ? quorum.and.every((operand) => isSatisfied(operand, ackedMembers))
+    : quorum.or.some((operand) => isSatisfied(operand, ackedMembers));
 }
 
-function membersIn(quorum: Expression): readonly string[] {
+function membersIn(quorum: QuorumExpression): readonly string[] {
   if ('k' in quorum) return quorum.of;
   return [...new Set(('and' in quorum ? quorum.and : quorum.or).flatMap(membersIn))];
 }
 
 /** Which part a member takes in a change of its place. */
-function partOf({ places }: GroupView, member: string): MemberSector['part'] {
+function replacementRoleOf({ places }: GroupView, member: string): MemberSector['role'] {
   if (places.some(({ replacement }) => replacement?.member === member)) return 'new';
   const place = places.find((place) => place.member === member);
   return place?.replacement ? 'old' : 'settled';
@@ -57,15 +60,21 @@ function partOf({ places }: GroupView, member: string): MemberSector['part'] {
 
 type MemberAckState = Omit<QuorumMeterView['slots'][number], 'host'>;
 
-function readings(group: GroupView, quorum: Expression, all: readonly MemberAckState[]) {
-  const has = new Set(all.filter(({ state }) => state === 'acked').map(({ member }) => member));
+function evaluateQuorumSets(
+  group: GroupView,
+  quorum: QuorumExpression,
+  ackStates: readonly MemberAckState[],
+) {
+  const ackedMembers = new Set(
+    ackStates.filter(({ state }) => state === 'acked').map(({ member }) => member),
+  );
   // Who had answered and has no power any more: what it made safe stays so, but it counts no longer.
-  const left = new Set(group.segments.filter(isDownOrDestroyed).map(({ member }) => member));
-  const stateNow = ({ member, state }: MemberAckState): MeterState =>
-    state === 'acked' && left.has(member) ? 'down' : state;
-  return partsOf(quorum).map(([joiner, part]): QuorumReading => {
-    const members = membersIn(part);
-    const sectors = all.flatMap((ackState): readonly MemberSector[] => {
+  const downMembers = new Set(group.segments.filter(isDownOrDestroyed).map(({ member }) => member));
+  const currentState = ({ member, state }: MemberAckState): MeterState =>
+    state === 'acked' && downMembers.has(member) ? 'down' : state;
+  return topLevelOperands(quorum).map(([operator, operand]): QuorumSetStatus => {
+    const members = membersIn(operand);
+    const sectors = ackStates.flatMap((ackState): readonly MemberSector[] => {
       const struck = group.places.some(
         ({ member, struck }) => struck && member === ackState.member,
       );
@@ -73,24 +82,25 @@ function readings(group: GroupView, quorum: Expression, all: readonly MemberAckS
       return [
         {
           ...ackState,
-          state: struck ? 'struck' : stateNow(ackState),
-          part: partOf(group, ackState.member),
+          state: struck ? 'struck' : currentState(ackState),
+          role: replacementRoleOf(group, ackState.member),
         },
       ];
     });
     return {
-      joiner,
+      operator,
       members,
       sectors,
-      acked: members.filter((member) => has.has(member) && !left.has(member)).length,
-      needed: 'k' in part ? part.k : null,
-      sealed: isMet(part, has),
+      acked: members.filter((member) => ackedMembers.has(member) && !downMembers.has(member))
+        .length,
+      needed: 'k' in operand ? operand.k : null,
+      hasQuorum: isSatisfied(operand, ackedMembers),
     };
   });
 }
 
 /** The group at hand: the focused one, or the one written last. */
-export function meteredGroup(view: ClusterView, focus: number | 'all'): GroupView | null {
+export function focusedGroup(view: ClusterView, focus: number | 'all'): GroupView | null {
   if (focus !== 'all') return view.groups[focus] ?? null;
   return view.groups.reduce<GroupView | null>(
     (newest, group) => (newest && newest.tail >= group.tail ? newest : group),
@@ -99,14 +109,16 @@ export function meteredGroup(view: ClusterView, focus: number | 'all'): GroupVie
 }
 
 /** The newest record's write quorum, part by part. */
-export const readingsOf = (group: GroupView, meter: QuorumMeterView): readonly QuorumReading[] =>
-  readings(group, group.write, meter.slots);
+export const writeQuorumSets = (
+  group: GroupView,
+  meter: QuorumMeterView,
+): readonly QuorumSetStatus[] => evaluateQuorumSets(group, group.write, meter.slots);
 
 /** Who has answered the present question of a recovery, against the quorum that it needs. */
 export function recoveryQuorumSets(
   group: GroupView,
   recovery: RecoveryView,
-): readonly QuorumReading[] {
+): readonly QuorumSetStatus[] {
   const groupRecovery = recovery.groups.find(({ id }) => id === group.id);
   const ackStates = group.segments.map((segment): MemberAckState => {
     const { id, slot, member } = segment;
@@ -117,5 +129,9 @@ export function recoveryQuorumSets(
       state: hasResponded ? 'acked' : isDownOrDestroyed(segment) ? 'down' : 'sent',
     };
   });
-  return readings(group, recovery.phase === 'polling' ? group.read : group.write, ackStates);
+  return evaluateQuorumSets(
+    group,
+    recovery.phase === 'polling' ? group.read : group.write,
+    ackStates,
+  );
 }

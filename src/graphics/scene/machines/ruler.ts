@@ -5,34 +5,34 @@ import type { Rect } from '../drawing/display.ts';
 import { bottom, clamp, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Lsn } from '../drawing/view-types.ts';
-import { drawRecord } from '../landing/plate.ts';
-import { annuls, drawAnnulled } from './annulled.ts';
+import { drawRecordTick } from '../landing/plate.ts';
+import { drawAnnulledRange, isInAnnulledRange } from './annulled.ts';
 
 /** Places on a ruler of this length: the last is left free for what comes next. */
-const placesIn = (w: number): number => (w < 60 ? 8 : 12);
+const tickCapacity = (w: number): number => (w < 60 ? 8 : 12);
 
 /** The newest records of a group that any copy is known to hold, oldest first, and the group's tail. */
-export const groupWindow = (group: GroupView, count: number): readonly Lsn[] =>
+export const recentGroupLsns = (group: GroupView, count: number): readonly Lsn[] =>
   knownLsns(group).slice(-count);
 
-const windows = new WeakMap<GroupView, readonly Lsn[]>();
+const lsnCache = new WeakMap<GroupView, readonly Lsn[]>();
 
 /** Worked out once for six rulers, so that a glance along them shows who is behind. */
 function knownLsns(group: GroupView): readonly Lsn[] {
-  const found = windows.get(group);
-  if (found) return found;
-  const seen = new Set<Lsn>(group.tail > 0 ? [group.tail] : []);
+  const cached = lsnCache.get(group);
+  if (cached) return cached;
+  const lsns = new Set<Lsn>(group.tail > 0 ? [group.tail] : []);
   for (const { recent, ahead } of group.segments) {
-    for (const lsn of recent) seen.add(lsn);
-    for (const { first, last } of ahead) seen.add(first).add(last);
+    for (const lsn of recent) lsns.add(lsn);
+    for (const { first, last } of ahead) lsns.add(first).add(last);
   }
-  const fresh = [...seen].sort((a, b) => a - b);
-  windows.set(group, fresh);
-  return fresh;
+  const sorted = [...lsns].sort((a, b) => a - b);
+  lsnCache.set(group, sorted);
+  return sorted;
 }
 
 /** Up to here a group is at rest: a quorum has said so, and every copy that answers has it. */
-export function settledIn(view: ClusterView, { pgcl, segments }: GroupView): Lsn {
+export function groupSettledLsn(view: ClusterView, { pgcl, segments }: GroupView): Lsn {
   const reachable = segments.filter(({ state, host }) => {
     const node = findHostView(view, host);
     return state === 'complete' && node !== undefined && isNodeReachable(node);
@@ -40,10 +40,10 @@ export function settledIn(view: ClusterView, { pgcl, segments }: GroupView): Lsn
   return Math.min(pgcl, ...reachable.map(({ scl }) => scl));
 }
 
-type Held = 'solid' | 'ahead' | 'missing';
+type RecordPresence = 'solid' | 'ahead' | 'missing';
 
 /** What a segment has of one record: in its unbroken chain, beyond a gap, or not at all. */
-export function heldBy(segment: SegmentView, lsn: Lsn): Held {
+export function recordPresence(segment: SegmentView, lsn: Lsn): RecordPresence {
   if (lsn <= segment.scl) return 'solid';
   return segment.ahead.some(({ first, last }) => first <= lsn && lsn <= last) ? 'ahead' : 'missing';
 }
@@ -51,24 +51,32 @@ export function heldBy(segment: SegmentView, lsn: Lsn): Held {
 interface Tick {
   readonly lsn: Lsn;
   readonly x: number;
-  readonly held: Held;
+  readonly presence: RecordPresence;
   /** Missing although something later is held: a hole that a peer will have to fill. */
-  readonly gap: boolean;
+  readonly isGap: boolean;
 }
 
-export function rulerTicks(
+export function layoutTrackTicks(
   segment: SegmentView,
   group: GroupView,
   x: number,
   w: number,
 ): readonly Tick[] {
-  const count = placesIn(w);
-  const lsns = groupWindow(group, count - 1);
+  const count = tickCapacity(w);
+  const lsns = recentGroupLsns(group, count - 1);
   const pitch = w / count;
-  const highest = lsns.reduce((top, lsn) => (heldBy(segment, lsn) === 'missing' ? top : lsn), 0);
+  const highest = lsns.reduce(
+    (top, lsn) => (recordPresence(segment, lsn) === 'missing' ? top : lsn),
+    0,
+  );
   return lsns.map((lsn, k) => {
-    const held = heldBy(segment, lsn);
-    return { lsn, x: x + (k + 0.4) * pitch, held, gap: held === 'missing' && lsn < highest };
+    const presence = recordPresence(segment, lsn);
+    return {
+      lsn,
+      x: x + (k + 0.4) * pitch,
+      presence,
+      isGap: presence === 'missing' && lsn < highest,
+    };
   });
 }
 
@@ -80,19 +88,22 @@ function drawGap(pen: Pen, x: number, base: number, h: number): void {
   });
 }
 
-const knows = ({ ranges }: SegmentView, { epoch }: TruncationRangeView): boolean =>
+const hasAnnulledRange = ({ ranges }: SegmentView, { epoch }: TruncationRangeView): boolean =>
   ranges.some((range) => range.epoch === epoch);
 
 /** A cancelled record is a tick only where it still lies: at a segment that has not heard of it. */
 const isAnnulled = (
-  { lsn, held }: Tick,
+  { lsn, presence }: Tick,
   segment: SegmentView,
   ranges: readonly TruncationRangeView[],
 ): boolean =>
-  ranges.some((range) => annuls(range, lsn) && (held === 'missing' || knows(segment, range)));
+  ranges.some(
+    (range) =>
+      isInAnnulledRange(range, lsn) && (presence === 'missing' || hasAnnulledRange(segment, range)),
+  );
 
 /** The cancelled numbers, between the last record kept and the first one issued after them. */
-function drawRange(
+function drawRangeOnTrack(
   pen: Pen,
   range: TruncationRangeView,
   ticks: readonly Tick[],
@@ -101,27 +112,27 @@ function drawRange(
 ): void {
   const lastRetained = ticks.findLast(({ lsn }) => lsn <= range.above);
   const next = ticks.find(({ lsn }) => lsn > range.upTo);
-  const within = ticks.filter(({ lsn }) => annuls(range, lsn));
+  const within = ticks.filter(({ lsn }) => isInAnnulledRange(range, lsn));
   if (!lastRetained || (!next && within.length === 0 && lastRetained.lsn !== ticks.at(-1)?.lsn))
     return;
   const from = lastRetained.x + 2.5;
-  const pitch = box.w / placesIn(box.w);
+  const pitch = box.w / tickCapacity(box.w);
   const to = next ? next.x - 2.5 : Math.min(box.x + box.w, from + pitch * (within.length || 1));
   if (to - from < 2) return;
   const area = rect(from, box.y, to - from, box.h);
-  drawAnnulled(pen, `cancelled-${range.epoch}`, area, knows(segment, range));
+  drawAnnulledRange(pen, `cancelled-${range.epoch}`, area, hasAnnulledRange(segment, range));
 }
 
 interface TrackState {
   readonly ranges: readonly TruncationRangeView[];
   /** What lies above it stands out. */
-  readonly settled: Lsn;
+  readonly settledLsn: Lsn;
   /** Its machine has no power: what is drawn lies on the disk. */
   readonly isDown: boolean;
 }
 
 /** Upright strokes, and at one that takes a change back a barb that points back. */
-const strokesOf = (
+const tickStrokes = (
   ticks: readonly Tick[],
   { undoes }: SegmentView,
   base: number,
@@ -136,35 +147,36 @@ const strokesOf = (
  * The log of a copy, earlier to later: a tick for each of the group's newest records that it has, and a bar for
  * each that not everybody has yet, green once the writer knows of it. A notch is a hole.
  */
-export function drawLog(
+export function drawSegmentTrack(
   pen: Pen,
   segment: SegmentView,
   group: GroupView,
   { x, y, w, h }: Rect,
-  { ranges, settled, isDown }: TrackState,
+  { ranges, settledLsn, isDown }: TrackState,
 ): void {
   const { colors } = pen;
   const base = y + h;
-  const all = rulerTicks(segment, group, x, w);
-  const ticks = all.filter((tick) => !isAnnulled(tick, segment, ranges));
-  const solid = ticks.filter(({ held }) => held === 'solid');
-  const isFresh = ({ lsn }: Tick): boolean => lsn > settled && !isDown;
-  const upright = (some: readonly Tick[]) => strokesOf(some, segment, base, h * 0.63);
+  const allTicks = layoutTrackTicks(segment, group, x, w);
+  const ticks = allTicks.filter((tick) => !isAnnulled(tick, segment, ranges));
+  const contiguous = ticks.filter(({ presence }) => presence === 'solid');
+  const isUnsettled = ({ lsn }: Tick): boolean => lsn > settledLsn && !isDown;
+  const strokesFor = (subset: readonly Tick[]) => tickStrokes(subset, segment, base, h * 0.63);
   const line = { stroke: isDown ? colors.ghost : colors.tick, width: 1.5 };
   pen.lines('log', 'ruler', [x, base, x + w, base], line);
-  pen.lines('records', 'ruler', upright(solid.filter((tick) => !isFresh(tick))), line);
-  const ahead = ticks.filter(({ held }) => held === 'ahead');
-  pen.lines('behind-gap', 'ruler', upright(ahead), { ...line, dash: [2, 2] });
-  for (const tick of solid.filter(isFresh)) {
+  pen.lines('records', 'ruler', strokesFor(contiguous.filter((tick) => !isUnsettled(tick))), line);
+  const ahead = ticks.filter(({ presence }) => presence === 'ahead');
+  pen.lines('behind-gap', 'ruler', strokesFor(ahead), { ...line, dash: [2, 2] });
+  for (const tick of contiguous.filter(isUnsettled)) {
     const bar = { x: tick.x, y: base - 1, w: clamp(w / 30, 3, 5), h };
-    drawRecord(pen, tick.lsn, bar, tick.lsn <= segment.ackedScl);
+    drawRecordTick(pen, tick.lsn, bar, tick.lsn <= segment.ackedScl);
   }
-  for (const { gap, x: at } of ticks) if (gap) drawGap(pen, at, base, h * 0.6);
-  for (const range of ranges) drawRange(pen, range, all, segment, rect(x, base - h, w, h));
+  for (const { isGap, x: at } of ticks) if (isGap) drawGap(pen, at, base, h * 0.6);
+  for (const range of ranges)
+    drawRangeOnTrack(pen, range, allTicks, segment, rect(x, base - h, w, h));
 }
 
 /** Where the ruler of a copy is drawn in its place on a node: its foot is the line, its height that of a bar. */
-export function logIn(place: Rect, pad: number): Rect {
+export function segmentTrackRect(place: Rect, pad: number): Rect {
   const h = clamp(place.h * 0.53, 7, 19);
   return rect(
     place.x + pad,

@@ -4,26 +4,26 @@ import type { CommitAck } from '../../../analysis/history/commits/commits.ts';
 import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import { formatCount, formatNumber, plural, spellNumber } from '../../../text/format.ts';
 import type { Micros } from '../drawing/view-types.ts';
-import { axisFromZero, lengthText, msOf } from './axis-words.ts';
-import type { UnansweredCommit } from './latency.ts';
-import type { Mark2, Plot, PlotMark } from './plot.ts';
-import { commitsIn, type TimeRange, thinned } from './range.ts';
+import { axisFromZero, formatLatency, usToMs } from './axis-words.ts';
+import type { PendingCommit } from './latency.ts';
+import type { Plot, PlotMark, TimeValuePoint } from './plot.ts';
+import { commitsInRange, downsampleByMax, type TimeRange } from './range.ts';
 
 /** An answer that came when its commit had returned. */
-interface Late extends Pick<CommitAck, 'host' | 'atUs'> {
+interface LateAck extends Pick<CommitAck, 'host' | 'atUs'> {
   readonly queuedUs: Micros;
 }
 
 /** A wait is long from so many times the usual one on, and never below the least. */
-const LONG_TIMES = 3;
+const SLOW_FACTOR = 3;
 const MIN_SLOW_US = 4_000;
 /** The answers of one stalled copy end within this. */
-const TOGETHER_US = 2_000;
+const STALL_BURST_US = 2_000;
 const MAX_STALLS = 12;
 
-const tookUs = ({ atUs, queuedUs }: Late): Micros => atUs - queuedUs;
+const ackLatencyUs = ({ atUs, queuedUs }: LateAck): Micros => atUs - queuedUs;
 
-const lateOf = ({ acks, returned, queuedUs }: AckedCommit): readonly Late[] =>
+const lateAcksOf = ({ acks, returned, queuedUs }: AckedCommit): readonly LateAck[] =>
   acks
     .filter(({ atUs }) => atUs > returned.timeUs)
     .map(({ host, atUs }) => ({ host, atUs, queuedUs }));
@@ -33,109 +33,120 @@ export function lateAcksPlot(
   metrics: RunMetrics,
   range: TimeRange,
   nowUs: Micros,
-  waiting: readonly UnansweredCommit[],
+  waiting: readonly PendingCommit[],
 ): Plot {
-  const shown = commitsIn(metrics.commits, range).filter(
+  const inRange = commitsInRange(metrics.commits, range).filter(
     ({ queuedUs }) => queuedUs >= range.fromUs,
   );
-  const upToNow = shown.filter(({ returned }) => returned.timeUs <= nowUs);
-  const drawn = thinned(shown, ({ acks, queuedUs }) => (acks.at(-1)?.atUs ?? 0) - queuedUs);
-  const halfUs = median(upToNow, ({ waitedUs }) => waitedUs);
-  const longUs = Math.max(MIN_SLOW_US, LONG_TIMES * (halfUs ?? 0));
-  const late = drawn.flatMap(lateOf);
-  const stalls = stallsIn(late, longUs);
-  const commits = drawn.map(({ queuedUs, waitedUs }): Mark2 => [queuedUs, msOf(waitedUs)]);
-  const ackPoints = late.map(placeOf);
-  const open = waiting.map(({ sinceUs }): Mark2 => [nowUs, msOf(Math.max(0, nowUs - sinceUs))]);
-  const highest = max([...commits, ...ackPoints, ...open], ([, ms]) => ms) ?? 0;
+  const upToNow = inRange.filter(({ returned }) => returned.timeUs <= nowUs);
+  const sampled = downsampleByMax(
+    inRange,
+    ({ acks, queuedUs }) => (acks.at(-1)?.atUs ?? 0) - queuedUs,
+  );
+  const medianUs = median(upToNow, ({ waitedUs }) => waitedUs);
+  const slowUs = Math.max(MIN_SLOW_US, SLOW_FACTOR * (medianUs ?? 0));
+  const late = sampled.flatMap(lateAcksOf);
+  const stalls = findStalls(late, slowUs);
+  const commits = sampled.map(
+    ({ queuedUs, waitedUs }): TimeValuePoint => [queuedUs, usToMs(waitedUs)],
+  );
+  const ackPoints = late.map(ackPoint);
+  const waitingPoints = waiting.map(
+    ({ sinceUs }): TimeValuePoint => [nowUs, usToMs(Math.max(0, nowUs - sinceUs))],
+  );
+  const highest = max([...commits, ...ackPoints, ...waitingPoints], ([, ms]) => ms) ?? 0;
   return {
     id: 'answers',
     name: 'Commits and late acks',
-    finding: findingOf(upToNow, nowUs, longUs, waiting),
-    figure: {
+    summary: summarize(upToNow, nowUs, slowUs, waiting),
+    keyMetric: {
       label: 'Median latency',
-      short: 'Median',
-      value: halfUs === undefined ? '–' : lengthText(halfUs),
+      shortLabel: 'Median',
+      value: medianUs === undefined ? '–' : formatLatency(medianUs),
     },
-    key: 'Each stem is a commit, drawn at its start time. Dots are acks that arrived after the commit. Rings are commits still waiting.',
-    holds: false,
+    legend:
+      'Each stem is a commit, drawn at its start time. Dots are acks that arrived after the commit. Rings are commits still waiting.',
+    isStepwise: false,
     panels: [
       {
         unit: 'ms',
         ...axisFromZero([highest * 1.08], 0.5, 5),
         guides: [],
-        notes: stalls.map((first) => ({ at: placeOf(first), text: `${first.host} stalls` })),
+        annotations: stalls.map((first) => ({ at: ackPoint(first), text: `${first.host} stalls` })),
         marks: [
-          ...stalls.map(slopeOf),
+          ...stalls.map(stallArea),
           { kind: 'rings', series: 'late answer', label: null, points: ackPoints },
           { kind: 'stems', series: 'commit', label: null, points: commits },
-          { kind: 'rings', series: 'waiting', label: null, points: open },
+          { kind: 'rings', series: 'waiting', label: null, points: waitingPoints },
         ],
       },
     ],
-    points: drawn.map((commit) => {
+    points: sampled.map((commit) => {
       const { returned, queuedUs, txn, waitedUs } = commit;
-      const last = lateOf(commit).at(-1);
-      const then = last
-        ? `; the last ack, from ${last.host}, took ${lengthText(tookUs(last))}`
+      const last = lateAcksOf(commit).at(-1);
+      const lastAckText = last
+        ? `; the last ack, from ${last.host}, took ${formatLatency(ackLatencyUs(last))}`
         : '';
-      const description = `Transaction ${txn} committed in ${lengthText(waitedUs)}${then}`;
-      return { timeUs: queuedUs, value: msOf(waitedUs), at: returned, txn, description };
+      const description = `Transaction ${txn} committed in ${formatLatency(waitedUs)}${lastAckText}`;
+      return { timeUs: queuedUs, value: usToMs(waitedUs), at: returned, txn, description };
     }),
   };
 }
 
-const placeOf = (ack: Late): Mark2 => [ack.queuedUs, msOf(tookUs(ack))];
+const ackPoint = (ack: LateAck): TimeValuePoint => [ack.queuedUs, usToMs(ackLatencyUs(ack))];
 
 /** Whoever asks a stalled copy later waits less for it: its answers lie on a slope. */
-const slopeOf = (first: Late): PlotMark => ({
+const stallArea = (first: LateAck): PlotMark => ({
   kind: 'area',
   series: 'stall',
   label: null,
   stepped: false,
   points: [
-    [first.queuedUs, 0, msOf(tookUs(first))],
+    [first.queuedUs, 0, usToMs(ackLatencyUs(first))],
     [first.atUs, 0, 0],
   ],
 });
 
 /** The first answer of each stall, the longest first: it took long, and others of its node came with it. */
-function stallsIn(late: readonly Late[], longUs: Micros): readonly Late[] {
-  const firsts = groups(late, ({ host }) => host).flatMap(([, all]) =>
-    all.filter((ack, i) => {
-      const isWith = (other?: Late): boolean =>
-        other !== undefined && Math.abs(other.atUs - ack.atUs) <= TOGETHER_US;
-      const isLong = tookUs(ack) > longUs && ack.queuedUs + longUs < (all[i + 1]?.atUs ?? 0);
-      return isLong && !isWith(all[i - 1]) && isWith(all[i + 1]);
+function findStalls(late: readonly LateAck[], slowUs: Micros): readonly LateAck[] {
+  const firsts = groups(late, ({ host }) => host).flatMap(([, hostAcks]) =>
+    hostAcks.filter((ack, i) => {
+      const arrivedTogether = (other?: LateAck): boolean =>
+        other !== undefined && Math.abs(other.atUs - ack.atUs) <= STALL_BURST_US;
+      const isSlow =
+        ackLatencyUs(ack) > slowUs && ack.queuedUs + slowUs < (hostAcks[i + 1]?.atUs ?? 0);
+      return isSlow && !arrivedTogether(hostAcks[i - 1]) && arrivedTogether(hostAcks[i + 1]);
     }),
   );
-  return firsts.sort((a, b) => tookUs(b) - tookUs(a)).slice(0, MAX_STALLS);
+  return firsts.sort((a, b) => ackLatencyUs(b) - ackLatencyUs(a)).slice(0, MAX_STALLS);
 }
 
-function findingOf(
+function summarize(
   commits: readonly AckedCommit[],
   nowUs: Micros,
-  longUs: Micros,
-  waiting: readonly UnansweredCommit[],
+  slowUs: Micros,
+  waiting: readonly PendingCommit[],
 ): string {
   const oldestUs = max(waiting, ({ sinceUs }) => nowUs - sinceUs) ?? 0;
-  if (oldestUs > longUs)
-    return `${formatCount(waiting.length, 'commit is', 'commits are')} waiting, the oldest for ${lengthText(oldestUs)}`;
+  if (oldestUs > slowUs)
+    return `${formatCount(waiting.length, 'commit is', 'commits are')} waiting, the oldest for ${formatLatency(oldestUs)}`;
   const slowestUs = max(commits, ({ waitedUs }) => waitedUs);
   if (slowestUs === undefined) return 'No commits in this time range';
-  const delayed = commits.filter(({ waitedUs }) => waitedUs > longUs).length;
+  const delayed = commits.filter(({ waitedUs }) => waitedUs > slowUs).length;
   if (delayed > 0)
-    return `${formatNumber(delayed)} of ${formatCount(commits.length, 'commit')} ${plural(delayed, 'was', 'were')} slow, taking up to ${lengthText(slowestUs)}`;
-  const late = commits.flatMap(lateOf).filter(({ atUs }) => atUs <= nowUs);
-  const latestUs = max(late, tookUs) ?? 0;
+    return `${formatNumber(delayed)} of ${formatCount(commits.length, 'commit')} ${plural(delayed, 'was', 'were')} slow, taking up to ${formatLatency(slowestUs)}`;
+  const late = commits.flatMap(lateAcksOf).filter(({ atUs }) => atUs <= nowUs);
+  const latestUs = max(late, ackLatencyUs) ?? 0;
   if (latestUs <= slowestUs)
-    return `Commits took ${lengthText(slowestUs)} at most, and no ack took longer`;
-  const hosts = [...new Set(late.filter((ack) => tookUs(ack) > longUs).map(({ host }) => host))];
-  const who =
+    return `Commits took ${formatLatency(slowestUs)} at most, and no ack took longer`;
+  const hosts = [
+    ...new Set(late.filter((ack) => ackLatencyUs(ack) > slowUs).map(({ host }) => host)),
+  ];
+  const subject =
     hosts.length > 1
       ? `Acks from ${spellNumber(hosts.length)} nodes`
       : hosts[0]
         ? `Acks from ${hosts[0]}`
         : 'Acks';
-  return `${who} took up to ${lengthText(latestUs)}, but commits only ${lengthText(slowestUs)}`;
+  return `${subject} took up to ${formatLatency(latestUs)}, but commits only ${formatLatency(slowestUs)}`;
 }

@@ -1,10 +1,10 @@
 import type { SegmentHealthSample } from '../../../analysis/history/metrics/copies-history.ts';
 import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
-import type { Mark2, Plot } from './plot.ts';
-import { samplesIn, type TimeRange } from './range.ts';
+import type { Plot, TimeValuePoint } from './plot.ts';
+import { samplesInRange, type TimeRange } from './range.ts';
 
 /** How many copies a write, and a recovery, needs. */
-export interface Needs {
+export interface QuorumSizes {
   readonly write: number;
   readonly read: number;
 }
@@ -14,26 +14,27 @@ export function segmentHealthPlot(
   metrics: RunMetrics,
   range: TimeRange,
   nowUs: number,
-  { write, read }: Needs,
+  { write, read }: QuorumSizes,
 ): Plot {
-  const shown = samplesIn(metrics.segmentHealth, range);
-  const now = shown.findLast(({ at }) => at.timeUs <= nowUs) ?? shown[0];
-  const maxSegments = Math.max(6, ...shown.map(({ copies }) => copies));
-  const changes = shown.map(
-    ({ at, healthy }): Mark2 => [Math.max(range.fromUs, at.timeUs), healthy],
+  const inRange = samplesInRange(metrics.segmentHealth, range);
+  const current = inRange.findLast(({ at }) => at.timeUs <= nowUs) ?? inRange[0];
+  const maxSegments = Math.max(6, ...inRange.map(({ copies }) => copies));
+  const changes = inRange.map(
+    ({ at, healthy }): TimeValuePoint => [Math.max(range.fromUs, at.timeUs), healthy],
   );
   const line = changes.concat(changes.slice(-1).map(([, healthy]) => [range.dataEndUs, healthy]));
   return {
     id: 'copies',
     name: 'Healthy segments',
-    finding: now ? findingOf(now, write) : 'No segment data in this time range',
-    figure: {
+    summary: current ? summarize(current, write) : 'No segment data in this time range',
+    keyMetric: {
       label: 'Healthy segments',
-      short: 'Segments',
-      value: now ? `${now.healthy} of ${now.copies}` : '–',
+      shortLabel: 'Segments',
+      value: current ? `${current.healthy} of ${current.copies}` : '–',
     },
-    key: 'The line follows the protection group with the fewest healthy segments. Dashed lines mark the write and read quorums.',
-    holds: true,
+    legend:
+      'The line follows the protection group with the fewest healthy segments. Dashed lines mark the write and read quorums.',
+    isStepwise: true,
     panels: [
       {
         unit: '',
@@ -55,18 +56,18 @@ export function segmentHealthPlot(
         ],
       },
     ],
-    points: shown.map((sample) => ({
+    points: inRange.map((sample) => ({
       timeUs: Math.max(range.fromUs, sample.at.timeUs),
       value: sample.healthy,
       at: sample.at,
       txn: null,
-      description: `${findingOf(sample, write)}. The write quorum is ${write} and the read quorum is ${read}`,
+      description: `${summarize(sample, write)}. The write quorum is ${write} and the read quorum is ${read}`,
     })),
   };
 }
 
-function findingOf({ group, healthy, copies }: SegmentHealthSample, write: number): string {
+function summarize({ group, healthy, copies }: SegmentHealthSample, write: number): string {
   if (healthy === copies) return `All ${copies} segments of every protection group are healthy`;
-  const then = healthy >= write ? 'writes continue' : 'its writes are blocked';
-  return `PG ${group} has ${healthy} of ${copies} healthy segments, so ${then}`;
+  const consequence = healthy >= write ? 'writes continue' : 'its writes are blocked';
+  return `PG ${group} has ${healthy} of ${copies} healthy segments, so ${consequence}`;
 }

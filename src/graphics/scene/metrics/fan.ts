@@ -3,36 +3,37 @@ import type { AckedCommit } from '../../../analysis/history/commits/answered-com
 import type { CommitAck } from '../../../analysis/history/commits/commits.ts';
 import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import type { Micros } from '../drawing/view-types.ts';
-import { axisFromZero, figure, lengthText, msOf } from './axis-words.ts';
-import type { Mark3, Plot } from './plot.ts';
-import { commitsIn, type TimeRange, thinned } from './range.ts';
+import { axisFromZero, formatLatency, formatThreeDigits, usToMs } from './axis-words.ts';
+import type { Plot, TimeIntervalPoint } from './plot.ts';
+import { commitsInRange, downsampleByMax, type TimeRange } from './range.ts';
 
 /** A commit whose record has its write quorum. */
-type Sealed = AckedCommit & { readonly quorumUs: number };
+type QuorumCommit = AckedCommit & { readonly quorumUs: number };
 
-const isSealed = (commit: AckedCommit): commit is Sealed => commit.quorumUs !== null;
+const hasQuorum = (commit: AckedCommit): commit is QuorumCommit => commit.quorumUs !== null;
 
 /** How long every copy took for each commit: those up to the write quorum decide, the rest only follow. */
-export function fanPlot(metrics: RunMetrics, range: TimeRange, nowUs: number): Plot {
-  const shown = commitsIn(metrics.commits, range)
-    .filter(isSealed)
+export function quorumLatencyPlot(metrics: RunMetrics, range: TimeRange, nowUs: number): Plot {
+  const inRange = commitsInRange(metrics.commits, range)
+    .filter(hasQuorum)
     .filter(({ queuedUs }) => queuedUs >= range.fromUs);
-  const drawn = thinned(shown, ({ waitedUs }) => waitedUs);
-  const upToNow = shown.filter(({ queuedUs }) => queuedUs <= nowUs);
-  const axis = axisFromZero([reach(drawn)], 0.5, 4);
+  const sampled = downsampleByMax(inRange, ({ waitedUs }) => waitedUs);
+  const upToNow = inRange.filter(({ queuedUs }) => queuedUs <= nowUs);
+  const axis = axisFromZero([axisMaxMs(sampled)], 0.5, 4);
   const [, top] = axis.domain;
-  const cut = drawn.filter((commit) => lastMs(commit) > top);
+  const clipped = sampled.filter((commit) => lastAckMs(commit) > top);
   return {
     id: 'fan',
     name: 'Time to write quorum',
-    finding: findingOf(upToNow.length > 0 ? upToNow : shown),
-    figure: {
+    summary: summarize(upToNow.length > 0 ? upToNow : inRange),
+    keyMetric: {
       label: 'Quorum latency',
-      short: 'Quorum',
-      value: upToNow.length > 0 ? `${figure(median(upToNow, sealMs) ?? 0)} ms` : '–',
+      shortLabel: 'Quorum',
+      value: upToNow.length > 0 ? `${formatThreeDigits(median(upToNow, quorumMs) ?? 0)} ms` : '–',
     },
-    key: 'Each bar is a commit, split where acks arrived. The thick line marks the write quorum. Pale parts are acks that came later.',
-    holds: false,
+    legend:
+      'Each bar is a commit, split where acks arrived. The thick line marks the write quorum. Pale parts are acks that came later.',
+    isStepwise: false,
     panels: [
       {
         unit: 'ms',
@@ -43,34 +44,34 @@ export function fanPlot(metrics: RunMetrics, range: TimeRange, nowUs: number): P
             kind: 'bars',
             series: 'late',
             label: 'last ack',
-            points: drawn.flatMap((commit) => partsOf(commit, false)),
+            points: sampled.flatMap((commit) => barSections(commit, false)),
           },
           {
             kind: 'bars',
             series: 'counted',
             label: null,
-            points: drawn.flatMap((commit) => partsOf(commit, true)),
+            points: sampled.flatMap((commit) => barSections(commit, true)),
           },
           {
             kind: 'caps',
             series: 'seal',
             label: 'quorum',
-            points: drawn.map((commit) => [commit.queuedUs, sealMs(commit)]),
+            points: sampled.map((commit) => [commit.queuedUs, quorumMs(commit)]),
           },
           {
             kind: 'cuts',
             series: 'late',
             label: null,
-            points: cut.map(({ queuedUs }) => [queuedUs, top]),
+            points: clipped.map(({ queuedUs }) => [queuedUs, top]),
           },
         ],
       },
     ],
-    points: drawn.map((commit) => {
+    points: sampled.map((commit) => {
       const { returned, queuedUs, txn } = commit;
       return {
         timeUs: queuedUs,
-        value: sealMs(commit),
+        value: quorumMs(commit),
         at: returned,
         txn,
         description: describeCommit(commit),
@@ -79,59 +80,61 @@ export function fanPlot(metrics: RunMetrics, range: TimeRange, nowUs: number): P
   };
 }
 
-const isCounted =
-  ({ quorumUs }: Sealed) =>
+const countsTowardQuorum =
+  ({ quorumUs }: QuorumCommit) =>
   ({ atUs }: CommitAck): boolean =>
     atUs <= quorumUs;
 
 /** How long after it began to wait, in milliseconds. */
-const msAfter = ({ queuedUs }: AckedCommit, atUs: Micros): number => msOf(atUs - queuedUs);
+const msSinceQueued = ({ queuedUs }: AckedCommit, atUs: Micros): number => usToMs(atUs - queuedUs);
 
-const sealMs = (commit: Sealed): number => msAfter(commit, commit.quorumUs);
+const quorumMs = (commit: QuorumCommit): number => msSinceQueued(commit, commit.quorumUs);
 
-const lastMs = (commit: Sealed): number => {
+const lastAckMs = (commit: QuorumCommit): number => {
   const last = commit.acks.at(-1);
-  return last ? msAfter(commit, last.atUs) : 0;
+  return last ? msSinceQueued(commit, last.atUs) : 0;
 };
 
 /** The parts of a bar between acknowledgements: those before the quorum, or those after it. */
-function partsOf(commit: Sealed, counted: boolean): readonly Mark3[] {
-  const ends = [0, ...commit.acks.map(({ atUs }) => msAfter(commit, atUs))];
-  const seal = sealMs(commit);
+function barSections(commit: QuorumCommit, beforeQuorum: boolean): readonly TimeIntervalPoint[] {
+  const ends = [0, ...commit.acks.map(({ atUs }) => msSinceQueued(commit, atUs))];
+  const toQuorumMs = quorumMs(commit);
   return pairs(ends)
-    .filter(([, to]) => to <= seal === counted)
+    .filter(([, to]) => to <= toQuorumMs === beforeQuorum)
     .map(([from, to]) => [commit.queuedUs, from, to]);
 }
 
 /** How high the chart reaches: a copy that was away for long must not make all others small. */
-function reach(commits: readonly Sealed[]): number {
-  const seals = commits.map(sealMs);
-  const enough = Math.max(3 * (quantile(seals, 0.9) ?? 0), 1.3 * Math.max(0, ...seals));
-  return Math.min(enough, Math.max(0, ...commits.map(lastMs)));
+function axisMaxMs(commits: readonly QuorumCommit[]): number {
+  const quorumTimes = commits.map(quorumMs);
+  const capMs = Math.max(3 * (quantile(quorumTimes, 0.9) ?? 0), 1.3 * Math.max(0, ...quorumTimes));
+  return Math.min(capMs, Math.max(0, ...commits.map(lastAckMs)));
 }
 
-function findingOf(commits: readonly Sealed[]): string {
+function summarize(commits: readonly QuorumCommit[]): string {
   const last = commits.at(-1);
   if (!last) return 'No commits in this time range';
-  const full = Math.max(...commits.map(({ acks }) => acks.length));
-  const fullyAcked = commits.filter(({ acks }) => acks.length === full);
-  const needed = last.acks.filter(isCounted(last)).length;
-  const seal = figure(median(commits, sealMs) ?? 0);
-  const end = figure(median(fullyAcked, lastMs) ?? 0);
-  return needed < full
-    ? `A write quorum (${needed} acks) takes a median of ${seal} ms; all ${full} take ${end} ms`
-    : `A write quorum needs all ${full} acks and takes a median of ${seal} ms`;
+  const maxAcks = Math.max(...commits.map(({ acks }) => acks.length));
+  const fullyAcked = commits.filter(({ acks }) => acks.length === maxAcks);
+  const needed = last.acks.filter(countsTowardQuorum(last)).length;
+  const toQuorumMs = formatThreeDigits(median(commits, quorumMs) ?? 0);
+  const toLastAckMs = formatThreeDigits(median(fullyAcked, lastAckMs) ?? 0);
+  return needed < maxAcks
+    ? `A write quorum (${needed} acks) takes a median of ${toQuorumMs} ms; all ${maxAcks} take ${toLastAckMs} ms`
+    : `A write quorum needs all ${maxAcks} acks and takes a median of ${toQuorumMs} ms`;
 }
 
-function describeCommit(commit: Sealed): string {
+function describeCommit(commit: QuorumCommit): string {
   const { txn, group, acks, queuedUs, quorumUs } = commit;
-  const named = acks.map((ack) => `${ack.member}\u00a0${figure(msAfter(commit, ack.atUs))}`);
-  const counted = acks.filter(isCounted(commit)).length;
-  const late = named.slice(counted);
+  const ackLabels = acks.map(
+    (ack) => `${ack.member}\u00a0${formatThreeDigits(msSinceQueued(commit, ack.atUs))}`,
+  );
+  const counted = acks.filter(countsTowardQuorum(commit)).length;
+  const late = ackLabels.slice(counted);
   const last = acks.at(-1);
   return [
-    `Transaction ${txn}, PG ${group}: write quorum after ${lengthText(quorumUs - queuedUs)}.`,
-    `Acks by segment, in ms: ${named.slice(0, counted).join(' · ')}${late.length > 0 ? `, then ${late.join(' · ')}` : ''}.`,
+    `Transaction ${txn}, PG ${group}: write quorum after ${formatLatency(quorumUs - queuedUs)}.`,
+    `Acks by segment, in ms: ${ackLabels.slice(0, counted).join(' · ')}${late.length > 0 ? `, then ${late.join(' · ')}` : ''}.`,
     last ? `The last came from ${last.host}.` : '',
   ].join(' ');
 }

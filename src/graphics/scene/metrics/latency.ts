@@ -2,59 +2,61 @@ import { quantileSorted } from 'd3-array';
 import type { AckedCommit } from '../../../analysis/history/commits/answered-commits.ts';
 import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import { formatCount } from '../../../text/format.ts';
-import { axisFromZero, figure, lengthText, msOf } from './axis-words.ts';
-import type { Mark2, Plot, PlotSeriesKind } from './plot.ts';
-import { commitsIn, type TimeRange, thinned } from './range.ts';
+import { axisFromZero, formatLatency, formatThreeDigits, usToMs } from './axis-words.ts';
+import type { Plot, PlotSeriesKind, TimeValuePoint } from './plot.ts';
+import { commitsInRange, downsampleByMax, type TimeRange } from './range.ts';
 
 /** Commits that the lines look back upon. */
-const WINDOW = 100;
+const WINDOW_COMMITS = 100;
 /** The lines turn at most so often. */
 const MAX_LINE_POINTS = 80;
 
-const LINES: readonly {
-  readonly part: number;
+const PERCENTILE_LINES: readonly {
+  readonly quantile: number;
   readonly label: string;
   readonly ink: PlotSeriesKind;
 }[] = [
-  { part: 0.5, label: 'median', ink: 'median' },
-  { part: 0.95, label: 'p95', ink: 'high' },
-  { part: 0.99, label: 'p99', ink: 'highest' },
+  { quantile: 0.5, label: 'median', ink: 'median' },
+  { quantile: 0.95, label: 'p95', ink: 'high' },
+  { quantile: 0.99, label: 'p99', ink: 'highest' },
 ];
 
 /** A commit that is not answered yet. */
-export interface UnansweredCommit {
+export interface PendingCommit {
   readonly txn: number;
   readonly sinceUs: number;
 }
 
 /** How long each commit waited, and how long most of the last hundred did. */
-export function latencyPlot(
+export function commitLatencyPlot(
   metrics: RunMetrics,
   range: TimeRange,
   nowUs: number,
-  waiting: readonly UnansweredCommit[],
+  waiting: readonly PendingCommit[],
 ): Plot {
-  const shown = commitsIn(metrics.commits, range);
-  const drawn = thinned(shown, ({ waitedUs }) => waitedUs);
-  const upToNow = shown.filter((commit) => whenOf(commit) <= nowUs);
-  const open = waiting.map(({ sinceUs }): Mark2 => [nowUs, msOf(Math.max(0, nowUs - sinceUs))]);
+  const inRange = commitsInRange(metrics.commits, range);
+  const sampled = downsampleByMax(inRange, ({ waitedUs }) => waitedUs);
+  const upToNow = inRange.filter((commit) => returnTimeUs(commit) <= nowUs);
+  const waitingPoints = waiting.map(
+    ({ sinceUs }): TimeValuePoint => [nowUs, usToMs(Math.max(0, nowUs - sinceUs))],
+  );
   const axis = axisFromZero(
-    [...drawn.map(({ waitedUs }) => msOf(waitedUs)), ...open.map(([, ms]) => ms)],
+    [...sampled.map(({ waitedUs }) => usToMs(waitedUs)), ...waitingPoints.map(([, ms]) => ms)],
     0.5,
     4,
   );
-  const lines = trailing(metrics.commits, shown);
+  const lines = rollingPercentiles(metrics.commits, inRange);
   return {
     id: 'latency',
     name: 'Commit latency',
-    finding: findingOf(upToNow.length > 0 ? upToNow : shown, open),
-    figure: {
+    summary: summarize(upToNow.length > 0 ? upToNow : inRange, waitingPoints),
+    keyMetric: {
       label: 'Max latency',
-      short: 'Max',
-      value: upToNow.length > 0 ? lengthText(sortedWaits(upToNow).at(-1) ?? 0) : '–',
+      shortLabel: 'Max',
+      value: upToNow.length > 0 ? formatLatency(sortedLatencies(upToNow).at(-1) ?? 0) : '–',
     },
-    key: `Each dot is a commit; rings are commits still waiting. Lines show percentiles over the last ${WINDOW} commits.`,
-    holds: false,
+    legend: `Each dot is a commit; rings are commits still waiting. Lines show percentiles over the last ${WINDOW_COMMITS} commits.`,
+    isStepwise: false,
     panels: [
       {
         unit: 'ms',
@@ -65,65 +67,71 @@ export function latencyPlot(
             kind: 'dots',
             series: 'commit',
             label: null,
-            points: drawn.map((commit) => [whenOf(commit), msOf(commit.waitedUs)]),
+            points: sampled.map((commit) => [returnTimeUs(commit), usToMs(commit.waitedUs)]),
           },
-          { kind: 'rings', series: 'waiting', label: null, points: open },
-          ...LINES.map(({ label, ink: series }, i) => ({
+          { kind: 'rings', series: 'waiting', label: null, points: waitingPoints },
+          ...PERCENTILE_LINES.map(({ label, ink: series }, i) => ({
             kind: 'line' as const,
             series,
             label,
             stepped: false,
-            points: lines.map(({ timeUs, ms }): Mark2 => [timeUs, ms[i] ?? 0]),
+            points: lines.map(({ timeUs, ms }): TimeValuePoint => [timeUs, ms[i] ?? 0]),
           })),
         ],
       },
     ],
-    points: drawn.map((commit) => {
+    points: sampled.map((commit) => {
       const { returned, txn, lsn, waitedUs } = commit;
       return {
         timeUs: returned.timeUs,
         at: returned,
         txn,
-        value: msOf(waitedUs),
-        description: `Transaction ${txn} (commit LSN ${lsn}) committed in ${lengthText(waitedUs)}`,
+        value: usToMs(waitedUs),
+        description: `Transaction ${txn} (commit LSN ${lsn}) committed in ${formatLatency(waitedUs)}`,
       };
     }),
   };
 }
 
-const whenOf = ({ returned }: AckedCommit): number => returned.timeUs;
+const returnTimeUs = ({ returned }: AckedCommit): number => returned.timeUs;
 
-const sortedWaits = (commits: readonly AckedCommit[]): number[] =>
+const sortedLatencies = (commits: readonly AckedCommit[]): number[] =>
   commits.map(({ waitedUs }) => waitedUs).toSorted((a, b) => a - b);
 
 const quantiles = (commits: readonly AckedCommit[]): readonly number[] => {
-  const waits = sortedWaits(commits);
-  return LINES.map(({ part }) => msOf(quantileSorted(waits, part) ?? 0));
+  const latencies = sortedLatencies(commits);
+  return PERCENTILE_LINES.map(({ quantile }) => usToMs(quantileSorted(latencies, quantile) ?? 0));
 };
 
 /** Waiting is worth telling once it takes longer than it ever should. */
-const LONG = 3;
+const SLOW_FACTOR = 3;
 
-function findingOf(commits: readonly AckedCommit[], open: readonly Mark2[]): string {
-  const [half = 0, , p99Ms = 0] = quantiles(commits);
-  const longest = Math.max(0, ...open.map(([, ms]) => ms));
-  if (longest > Math.max(1, LONG * p99Ms)) {
-    const who = formatCount(open.length, 'commit is', 'commits are');
-    return `${who} waiting, the oldest for ${lengthText(longest * 1_000)}`;
+function summarize(
+  commits: readonly AckedCommit[],
+  waitingPoints: readonly TimeValuePoint[],
+): string {
+  const [medianMs = 0, , p99Ms = 0] = quantiles(commits);
+  const longest = Math.max(0, ...waitingPoints.map(([, ms]) => ms));
+  if (longest > Math.max(1, SLOW_FACTOR * p99Ms)) {
+    const subject = formatCount(waitingPoints.length, 'commit is', 'commits are');
+    return `${subject} waiting, the oldest for ${formatLatency(longest * 1_000)}`;
   }
   if (commits.length === 0) return 'No commits in this time range';
-  if (commits.length === 1) return `The only commit took ${figure(half)} ms`;
-  return `Commit latency: median ${figure(half)} ms, p99 ${figure(p99Ms)} ms`;
+  if (commits.length === 1) return `The only commit took ${formatThreeDigits(medianMs)} ms`;
+  return `Commit latency: median ${formatThreeDigits(medianMs)} ms, p99 ${formatThreeDigits(p99Ms)} ms`;
 }
 
 /** The three figures at moments spread over what is shown, each over the commits before it. */
-function trailing(all: readonly AckedCommit[], shown: readonly AckedCommit[]) {
-  const first = shown[0] ? all.indexOf(shown[0]) : 0;
-  const stride = Math.max(1, Math.ceil(shown.length / MAX_LINE_POINTS));
-  const last = shown.length - 1;
-  return shown.flatMap((commit, i) => {
+function rollingPercentiles(all: readonly AckedCommit[], inRange: readonly AckedCommit[]) {
+  const first = inRange[0] ? all.indexOf(inRange[0]) : 0;
+  const stride = Math.max(1, Math.ceil(inRange.length / MAX_LINE_POINTS));
+  const last = inRange.length - 1;
+  return inRange.flatMap((commit, i) => {
     if (i % stride !== 0 && i !== last) return [];
     const end = first + i + 1;
-    return { timeUs: whenOf(commit), ms: quantiles(all.slice(Math.max(0, end - WINDOW), end)) };
+    return {
+      timeUs: returnTimeUs(commit),
+      ms: quantiles(all.slice(Math.max(0, end - WINDOW_COMMITS), end)),
+    };
   });
 }

@@ -5,31 +5,31 @@ import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import type { Scene } from '../drawing/display.ts';
-import { illegibleIn, SIZES, testViewport } from '../texts.testkit.ts';
-import { written } from '../written.testkit.ts';
-import { billFinding } from './bill-words.ts';
+import { findIllegibleTexts, testViewport, VIEWPORT_SIZES } from '../texts.testkit.ts';
+import { serializeScene } from '../written.testkit.ts';
+import { describeCostComparison } from './bill-words.ts';
 import {
-  type Charted,
+  type MetricsChartData,
   type MetricsDisplayOptions,
-  metricsPicture,
   renderChartGrid,
+  renderMetricsPicture,
 } from './metrics-picture.ts';
 import type { Plot } from './plot.ts';
-import { plotsOf } from './plots.ts';
-import { timeRange } from './range.ts';
+import { buildMetricsPlots } from './plots.ts';
+import { computeTimeRange } from './range.ts';
 
 const UNTIL_US = millis(60);
 const BILL = { finding: 'Aurora Standard is cheaper', origin: 'Prices: published' };
 
-const looking = (open: MetricsDisplayOptions['open']): MetricsDisplayOptions => ({
-  open,
-  reading: null,
+const looking = (expanded: MetricsDisplayOptions['expanded']): MetricsDisplayOptions => ({
+  expanded,
+  readout: null,
   selected: null,
 });
 
 describe('the charts as a display list', () => {
   let plots: readonly Plot[];
-  let charted: Charted;
+  let charted: MetricsChartData;
   let draw: (widthPx: number, heightPx: number) => Scene;
   beforeAll(() => {
     const { config } = DEFAULT_RUN.scenario;
@@ -39,9 +39,9 @@ describe('the charts as a display list', () => {
       const event = world.step();
       if (event) history.read(event);
     }
-    const range = timeRange(history, { nowUs: UNTIL_US, edgeUs: UNTIL_US }, 'all');
-    const present = { nowUs: UNTIL_US, needs: { write: 4, read: 3 }, waiting: [] };
-    plots = plotsOf(history, range, present);
+    const range = computeTimeRange(history, { nowUs: UNTIL_US, edgeUs: UNTIL_US }, 'all');
+    const present = { nowUs: UNTIL_US, quorums: { write: 4, read: 3 }, pendingCommits: [] };
+    plots = buildMetricsPlots(history, range, present);
     charted = { plots, range, nowUs: UNTIL_US };
     draw = (widthPx, heightPx) =>
       renderChartGrid({ ...charted, bill: BILL }, testViewport({ widthPx, heightPx })).scene;
@@ -78,36 +78,48 @@ describe('the charts as a display list', () => {
 
   it('is as it was looked at', () => {
     expect(
-      written(metricsPicture(charted, looking('answers'), testViewport()).scene),
+      serializeScene(renderMetricsPicture(charted, looking('answers'), testViewport()).scene),
     ).toMatchSnapshot();
   });
 
-  it.each(SIZES)('shows each chart whole, and all at once, in $widthPx × $heightPx', (size) => {
-    for (const open of [...plots.map(({ id }) => id), 'all'] as const) {
-      const { scene } = metricsPicture(charted, looking(open), testViewport(size));
-      expect(scene.height).toBeCloseTo(size.heightPx);
-      expect([open, illegibleIn(scene)]).toEqual([open, []]);
-    }
-  });
+  it.each(VIEWPORT_SIZES)(
+    'shows each chart whole, and all at once, in $widthPx × $heightPx',
+    (size) => {
+      for (const open of [...plots.map(({ id }) => id), 'all'] as const) {
+        const { scene } = renderMetricsPicture(charted, looking(open), testViewport(size));
+        expect(scene.height).toBeCloseTo(size.heightPx);
+        expect([open, findIllegibleTexts(scene)]).toEqual([open, []]);
+      }
+    },
+  );
 
-  it.each(SIZES)('truncates no finding and no cost line in $widthPx × $heightPx', (size) => {
-    const bill = { ...BILL, finding: billFinding({ standard: 1_742, optimized: 1_774 }) };
-    const { actors } = metricsPicture(
-      { ...charted, bill },
-      looking('all'),
-      testViewport(size),
-    ).scene;
-    const lines = actors.flatMap((item) =>
-      item.kind === 'text' && /head 0|bill/.test(item.id) ? item.text : [],
-    );
-    expect(lines.join(' ')).toContain(bill.finding);
-    expect(lines.filter((text) => text.endsWith('…'))).toEqual([]);
-  });
+  it.each(VIEWPORT_SIZES)(
+    'truncates no finding and no cost line in $widthPx × $heightPx',
+    (size) => {
+      const bill = {
+        ...BILL,
+        finding: describeCostComparison({ standard: 1_742, optimized: 1_774 }),
+      };
+      const { actors } = renderMetricsPicture(
+        { ...charted, bill },
+        looking('all'),
+        testViewport(size),
+      ).scene;
+      const lines = actors.flatMap((item) =>
+        item.kind === 'text' && /head 0|bill/.test(item.id) ? item.text : [],
+      );
+      expect(lines.join(' ')).toContain(bill.finding);
+      expect(lines.filter((text) => text.endsWith('…'))).toEqual([]);
+    },
+  );
 
   it('reads a point of the large chart, and opens a small one', () => {
-    const { at } = metricsPicture(charted, looking('answers'), testViewport());
-    expect(at?.(500, 200)?.name).toMatch(/^At .*: Transaction \d+ committed in/);
-    expect(at?.(200, SIZES[0].heightPx - 20)).toMatchObject({ plot: 'copies', reading: null });
+    const { hitTest } = renderMetricsPicture(charted, looking('answers'), testViewport());
+    expect(hitTest?.(500, 200)?.name).toMatch(/^At .*: Transaction \d+ committed in/);
+    expect(hitTest?.(200, VIEWPORT_SIZES[0].heightPx - 20)).toMatchObject({
+      plotId: 'copies',
+      readout: null,
+    });
   });
 
   it.each([390, 688, 1_400])('in %i pixels of width is as high as it has to be', (widthPx) => {

@@ -1,14 +1,21 @@
 import { clamp, contains, rect } from '../drawing/geometry.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
-import { wrapped } from '../drawing/plate.ts';
+import { wrapText } from '../drawing/plate.ts';
 import { createSceneLayers } from '../drawing/sheets.ts';
-import { faces } from '../theme/fonts.ts';
-import { lengthText } from './axis-words.ts';
-import { type Chart, type ChartReading, chartIn, drawChart, drawRing, readingAt } from './chart.ts';
+import { canvasFonts } from '../theme/fonts.ts';
+import { formatLatency } from './axis-words.ts';
+import {
+  type ChartLayout,
+  type ChartReadout,
+  chartReadoutAt,
+  drawChart,
+  drawPointHighlight,
+  layoutChart,
+} from './chart.ts';
 import type { Plot } from './plot.ts';
 import type { TimeRange } from './range.ts';
 
-export interface Charted {
+export interface MetricsChartData {
   readonly plots: readonly Plot[];
   readonly range: TimeRange;
   readonly nowUs: number;
@@ -19,104 +26,113 @@ export interface Charted {
 /** How the charts are looked at. */
 export interface MetricsDisplayOptions {
   /** The chart that is large, or all alike. */
-  readonly open: Plot['id'] | 'all';
-  readonly reading: ChartReading | null;
+  readonly expanded: Plot['id'] | 'all';
+  readonly readout: ChartReadout | null;
   /** The transaction that is selected. */
   readonly selected: number | null;
 }
 
 /** A point of a chart that is read; of a small chart, none: a press opens that. */
 export interface ChartHitTarget extends HitTarget {
-  readonly plot: Plot['id'];
-  readonly reading: ChartReading | null;
+  readonly plotId: Plot['id'];
+  readonly readout: ChartReadout | null;
 }
 
-const UNTOUCHED = { reading: null, selected: null } as const;
+const NO_SELECTION = { readout: null, selected: null } as const;
 const GAP_PX = 8;
 /** Beside the large chart, as far as they are not that one. */
-const SMALL: readonly Plot['id'][] = ['copies', 'lag', 'answers'];
-const LOW_PX = 300;
+const SMALL_CHART_IDS: readonly Plot['id'][] = ['copies', 'lag', 'answers'];
+const COMPACT_HEIGHT_PX = 300;
 
 /** One chart large and two small below it; or all of them. */
-export function metricsPicture(
-  charted: Charted,
+export function renderMetricsPicture(
+  data: MetricsChartData,
   options: MetricsDisplayOptions,
   viewport: Viewport,
 ): Picture<ChartHitTarget> {
-  const { plots, range } = charted;
+  const { plots, range } = data;
   const { widthPx, heightPx } = viewport;
-  const open = plots.find(({ id }) => id === options.open);
-  if (!open) return renderChartGrid(charted, viewport, options);
-  const smallPx = heightPx < LOW_PX ? 0 : clamp(heightPx * 0.2, 76, 140);
-  const others = SMALL.filter((id) => id !== open.id)
+  const expanded = plots.find(({ id }) => id === options.expanded);
+  if (!expanded) return renderChartGrid(data, viewport, options);
+  const smallPx = heightPx < COMPACT_HEIGHT_PX ? 0 : clamp(heightPx * 0.2, 76, 140);
+  const others = SMALL_CHART_IDS.filter((id) => id !== expanded.id)
     .slice(0, smallPx > 0 ? 2 : 0)
     .flatMap((id) => plots.find((plot) => plot.id === id) ?? []);
   const w = (widthPx - GAP_PX) / 2;
   const charts = [
-    chartIn(open, range, rect(0, 0, widthPx, heightPx - smallPx - (smallPx && GAP_PX)), 'large'),
+    layoutChart(
+      expanded,
+      range,
+      rect(0, 0, widthPx, heightPx - smallPx - (smallPx && GAP_PX)),
+      'large',
+    ),
     ...others.map((plot, i) =>
-      chartIn(plot, range, rect(i * (w + GAP_PX), heightPx - smallPx, w, smallPx), 'small'),
+      layoutChart(plot, range, rect(i * (w + GAP_PX), heightPx - smallPx, w, smallPx), 'small'),
     ),
   ];
-  return { ...pictureOf(charts, charted, options, viewport), description: `${open.finding}.` };
+  return { ...renderCharts(charts, data, options, viewport), description: `${expanded.summary}.` };
 }
 
-const COLUMN_PX = 320;
+const COLUMN_WIDTH_PX = 320;
 const MIN_CHART_HEIGHT_PX = 170;
 const BILL_LINE_PX = 18;
 
 /** The lines below a sheet of charts, wrapped to its width. */
-function billLines({ bill }: Charted, { widthPx, measure }: Viewport) {
+function billLines({ bill }: MetricsChartData, { widthPx, measure }: Viewport) {
   if (!bill) return [];
   const linesOf = (paragraph: string, face: 'name' | 'dense') =>
-    wrapped(paragraph, faces[face].font, widthPx - 32, measure).map((text) => ({ text, face }));
+    wrapText(paragraph, canvasFonts[face].font, widthPx - 32, measure).map((text) => ({
+      text,
+      face,
+    }));
   return [...linesOf(bill.finding, 'name'), ...linesOf(bill.origin, 'dense')];
 }
 
 /** Every chart with its finding. On paper it is as high as they need; on the screen they shrink, and lose their axes. */
 export function renderChartGrid(
-  charted: Charted,
+  data: MetricsChartData,
   viewport: Viewport,
   options?: MetricsDisplayOptions,
 ): Picture<ChartHitTarget> {
-  const { plots, range } = charted;
-  const bill = billLines(charted, viewport);
+  const { plots, range } = data;
+  const bill = billLines(data, viewport);
   const columns = Math.min(
     plots.length,
-    clamp(Math.floor(viewport.widthPx / COLUMN_PX), options ? 2 : 1, 3),
+    clamp(Math.floor(viewport.widthPx / COLUMN_WIDTH_PX), options ? 2 : 1, 3),
   );
   const rows = Math.ceil(plots.length / columns);
   const billPx = bill.length > 0 ? 8 + bill.length * BILL_LINE_PX : 0;
   const w = (viewport.widthPx + GAP_PX) / columns - GAP_PX;
-  const fitsPx = (viewport.heightPx - billPx + GAP_PX) / rows - GAP_PX;
-  const h = options ? fitsPx : Math.max(MIN_CHART_HEIGHT_PX, fitsPx);
-  const size = w < COLUMN_PX * 0.75 || h < MIN_CHART_HEIGHT_PX * 0.7 ? 'small' : 'titled';
+  const availablePx = (viewport.heightPx - billPx + GAP_PX) / rows - GAP_PX;
+  const h = options ? availablePx : Math.max(MIN_CHART_HEIGHT_PX, availablePx);
+  const size = w < COLUMN_WIDTH_PX * 0.75 || h < MIN_CHART_HEIGHT_PX * 0.7 ? 'small' : 'titled';
   const charts = plots.map((plot, i) => {
     const box = rect((i % columns) * (w + GAP_PX), Math.floor(i / columns) * (h + GAP_PX), w, h);
-    return chartIn(plot, range, box, size);
+    return layoutChart(plot, range, box, size);
   });
   const heightPx = rows * (h + GAP_PX) - GAP_PX + billPx;
   return {
-    ...pictureOf(charts, charted, options ?? UNTOUCHED, { ...viewport, heightPx }, bill),
-    description: `${plots[0]?.finding}.`,
+    ...renderCharts(charts, data, options ?? NO_SELECTION, { ...viewport, heightPx }, bill),
+    description: `${plots[0]?.summary}.`,
   };
 }
 
-function pictureOf(
-  charts: readonly Chart[],
-  { range, nowUs }: Charted,
-  { reading, selected }: Omit<MetricsDisplayOptions, 'open'>,
+function renderCharts(
+  charts: readonly ChartLayout[],
+  { range, nowUs }: MetricsChartData,
+  { readout, selected }: Omit<MetricsDisplayOptions, 'expanded'>,
   viewport: Viewport,
   bill: ReturnType<typeof billLines> = [],
 ): Picture<ChartHitTarget> {
   const { actors: pen, scene } = createSceneLayers(viewport);
   for (const chart of charts)
-    pen.for(chart.plot.id, 1, () => {
+    pen.withOwner(chart.plot.id, 1, () => {
       drawChart(pen, chart, nowUs);
       const selectedPoint = chart.plot.points.find(({ txn }) => txn !== null && txn === selected);
-      if (selectedPoint) drawRing(pen, 'selected', chart, selectedPoint, pen.colors.selected);
-      if (reading?.plot === chart.plot.id)
-        drawRing(pen, 'read', chart, reading.point, pen.colors.text);
+      if (selectedPoint)
+        drawPointHighlight(pen, 'selected', chart, selectedPoint, pen.colors.selected);
+      if (readout?.plotId === chart.plot.id)
+        drawPointHighlight(pen, 'read', chart, readout.point, pen.colors.text);
     });
   bill.forEach(({ text, face }, i) => {
     const y = viewport.heightPx - 6 - (bill.length - 1 - i) * BILL_LINE_PX;
@@ -125,23 +141,26 @@ function pictureOf(
       fill: face === 'name' ? pen.colors.text : pen.colors.muted,
     });
   });
-  const at = (px: number, py: number): ChartHitTarget | null => {
+  const hitTest = (px: number, py: number): ChartHitTarget | null => {
     const chart = charts.find((each) => contains(each, { x: px, y: py }));
-    const read = chart && chart.size !== 'small' ? readingAt(chart, range, px, py) : null;
-    return chart ? chartHitTarget(chart, read) : null;
+    const readout = chart && chart.size !== 'small' ? chartReadoutAt(chart, range, px, py) : null;
+    return chart ? chartHitTarget(chart, readout) : null;
   };
-  return { scene, hitTargets: [], at };
+  return { scene, hitTargets: [], hitTest };
 }
 
-export const describeReadout = ({ point, timeUs }: ChartReading): string =>
-  `At ${lengthText(timeUs)}: ${point.description}`;
+export const describeReadout = ({ point, timeUs }: ChartReadout): string =>
+  `At ${formatLatency(timeUs)}: ${point.description}`;
 
-function chartHitTarget({ plot, x, y, w, h }: Chart, reading: ChartReading | null): ChartHitTarget {
-  const txn = reading?.point.txn ?? null;
+function chartHitTarget(
+  { plot, x, y, w, h }: ChartLayout,
+  readout: ChartReadout | null,
+): ChartHitTarget {
+  const txn = readout?.point.txn ?? null;
   return {
-    id: `${plot.id} ${reading?.timeUs}`,
-    name: reading ? describeReadout(reading) : `${plot.finding}.`,
+    id: `${plot.id} ${readout?.timeUs}`,
+    name: readout ? describeReadout(readout) : `${plot.summary}.`,
     entity: txn === null ? null : { kind: 'transaction', id: String(txn) },
-    ...{ plot: plot.id, reading, x, y, w, h },
+    ...{ plotId: plot.id, readout, x, y, w, h },
   };
 }

@@ -5,10 +5,10 @@ import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import { axisFromZero, figure, lengthText, timeTexts } from './axis-words.ts';
+import { axisFromZero, formatLatency, formatThreeDigits, formatTimeTicks } from './axis-words.ts';
 import type { Plot, PlotMark } from './plot.ts';
-import { type ChartedMoment, plotsOf } from './plots.ts';
-import { samplesIn, thinned, timeRange } from './range.ts';
+import { buildMetricsPlots, type PlotContext } from './plots.ts';
+import { computeTimeRange, downsampleByMax, samplesInRange } from './range.ts';
 
 const { config } = DEFAULT_RUN.scenario;
 const UNTIL_US = millis(400);
@@ -23,7 +23,11 @@ function measured(interventions: readonly Intervention[] = []): MetricsHistory {
   return history;
 }
 
-const present: ChartedMoment = { nowUs: UNTIL_US, needs: { write: 4, read: 3 }, waiting: [] };
+const present: PlotContext = {
+  nowUs: UNTIL_US,
+  quorums: { write: 4, read: 3 },
+  pendingCommits: [],
+};
 const times = { nowUs: UNTIL_US, edgeUs: UNTIL_US };
 
 const pointsOf = (plot: Plot, kind: PlotMark['kind'], ink: PlotMark['series']) =>
@@ -37,7 +41,7 @@ describe('the charts of a calm run', () => {
   let plots: Readonly<Record<Plot['id'], Plot>>;
   beforeAll(() => {
     history = measured();
-    const all = plotsOf(history, timeRange(history, times, 'all'), present);
+    const all = buildMetricsPlots(history, computeTimeRange(history, times, 'all'), present);
     plots = Object.fromEntries(all.map((plot) => [plot.id, plot])) as typeof plots;
   });
 
@@ -45,16 +49,16 @@ describe('the charts of a calm run', () => {
     const waits = history.commits.map(({ waitedUs }) => waitedUs).toSorted((a, b) => a - b);
     const half = waits[Math.floor(waits.length / 2)]!;
     const [, told] = /^Commit latency: median ([\d.]+) ms, p99 [\d.]+ ms$/.exec(
-      plots.latency.finding,
+      plots.latency.summary,
     )!;
     expect(Math.abs(Number(told) - half / 1_000)).toBeLessThan(0.05);
-    expect(plots.fan.finding).toMatch(
+    expect(plots.fan.summary).toMatch(
       /^A write quorum \(4 acks\) takes a median of [\d.]+ ms; all 6 take [\d.]+ ms$/,
     );
-    expect(plots.frontier.finding).toMatch(/in flight/);
-    expect(plots.lag.finding).toMatch(/^Replica lag: median [\d.]+ ms, max [\d.]+ ms$/);
-    expect(plots.copies.finding).toBe('All 6 segments of every protection group are healthy');
-    expect(plots.traffic.finding).toMatch(
+    expect(plots.frontier.summary).toMatch(/in flight/);
+    expect(plots.lag.summary).toMatch(/^Replica lag: median [\d.]+ ms, max [\d.]+ ms$/);
+    expect(plots.copies.summary).toBe('All 6 segments of every protection group are healthy');
+    expect(plots.traffic.summary).toMatch(
       /^Each commit takes [\d.]+ messages and [\d.]+ kB of redo records$/,
     );
   });
@@ -116,11 +120,14 @@ describe('the charts of a run in trouble', () => {
 
   it('tell that writes wait, and for how long', () => {
     const history = measured(['A1', 'B1', 'C1'].map((host) => crash(300, host)));
-    const range = timeRange(history, times, 'auto');
-    const waiting = [{ txn: 7, sinceUs: millis(310) }];
-    const [, latency, , , , copies] = plotsOf(history, range, { ...present, waiting });
-    expect(latency!.finding).toBe('1 commit is waiting, the oldest for 90.0 ms');
-    expect(copies!.finding).toMatch(
+    const range = computeTimeRange(history, times, 'auto');
+    const pendingCommits = [{ txn: 7, sinceUs: millis(310) }];
+    const [, latency, , , , copies] = buildMetricsPlots(history, range, {
+      ...present,
+      pendingCommits,
+    });
+    expect(latency!.summary).toBe('1 commit is waiting, the oldest for 90.0 ms');
+    expect(copies!.summary).toMatch(
       /^PG \d has 3 of 6 healthy segments, so its writes are blocked$/,
     );
     expect(pointsOf(copies!, 'line', 'copies').map(([, healthy]) => healthy)).toContain(3);
@@ -128,7 +135,11 @@ describe('the charts of a run in trouble', () => {
 
   it('show five parts of a bar while one copy is away', () => {
     const history = measured([crash(100, 'A1')]);
-    const [, , fan] = plotsOf(history, timeRange(history, times, millis(200)), present);
+    const [, , fan] = buildMetricsPlots(
+      history,
+      computeTimeRange(history, times, millis(200)),
+      present,
+    );
     const late = pointsOf(fan!, 'bars', 'late');
     expect(late.length).toBeLessThan(2 * fan!.points.length);
   });
@@ -137,17 +148,17 @@ describe('the charts of a run in trouble', () => {
 describe('the stretch of time that is shown', () => {
   it('holds some thirty commits unless somebody asks for another', () => {
     const history = measured();
-    const { fromUs, toUs } = timeRange(history, times, 'auto');
+    const { fromUs, toUs } = computeTimeRange(history, times, 'auto');
     const inside = history.commits.filter(({ queuedUs }) => queuedUs >= fromUs);
     expect(inside.length).toBeGreaterThanOrEqual(30);
     expect(inside.length).toBeLessThan(100);
     expect(toUs).toBeGreaterThan(UNTIL_US);
-    expect(timeRange(history, times, 'all').fromUs).toBe(0);
+    expect(computeTimeRange(history, times, 'all').fromUs).toBe(0);
   });
 
   it('stays at the edge while the present is in it, and goes back with it', () => {
     const history = measured();
-    const at = (nowUs: number) => timeRange(history, { nowUs, edgeUs: UNTIL_US }, 100_000);
+    const at = (nowUs: number) => computeTimeRange(history, { nowUs, edgeUs: UNTIL_US }, 100_000);
     expect(at(millis(350))).toEqual(at(UNTIL_US));
     const early = at(millis(150));
     expect(early.fromUs).toBe(millis(100));
@@ -156,13 +167,13 @@ describe('the stretch of time that is shown', () => {
 
   it('begins with what held before it', () => {
     const samples = [0, 10, 20, 30].map((timeUs) => ({ at: { timeUs } }));
-    const found = samplesIn(samples, { fromUs: 15, toUs: 25, dataEndUs: 25 });
+    const found = samplesInRange(samples, { fromUs: 15, toUs: 25, dataEndUs: 25 });
     expect(found.map(({ at }) => at.timeUs)).toEqual([10, 20]);
   });
 
   it('is thinned to the highest of neighbours', () => {
     const many = Array.from({ length: 1_000 }, (_, i) => (i === 501 ? 9 : i % 3));
-    const few = thinned(many, (value) => value);
+    const few = downsampleByMax(many, (value) => value);
     expect(few.length).toBeLessThanOrEqual(300);
     expect(few).toContain(9);
   });
@@ -170,10 +181,10 @@ describe('the stretch of time that is shown', () => {
 
 describe('figures', () => {
   it('have about three digits and one unit', () => {
-    expect([0.934, 12.34, 456.7].map(figure)).toEqual(['0.93', '12.3', '457']);
-    expect([930, 12_340, 1_280_000].map(lengthText)).toEqual(['0.93 ms', '12.3 ms', '1.28 s']);
-    expect(timeTexts([320_000, 340_000])).toEqual(['320', '340 ms']);
-    expect(timeTexts([800_000, 1_000_000, 1_200_000])).toEqual(['0.8', '1.0', '1.2 s']);
+    expect([0.934, 12.34, 456.7].map(formatThreeDigits)).toEqual(['0.93', '12.3', '457']);
+    expect([930, 12_340, 1_280_000].map(formatLatency)).toEqual(['0.93 ms', '12.3 ms', '1.28 s']);
+    expect(formatTimeTicks([320_000, 340_000])).toEqual(['320', '340 ms']);
+    expect(formatTimeTicks([800_000, 1_000_000, 1_200_000])).toEqual(['0.8', '1.0', '1.2 s']);
   });
 
   it('stand on round axes', () => {

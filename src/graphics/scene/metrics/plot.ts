@@ -1,12 +1,12 @@
 import type { LsnProgressSample } from '../../../analysis/history/metrics/frontier-history.ts';
 
 /** A place in the run that a point of a chart stands for. */
-type PlotMoment = LsnProgressSample['at'];
+type RunPosition = LsnProgressSample['at'];
 
 /** Time in microseconds, and a value in the unit of the panel. */
-export type Mark2 = readonly [timeUs: number, value: number];
+export type TimeValuePoint = readonly [timeUs: number, value: number];
 /** Time in microseconds, and a stretch of values. */
-export type Mark3 = readonly [timeUs: number, from: number, to: number];
+export type TimeIntervalPoint = readonly [timeUs: number, from: number, to: number];
 
 /** What a mark means: how it looks is the painter's affair. */
 export type PlotSeriesKind =
@@ -41,14 +41,14 @@ export type PlotMark =
       readonly kind: 'line';
       readonly series: PlotSeriesKind;
       readonly label: string | null;
-      readonly points: readonly Mark2[];
+      readonly points: readonly TimeValuePoint[];
       readonly stepped: boolean;
     }
   | {
       readonly kind: 'area';
       readonly series: PlotSeriesKind;
       readonly label: string | null;
-      readonly points: readonly Mark3[];
+      readonly points: readonly TimeIntervalPoint[];
       readonly stepped: boolean;
     }
   | {
@@ -56,44 +56,44 @@ export type PlotMark =
       readonly kind: 'dots' | 'rings' | 'stems';
       readonly series: PlotSeriesKind;
       readonly label: null;
-      readonly points: readonly Mark2[];
+      readonly points: readonly TimeValuePoint[];
     }
   | {
       readonly kind: 'bars';
       readonly series: PlotSeriesKind;
       readonly label: string | null;
-      readonly points: readonly Mark3[];
+      readonly points: readonly TimeIntervalPoint[];
     }
   /** Heavy ends of bars. */
   | {
       readonly kind: 'caps';
       readonly series: PlotSeriesKind;
       readonly label: string | null;
-      readonly points: readonly Mark2[];
+      readonly points: readonly TimeValuePoint[];
     }
   /** Signs at the edge for bars that go on beyond it. */
   | {
       readonly kind: 'cuts';
       readonly series: PlotSeriesKind;
       readonly label: null;
-      readonly points: readonly Mark2[];
+      readonly points: readonly TimeValuePoint[];
     };
 
 /** A value that matters, whatever is measured. */
-interface Guide {
+interface ReferenceLine {
   readonly value: number;
   readonly label: string;
 }
 
 /** One value axis and what is drawn against it. */
-export interface Panel {
+export interface PlotPanel {
   readonly unit: string;
   readonly domain: readonly [from: number, to: number];
   readonly ticks: readonly number[];
-  readonly guides: readonly Guide[];
+  readonly guides: readonly ReferenceLine[];
   readonly marks: readonly PlotMark[];
   /** Words beside single points, the most telling first. */
-  readonly notes?: readonly { readonly at: Mark2; readonly text: string }[];
+  readonly annotations?: readonly { readonly at: TimeValuePoint; readonly text: string }[];
 }
 
 /** Something in a chart that can be read out and gone to. */
@@ -102,7 +102,7 @@ export interface PlotPoint {
   readonly timeUs: number;
   /** What it stands at in the first panel. */
   readonly value: number;
-  readonly at: PlotMoment;
+  readonly at: RunPosition;
   /** Whose commit it is; null where it is nobody's. */
   readonly txn: number | null;
   readonly description: string;
@@ -112,21 +112,21 @@ export interface Plot {
   readonly id: 'answers' | 'latency' | 'fan' | 'frontier' | 'lag' | 'copies' | 'traffic';
   readonly name: string;
   /** What it shows, in words and figures. */
-  readonly finding: string;
+  readonly summary: string;
   /** The one figure that stands for it, and what that is. */
-  readonly figure: {
+  readonly keyMetric: {
     readonly label: string;
     /** Replaces the label in a chart too narrow for it. */
-    readonly short?: string;
+    readonly shortLabel?: string;
     readonly value: string;
   };
   /** The same of other seeds, where these are shown. */
-  readonly seeds?: string;
+  readonly seedSummary?: string;
   /** What its marks mean. */
-  readonly key: string;
+  readonly legend: string;
   /** What was measured holds until the next point; otherwise it belongs to its point alone. */
-  readonly holds: boolean;
+  readonly isStepwise: boolean;
   /** One above the other. */
-  readonly panels: readonly Panel[];
+  readonly panels: readonly PlotPanel[];
   readonly points: readonly PlotPoint[];
 }

@@ -1,32 +1,32 @@
 import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import { lateAcksPlot } from './answers.ts';
-import { type Needs, segmentHealthPlot } from './copies.ts';
-import { fanPlot } from './fan.ts';
-import { frontierPlot } from './frontier.ts';
-import { lagPlot } from './lag.ts';
-import { latencyPlot, type UnansweredCommit } from './latency.ts';
+import { type QuorumSizes, segmentHealthPlot } from './copies.ts';
+import { quorumLatencyPlot } from './fan.ts';
+import { lsnProgressPlot } from './frontier.ts';
+import { replicaLagPlot } from './lag.ts';
+import { commitLatencyPlot, type PendingCommit } from './latency.ts';
 import type { Plot } from './plot.ts';
 import type { TimeRange } from './range.ts';
 import { trafficPlot } from './traffic.ts';
 
 /** The present moment, as the charts need it. */
-export interface ChartedMoment {
+export interface PlotContext {
   readonly nowUs: number;
-  readonly needs: Needs;
-  readonly waiting: readonly UnansweredCommit[];
+  readonly quorums: QuorumSizes;
+  readonly pendingCommits: readonly PendingCommit[];
 }
 
 /** The charts of a stretch of time, in reading order. What they find is true of the present moment. */
-export const plotsOf = (
+export const buildMetricsPlots = (
   metrics: RunMetrics,
   range: TimeRange,
-  { nowUs, needs, waiting }: ChartedMoment,
+  { nowUs, quorums, pendingCommits }: PlotContext,
 ): readonly Plot[] => [
-  lateAcksPlot(metrics, range, nowUs, waiting),
-  latencyPlot(metrics, range, nowUs, waiting),
-  fanPlot(metrics, range, nowUs),
-  frontierPlot(metrics, range, nowUs),
-  lagPlot(metrics, range, nowUs),
-  segmentHealthPlot(metrics, range, nowUs, needs),
+  lateAcksPlot(metrics, range, nowUs, pendingCommits),
+  commitLatencyPlot(metrics, range, nowUs, pendingCommits),
+  quorumLatencyPlot(metrics, range, nowUs),
+  lsnProgressPlot(metrics, range, nowUs),
+  replicaLagPlot(metrics, range, nowUs),
+  segmentHealthPlot(metrics, range, nowUs, quorums),
   trafficPlot(metrics, range, nowUs),
 ];

@@ -4,7 +4,7 @@ import type {
   PercentileBand,
 } from '../../../analysis/history/metrics/seed-summary.ts';
 import type { Plot } from './plot.ts';
-import { seedRows, withSeeds } from './seeds.ts';
+import { overlaySeedBands, seedTableRows } from './seeds.ts';
 
 const band = (fromUs: number, p50Us: number): PercentileBand => ({
   fromUs,
@@ -29,15 +29,15 @@ const summary: LatencySummary = {
 const plot = (id: Plot['id']): Plot => ({
   id,
   name: id,
-  finding: 'found',
-  figure: { label: 'Figure', value: '1' },
-  key: 'Key.',
-  holds: false,
+  summary: 'found',
+  keyMetric: { label: 'Figure', value: '1' },
+  legend: 'Key.',
+  isStepwise: false,
   points: [],
   panels: [{ unit: 'ms', domain: [0, 2], ticks: [0, 1, 2], guides: [], marks: [] }],
 });
 
-const laid = (id: Plot['id']): Plot => withSeeds([plot(id)], { summary, count: 1_000 })[0]!;
+const laid = (id: Plot['id']): Plot => overlaySeedBands([plot(id)], { summary, count: 1_000 })[0]!;
 
 describe('other seeds', () => {
   it('are a shade and a line for each stretch of slices that have something to show', () => {
@@ -64,13 +64,13 @@ describe('other seeds', () => {
   });
 
   it('say how many they are and what they found', () => {
-    expect(laid('latency').seeds).toBe(
+    expect(laid('latency').seedSummary).toBe(
       'Over 1,000 seeds: median 1.00 ms, p95 2.00 ms, p99 3.00 ms',
     );
-    expect(laid('fan').seeds).toBe(
+    expect(laid('fan').seedSummary).toBe(
       'Over 1,000 seeds, median ack times: 0.50 · 0.60 · 0.70 · 0.90 · 1.20 · 2.00 ms',
     );
-    expect(laid('fan').key).toBe(
+    expect(laid('fan').legend).toBe(
       'Key. The band spans p5 to p95 over 1,000 seeds, and its line is the median.',
     );
   });
@@ -81,7 +81,7 @@ describe('other seeds', () => {
   });
 
   it('are rows of a table as well', () => {
-    const rows = seedRows({ summary, count: 1_000 });
+    const rows = seedTableRows({ summary, count: 1_000 });
     expect(rows.map(([name]) => name)).toEqual([
       'Commit latency',
       ...[1, 2, 3, 4, 5, 6].map((n) => `Ack ${n}`),

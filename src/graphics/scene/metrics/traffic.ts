@@ -3,59 +3,63 @@ import type {
   MessageTraffic,
 } from '../../../analysis/history/commits/answered-commits.ts';
 import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
-import { axisFromZero, bytesText, figure } from './axis-words.ts';
-import type { Mark3, Plot } from './plot.ts';
-import { commitsIn, type TimeRange, thinned } from './range.ts';
+import { axisFromZero, formatByteSize, formatThreeDigits } from './axis-words.ts';
+import type { Plot, TimeIntervalPoint } from './plot.ts';
+import { commitsInRange, downsampleByMax, type TimeRange } from './range.ts';
 
 /** Commits that a figure is the average of. */
-const WINDOW = 20;
+const WINDOW_COMMITS = 20;
 
 /** What one commit cost, on the average of the last few. */
-export interface CommitCost extends MessageTraffic {
+export interface TrafficPerCommit extends MessageTraffic {
   readonly commit: AckedCommit;
 }
 
 /** What was sent for each of some commits: writes, answers and the stream, and the redo in them. */
 export function trafficPlot(metrics: RunMetrics, range: TimeRange, nowUs: number): Plot {
   const { commits } = metrics;
-  const costs = thinned(costsOf(commits, commitsIn(commits, range)), messageCount);
-  const upToNow = costs.filter(({ commit }) => whenOf(commit) <= nowUs);
+  const costs = downsampleByMax(
+    averageTrafficPerCommit(commits, commitsInRange(commits, range)),
+    messageCount,
+  );
+  const upToNow = costs.filter(({ commit }) => returnTimeUs(commit) <= nowUs);
   const stacked = (
-    from: (cost: CommitCost) => number,
-    to: (cost: CommitCost) => number,
-  ): readonly Mark3[] => costs.map((cost) => [whenOf(cost.commit), from(cost), to(cost)]);
+    from: (cost: TrafficPerCommit) => number,
+    to: (cost: TrafficPerCommit) => number,
+  ): readonly TimeIntervalPoint[] =>
+    costs.map((cost) => [returnTimeUs(cost.commit), from(cost), to(cost)]);
   const newest = upToNow.at(-1);
-  const none = () => 0;
-  const writes = ({ writes }: CommitCost) => writes;
-  const writesAndAcks = (cost: CommitCost) => cost.writes + cost.acks;
-  const kilobytes = ({ bytes }: CommitCost) => bytes / 1_000;
+  const zero = () => 0;
+  const writes = ({ writes }: TrafficPerCommit) => writes;
+  const writesAndAcks = (cost: TrafficPerCommit) => cost.writes + cost.acks;
+  const kilobytes = ({ bytes }: TrafficPerCommit) => bytes / 1_000;
   return {
     id: 'traffic',
     name: 'Traffic per commit',
-    finding: findingOf(newest ?? costs.at(0)),
-    figure: {
+    summary: summarize(newest ?? costs.at(0)),
+    keyMetric: {
       label: 'Messages per commit',
-      short: 'Messages',
-      value: newest ? figure(messageCount(newest)) : '–',
+      shortLabel: 'Messages',
+      value: newest ? formatThreeDigits(messageCount(newest)) : '–',
     },
-    key: `Averaged over ${WINDOW} commits. A redo record counts once for each segment that it is sent to.`,
-    holds: false,
+    legend: `Averaged over ${WINDOW_COMMITS} commits. A redo record counts once for each segment that it is sent to.`,
+    isStepwise: false,
     panels: [
       {
         unit: 'messages',
         ...axisFromZero(costs.map(messageCount), 4, 3),
         guides: [],
         marks: [
-          area('redo', 'writes', stacked(none, writes)),
-          area('ack', 'acks', stacked(writes, writesAndAcks)),
-          area('stream', 'replicas', stacked(writesAndAcks, messageCount)),
+          areaMark('redo', 'writes', stacked(zero, writes)),
+          areaMark('ack', 'acks', stacked(writes, writesAndAcks)),
+          areaMark('stream', 'replicas', stacked(writesAndAcks, messageCount)),
         ],
       },
       {
         unit: 'kB',
         ...axisFromZero(costs.map(kilobytes), 0.2, 2),
         guides: [],
-        marks: [area('redo', 'redo', stacked(none, kilobytes))],
+        marks: [areaMark('redo', 'redo', stacked(zero, kilobytes))],
       },
     ],
     points: costs.map((cost) => {
@@ -72,7 +76,11 @@ export function trafficPlot(metrics: RunMetrics, range: TimeRange, nowUs: number
   };
 }
 
-const area = (series: 'redo' | 'ack' | 'stream', label: string, points: readonly Mark3[]) => ({
+const areaMark = (
+  series: 'redo' | 'ack' | 'stream',
+  label: string,
+  points: readonly TimeIntervalPoint[],
+) => ({
   kind: 'area' as const,
   series,
   label,
@@ -80,46 +88,46 @@ const area = (series: 'redo' | 'ack' | 'stream', label: string, points: readonly
   stepped: false,
 });
 
-const whenOf = ({ returned }: AckedCommit): number => returned.timeUs;
+const returnTimeUs = ({ returned }: AckedCommit): number => returned.timeUs;
 
 export const messageCount = ({ writes, acks, streams }: MessageTraffic): number =>
   writes + acks + streams;
 
 /** What each commit cost, averaged over it and those before it. */
-export function costsOf(
+export function averageTrafficPerCommit(
   all: readonly AckedCommit[],
-  shown: readonly AckedCommit[],
-): readonly CommitCost[] {
-  const first = shown[0] ? all.indexOf(shown[0]) : 0;
-  return shown.map((commit, i) => {
-    const since = Math.max(0, first + i - WINDOW);
-    const before = first + i === 0 ? NOTHING : (all[since]?.sent ?? NOTHING);
+  inRange: readonly AckedCommit[],
+): readonly TrafficPerCommit[] {
+  const first = inRange[0] ? all.indexOf(inRange[0]) : 0;
+  return inRange.map((commit, i) => {
+    const since = Math.max(0, first + i - WINDOW_COMMITS);
+    const before = first + i === 0 ? NO_TRAFFIC : (all[since]?.sent ?? NO_TRAFFIC);
     const count = Math.max(1, first + i - since);
-    const share = (part: keyof MessageTraffic): number =>
+    const average = (part: keyof MessageTraffic): number =>
       (commit.sent[part] - before[part]) / count;
     return {
       commit,
-      writes: share('writes'),
-      acks: share('acks'),
-      streams: share('streams'),
-      other: share('other'),
-      bytes: share('bytes'),
+      writes: average('writes'),
+      acks: average('acks'),
+      streams: average('streams'),
+      other: average('other'),
+      bytes: average('bytes'),
     };
   });
 }
 
-const NOTHING: MessageTraffic = { writes: 0, acks: 0, streams: 0, other: 0, bytes: 0 };
+const NO_TRAFFIC: MessageTraffic = { writes: 0, acks: 0, streams: 0, other: 0, bytes: 0 };
 
-function findingOf(cost: CommitCost | undefined): string {
+function summarize(cost: TrafficPerCommit | undefined): string {
   if (!cost) return 'No commits in this time range';
-  return `Each commit takes ${figure(messageCount(cost))} messages and ${bytesText(cost.bytes)} of redo records`;
+  return `Each commit takes ${formatThreeDigits(messageCount(cost))} messages and ${formatByteSize(cost.bytes)} of redo records`;
 }
 
-function describeTraffic(cost: CommitCost): string {
+function describeTraffic(cost: TrafficPerCommit): string {
   const { writes, acks, streams, bytes, other } = cost;
   return [
-    `Per commit: ${figure(writes)} writes, ${figure(acks)} acks`,
-    `${figure(streams)} messages to replicas, ${bytesText(bytes)} of redo`,
-    `${figure(other)} other messages`,
+    `Per commit: ${formatThreeDigits(writes)} writes, ${formatThreeDigits(acks)} acks`,
+    `${formatThreeDigits(streams)} messages to replicas, ${formatByteSize(bytes)} of redo`,
+    `${formatThreeDigits(other)} other messages`,
   ].join(', ');
 }

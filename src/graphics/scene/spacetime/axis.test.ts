@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { axisOf, axisTicks, stretchesIn } from './axis.ts';
+import { axisIntervalsBetween, buildTimeAxis, timeAxisTicks } from './axis.ts';
 
 /** Stretches in which something happens, in order and apart. */
 const stirs = fc
@@ -23,7 +23,7 @@ describe('the axis of time', () => {
     fc.assert(
       fc.property(stirs, scale, fc.boolean(), fc.nat(10_000), (busy, pxPerUs, folds, restUs) => {
         const toUs = (busy.at(-1)?.toUs ?? 0) + restUs + 1;
-        const axis = axisOf(busy, { fromUs: 0, toUs }, pxPerUs, folds);
+        const axis = buildTimeAxis(busy, { fromUs: 0, toUs }, pxPerUs, folds);
         let before = Number.NEGATIVE_INFINITY;
         for (let us = 0; us <= toUs; us += Math.max(1, Math.floor(toUs / 200))) {
           const px = axis.pxOf(us);
@@ -42,13 +42,15 @@ describe('the axis of time', () => {
         const growing: { fromUs: number; toUs: number }[] = [];
         for (const stir of busy) {
           growing.push({ fromUs: stir.fromUs, toUs: stir.fromUs });
-          axisOf(growing, { fromUs: 0, toUs: stir.fromUs + 1 }, pxPerUs, true);
+          buildTimeAxis(growing, { fromUs: 0, toUs: stir.fromUs + 1 }, pxPerUs, true);
           growing[growing.length - 1] = stir;
           const span = { fromUs: 0, toUs: stir.toUs + 500 };
-          const on = axisOf(growing, span, pxPerUs, true);
-          const anew = axisOf([...growing], span, pxPerUs, true);
+          const on = buildTimeAxis(growing, span, pxPerUs, true);
+          const anew = buildTimeAxis([...growing], span, pxPerUs, true);
           expect(on.lengthPx).toBeCloseTo(anew.lengthPx);
-          expect(stretchesIn(on, 0, on.lengthPx)).toEqual(stretchesIn(anew, 0, anew.lengthPx));
+          expect(axisIntervalsBetween(on, 0, on.lengthPx)).toEqual(
+            axisIntervalsBetween(anew, 0, anew.lengthPx),
+          );
         }
       }),
       { numRuns: 60 },
@@ -56,9 +58,14 @@ describe('the axis of time', () => {
   });
 
   it('gives the same room to the same time wherever something happens', () => {
-    const axis = axisOf([{ fromUs: 9_000, toUs: 11_000 }], { fromUs: 0, toUs: 60_000 }, 0.1, true);
+    const axis = buildTimeAxis(
+      [{ fromUs: 9_000, toUs: 11_000 }],
+      { fromUs: 0, toUs: 60_000 },
+      0.1,
+      true,
+    );
     expect(axis.pxOf(11_000) - axis.pxOf(9_000)).toBeCloseTo(200);
-    expect(stretchesIn(axis, 0, axis.lengthPx).map(({ folded }) => folded)).toEqual([
+    expect(axisIntervalsBetween(axis, 0, axis.lengthPx).map(({ collapsed }) => collapsed)).toEqual([
       true,
       false,
       true,
@@ -70,15 +77,16 @@ describe('the axis of time', () => {
     const heights = Array.from(
       { length: 200 },
       (_, i) =>
-        axisOf([{ fromUs: 0, toUs: 10 }], { fromUs: 0, toUs: 100 + i * 10 }, 0.15, true).lengthPx,
+        buildTimeAxis([{ fromUs: 0, toUs: 10 }], { fromUs: 0, toUs: 100 + i * 10 }, 0.15, true)
+          .lengthPx,
     );
     for (let i = 1; i < heights.length; i++)
       expect(Math.abs(heights[i]! - heights[i - 1]!)).toBeLessThan(2);
   });
 
   it('cuts nothing when it is not to fold, and ticks at round moments', () => {
-    const axis = axisOf([], { fromUs: 0, toUs: 50_000 }, 0.01, false);
-    expect(stretchesIn(axis, 0, axis.lengthPx)).toHaveLength(1);
-    expect(axisTicks(axis, 0, 500, 100)).toEqual([0, 10_000, 20_000, 30_000, 40_000, 50_000]);
+    const axis = buildTimeAxis([], { fromUs: 0, toUs: 50_000 }, 0.01, false);
+    expect(axisIntervalsBetween(axis, 0, axis.lengthPx)).toHaveLength(1);
+    expect(timeAxisTicks(axis, 0, 500, 100)).toEqual([0, 10_000, 20_000, 30_000, 40_000, 50_000]);
   });
 });

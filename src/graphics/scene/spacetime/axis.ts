@@ -2,25 +2,25 @@ import { bisector, tickStep } from 'd3-array';
 import type { Micros } from '../drawing/view-types.ts';
 
 /** A stretch of time in which something happens. */
-interface Stir {
+interface TimeSpan {
   readonly fromUs: Micros;
   readonly toUs: Micros;
 }
 
 /** A part of the axis, with the same scale from one end to the other. */
-export interface AxisStretch extends Stir {
+export interface AxisInterval extends TimeSpan {
   readonly fromPx: number;
   readonly toPx: number;
   /** Idle time that was cut short. */
-  readonly folded: boolean;
+  readonly collapsed: boolean;
 }
 
 /** Time running to the right. Both ways never turn back: later is always further. */
-export interface Axis {
-  /** Those that nothing can change any more, as far as `settled` counts, and behind them the newest. */
-  readonly old: readonly AxisStretch[];
-  readonly settled: number;
-  readonly newest: readonly AxisStretch[];
+export interface TimeAxis {
+  /** Those that nothing can change any more, as far as `stableCount` counts, and behind them the newest. */
+  readonly stable: readonly AxisInterval[];
+  readonly stableCount: number;
+  readonly tail: readonly AxisInterval[];
   readonly lengthPx: number;
   readonly pxPerUs: number;
   pxOf(us: Micros): number;
@@ -28,157 +28,200 @@ export interface Axis {
 }
 
 /** Kept free of cutting before and after whatever happens. */
-const PAD_US = 60;
+const ACTIVITY_PADDING_US = 60;
 /** Idle time up to this long is shown as it is; longer, it shrinks slowly to the least. */
 const UNCOLLAPSED_IDLE_PX = 56;
 const MIN_COLLAPSED_PX = 30;
-const SHRINK = 0.25;
+const SHRINK_RATE = 0.25;
 
 /** How much room idle time gets: continuous in `px`, so that nothing jumps while it lasts. */
-const foldedPx = (px: number): number =>
+const collapsedWidthPx = (px: number): number =>
   px <= UNCOLLAPSED_IDLE_PX
     ? px
-    : Math.max(MIN_COLLAPSED_PX, UNCOLLAPSED_IDLE_PX - (px - UNCOLLAPSED_IDLE_PX) * SHRINK);
+    : Math.max(MIN_COLLAPSED_PX, UNCOLLAPSED_IDLE_PX - (px - UNCOLLAPSED_IDLE_PX) * SHRINK_RATE);
 
 /** Where an axis is being built: what was added, and where the next stretch begins. */
-interface Building {
-  readonly stretches: AxisStretch[];
+interface AxisBuilder {
+  readonly intervals: AxisInterval[];
   startUs: Micros;
   startPx: number;
 }
 
 /** What of an axis is built for good. */
-interface Settled extends Building {
+interface StablePrefix extends AxisBuilder {
   readonly fromUs: Micros;
   readonly pxPerUs: number;
   /** Stirs that are in it. */
-  stirs: number;
+  periodCount: number;
 }
 
 // A picture is drawn with every frame, of a run of thousands of stretches of which the last one changes.
-const prefixCache = new WeakMap<readonly Stir[], Settled>();
+const prefixCache = new WeakMap<readonly TimeSpan[], StablePrefix>();
 
-function settledFor(stirs: readonly Stir[], { fromUs, toUs }: Stir, pxPerUs: number): Settled {
-  const cached = prefixCache.get(stirs);
-  const fits = cached?.fromUs === fromUs && cached.pxPerUs === pxPerUs && cached.startUs <= toUs;
-  const base: Settled =
-    cached && fits
+function stablePrefixFor(
+  periods: readonly TimeSpan[],
+  { fromUs, toUs }: TimeSpan,
+  pxPerUs: number,
+): StablePrefix {
+  const cached = prefixCache.get(periods);
+  const isReusable =
+    cached?.fromUs === fromUs && cached.pxPerUs === pxPerUs && cached.startUs <= toUs;
+  const base: StablePrefix =
+    cached && isReusable
       ? cached
-      : { fromUs, pxPerUs, stirs: 0, stretches: [], startUs: fromUs, startPx: 0 };
-  prefixCache.set(stirs, base);
+      : { fromUs, pxPerUs, periodCount: 0, intervals: [], startUs: fromUs, startPx: 0 };
+  prefixCache.set(periods, base);
   // The last one may still grow, and what ends after the axis is cut off at its end.
-  for (; base.stirs < stirs.length - 1; base.stirs++) {
-    const stir = stirs[base.stirs];
-    if (stir === undefined || stir.toUs + PAD_US > toUs) break;
-    addStir(base, stir, toUs, pxPerUs);
+  for (; base.periodCount < periods.length - 1; base.periodCount++) {
+    const period = periods[base.periodCount];
+    if (period === undefined || period.toUs + ACTIVITY_PADDING_US > toUs) break;
+    appendActivePeriod(base, period, toUs, pxPerUs);
   }
   return base;
 }
 
-function add(to: Building, untilUs: Micros, idle: boolean, pxPerUs: number): void {
-  const { startUs, startPx } = to;
+function appendInterval(
+  builder: AxisBuilder,
+  untilUs: Micros,
+  idle: boolean,
+  pxPerUs: number,
+): void {
+  const { startUs, startPx } = builder;
   if (untilUs <= startUs) return;
   const fullPx = (untilUs - startUs) * pxPerUs;
-  const px = idle ? foldedPx(fullPx) : fullPx;
+  const px = idle ? collapsedWidthPx(fullPx) : fullPx;
   const ends = { toUs: untilUs, toPx: startPx + px };
-  to.stretches.push({ fromUs: startUs, fromPx: startPx, ...ends, folded: px < fullPx });
-  to.startUs = untilUs;
-  to.startPx = startPx + px;
+  builder.intervals.push({ fromUs: startUs, fromPx: startPx, ...ends, collapsed: px < fullPx });
+  builder.startUs = untilUs;
+  builder.startPx = startPx + px;
 }
 
-function addStir(to: Building, { fromUs, toUs }: Stir, endUs: Micros, pxPerUs: number): void {
-  add(to, Math.min(endUs, fromUs - PAD_US), true, pxPerUs);
-  add(to, Math.min(endUs, toUs + PAD_US), false, pxPerUs);
+function appendActivePeriod(
+  builder: AxisBuilder,
+  { fromUs, toUs }: TimeSpan,
+  endUs: Micros,
+  pxPerUs: number,
+): void {
+  appendInterval(builder, Math.min(endUs, fromUs - ACTIVITY_PADDING_US), true, pxPerUs);
+  appendInterval(builder, Math.min(endUs, toUs + ACTIVITY_PADDING_US), false, pxPerUs);
 }
 
-/** The axis from one moment to another. With `folds`, stretches in which nothing happens are cut short. */
-export function axisOf(stirs: readonly Stir[], span: Stir, pxPerUs: number, folds: boolean): Axis {
+/** The axis from one moment to another. With `collapseIdle`, stretches in which nothing happens are cut short. */
+export function buildTimeAxis(
+  periods: readonly TimeSpan[],
+  span: TimeSpan,
+  pxPerUs: number,
+  collapseIdle: boolean,
+): TimeAxis {
   const { fromUs, toUs } = span;
-  const old = folds ? settledFor(stirs, span, pxPerUs) : null;
-  const settled = old?.stretches.length ?? 0;
-  const rest: Building = {
-    stretches: [],
-    startUs: old?.startUs ?? fromUs,
-    startPx: old?.startPx ?? 0,
+  const prefix = collapseIdle ? stablePrefixFor(periods, span, pxPerUs) : null;
+  const stableCount = prefix?.intervals.length ?? 0;
+  const rest: AxisBuilder = {
+    intervals: [],
+    startUs: prefix?.startUs ?? fromUs,
+    startPx: prefix?.startPx ?? 0,
   };
-  if (old) for (const stir of stirs.slice(old.stirs)) addStir(rest, stir, toUs, pxPerUs);
-  add(rest, toUs, folds, pxPerUs);
-  const newest = rest.stretches;
+  if (prefix)
+    for (const period of periods.slice(prefix.periodCount))
+      appendActivePeriod(rest, period, toUs, pxPerUs);
+  appendInterval(rest, toUs, collapseIdle, pxPerUs);
+  const tail = rest.intervals;
   const lengthPx = rest.startPx;
   // The axis goes on for what is under way.
-  const beyond: AxisStretch = {
+  const beyond: AxisInterval = {
     fromUs: toUs,
     toUs: toUs + 1,
     fromPx: lengthPx,
     toPx: lengthPx + pxPerUs,
-    folded: false,
+    collapsed: false,
   };
-  const parts = { old: old?.stretches ?? [], settled, newest };
+  const intervals = { stable: prefix?.intervals ?? [], stableCount, tail };
   return {
-    ...parts,
+    ...intervals,
     lengthPx,
     pxPerUs,
     pxOf: (us) => {
-      const part = us > toUs ? beyond : (stretchAt(parts, byTime.right, us) ?? beyond);
+      const interval =
+        us > toUs ? beyond : (findInterval(intervals, timeBisector.right, us) ?? beyond);
       return (
-        part.fromPx + ((us - part.fromUs) * (part.toPx - part.fromPx)) / (part.toUs - part.fromUs)
+        interval.fromPx +
+        ((us - interval.fromUs) * (interval.toPx - interval.fromPx)) /
+          (interval.toUs - interval.fromUs)
       );
     },
     usAt: (px) => {
-      const part = px > lengthPx ? beyond : (stretchAt(parts, byPlace.right, px) ?? beyond);
+      const interval =
+        px > lengthPx ? beyond : (findInterval(intervals, pxBisector.right, px) ?? beyond);
       return (
-        part.fromUs + ((px - part.fromPx) * (part.toUs - part.fromUs)) / (part.toPx - part.fromPx)
+        interval.fromUs +
+        ((px - interval.fromPx) * (interval.toUs - interval.fromUs)) /
+          (interval.toPx - interval.fromPx)
       );
     },
   };
 }
 
-type Parts = Pick<Axis, 'old' | 'settled' | 'newest'>;
-type Search = (all: readonly AxisStretch[], value: number, lo?: number, hi?: number) => number;
+type AxisIntervals = Pick<TimeAxis, 'stable' | 'stableCount' | 'tail'>;
+type Bisect = (all: readonly AxisInterval[], value: number, lo?: number, hi?: number) => number;
 
 /** Every stretch by its place from the beginning. */
-const nth = ({ old, settled, newest }: Parts, at: number): AxisStretch | undefined =>
-  at < settled ? old[at] : newest[at - settled];
+const intervalAtIndex = (
+  { stable, stableCount, tail }: AxisIntervals,
+  index: number,
+): AxisInterval | undefined => (index < stableCount ? stable[index] : tail[index - stableCount]);
 
 /** How many stretches begin at or before a value, by time or by place. */
-function countTo({ old, settled, newest }: Parts, search: Search, value: number): number {
-  const late = search(newest, value);
-  return late > 0 ? settled + late : search(old, value, 0, settled);
+function countIntervalsUpTo(
+  { stable, stableCount, tail }: AxisIntervals,
+  bisect: Bisect,
+  value: number,
+): number {
+  const inTail = bisect(tail, value);
+  return inTail > 0 ? stableCount + inTail : bisect(stable, value, 0, stableCount);
 }
 
-const stretchAt = (parts: Parts, search: Search, value: number): AxisStretch | undefined =>
-  nth(parts, Math.max(0, countTo(parts, search, value) - 1));
+const findInterval = (
+  intervals: AxisIntervals,
+  bisect: Bisect,
+  value: number,
+): AxisInterval | undefined =>
+  intervalAtIndex(intervals, Math.max(0, countIntervalsUpTo(intervals, bisect, value) - 1));
 
 // A scale of d3 would build a function for each of thousands of stretches with every picture.
-const byTime = bisector((stretch: AxisStretch) => stretch.fromUs);
-const byPlace = bisector((stretch: AxisStretch) => stretch.fromPx);
+const timeBisector = bisector((interval: AxisInterval) => interval.fromUs);
+const pxBisector = bisector((interval: AxisInterval) => interval.fromPx);
 
 /** The parts of the axis that lie between two places of it. */
-export function stretchesIn(axis: Axis, fromPx: number, toPx: number): readonly AxisStretch[] {
-  const first = Math.max(0, countTo(axis, byPlace.right, fromPx) - 1);
-  const last = countTo(axis, byPlace.right, toPx);
-  return Array.from({ length: Math.max(0, last - first) }, (_, i) => nth(axis, first + i)).flatMap(
-    (part) => part ?? [],
-  );
+export function axisIntervalsBetween(
+  axis: TimeAxis,
+  fromPx: number,
+  toPx: number,
+): readonly AxisInterval[] {
+  const first = Math.max(0, countIntervalsUpTo(axis, pxBisector.right, fromPx) - 1);
+  const last = countIntervalsUpTo(axis, pxBisector.right, toPx);
+  return Array.from({ length: Math.max(0, last - first) }, (_, i) =>
+    intervalAtIndex(axis, first + i),
+  ).flatMap((interval) => interval ?? []);
 }
 
 /** When the axis begins. */
-export const beginOf = (axis: Axis): Micros => nth(axis, 0)?.fromUs ?? 0;
+export const axisStartUs = (axis: TimeAxis): Micros => intervalAtIndex(axis, 0)?.fromUs ?? 0;
 
 /** Round moments between two places of the axis, about so far apart, and none where time is cut. */
-export function axisTicks(
-  axis: Axis,
+export function timeAxisTicks(
+  axis: TimeAxis,
   fromPx: number,
   toPx: number,
-  apartPx: number,
+  spacingPx: number,
 ): readonly Micros[] {
-  const stepUs = Math.max(1, tickStep(0, apartPx / axis.pxPerUs, 1));
+  const stepUs = Math.max(1, tickStep(0, spacingPx / axis.pxPerUs, 1));
   const ticks: Micros[] = [];
-  for (const { fromUs, toUs, folded } of stretchesIn(axis, fromPx, toPx)) {
-    if (folded) continue;
+  for (const { fromUs, toUs, collapsed } of axisIntervalsBetween(axis, fromPx, toPx)) {
+    if (collapsed) continue;
     const last = Math.min(toUs, axis.usAt(toPx));
     const first = Math.max(fromUs, axis.usAt(fromPx));
-    for (let at = Math.ceil(first / stepUs) * stepUs; at <= last; at += stepUs) ticks.push(at);
+    for (let tickUs = Math.ceil(first / stepUs) * stepUs; tickUs <= last; tickUs += stepUs)
+      ticks.push(tickUs);
   }
   return ticks;
 }

@@ -3,56 +3,56 @@ import { rect } from '../drawing/geometry.ts';
 import type { Picture, Viewport } from '../drawing/picture.ts';
 import { createSceneLayers } from '../drawing/sheets.ts';
 import { drawLaneCursor } from './cursor.ts';
-import { drawLaneFrame, drawLaneNames, drawTimes } from './frame.ts';
+import { drawLaneBackground, drawLaneNames, drawTimeAxis } from './frame.ts';
 import { hitTestDiagram, laneHitTargets } from './hit.ts';
 import { drawMarkLabels } from './labels.ts';
-import { drawMessages } from './lines.ts';
-import { drawLaneMarks, type Pill } from './marks.ts';
-import { drawOpened, pillAt } from './opened.ts';
-import { spacetimePlan } from './plan.ts';
-import { drawHeldReads, drawSails, drawWrite } from './sails.ts';
-import type { SpacetimeDisplayOptions, SpacetimeHistory, SpacetimePlan } from './seen.ts';
+import { drawMessageLines } from './lines.ts';
+import { drawEventMarks, type StreakPill } from './marks.ts';
+import { drawExpandedPill, hitTestPills } from './opened.ts';
+import { planSpacetimeLayout } from './plan.ts';
+import { drawDelayedReads, drawFollowedWrite, drawRoundTripAreas } from './sails.ts';
+import type { SpacetimeDisplayOptions, SpacetimeHistory, SpacetimeLayout } from './seen.ts';
 import { spacetimeCaption } from './write-words.ts';
 
-export interface Diagram extends Picture {
-  readonly plan: SpacetimePlan;
-  readonly pills: readonly Pill[];
+export interface SpacetimeDiagram extends Picture {
+  readonly layout: SpacetimeLayout;
+  readonly pills: readonly StreakPill[];
   readonly description: string;
 }
 
 /** A run as a space-time diagram: who down, when across, every message a slanted line. */
-export function diagramOf(
+export function renderSpacetimeDiagram(
   view: ClusterView,
   history: SpacetimeHistory,
   options: SpacetimeDisplayOptions,
   viewport: Viewport,
-): Diagram {
-  const plan = spacetimePlan(view, history, options, viewport);
+): SpacetimeDiagram {
+  const layout = planSpacetimeLayout(view, history, options, viewport);
   const { ground, actors, front, scene } = createSceneLayers(viewport);
-  drawLaneFrame(ground, plan);
-  drawSails(actors, plan);
-  drawHeldReads(actors, plan);
-  drawMessages(actors, plan);
-  const pills = drawLaneMarks(actors, plan);
-  drawWrite(actors, plan);
+  drawLaneBackground(ground, layout);
+  drawRoundTripAreas(actors, layout);
+  drawDelayedReads(actors, layout);
+  drawMessageLines(actors, layout);
+  const pills = drawEventMarks(actors, layout);
+  drawFollowedWrite(actors, layout);
   drawMarkLabels(
     actors,
-    plan,
+    layout,
     pills.map(({ box }) => box),
   );
-  drawTimes(actors, plan);
-  drawOpened(actors, plan, pills);
-  drawLaneCursor(actors, plan);
-  drawLaneNames(front, plan);
-  const scrolls = rect(plan.leftPx - 1, 0, viewport.widthPx, viewport.heightPx + 1);
-  const at = (px: number, py: number) =>
-    pillAt(plan, pills, px, py) ?? hitTestDiagram(plan, px, py);
+  drawTimeAxis(actors, layout);
+  drawExpandedPill(actors, layout, pills);
+  drawLaneCursor(actors, layout);
+  drawLaneNames(front, layout);
+  const scrollArea = rect(layout.leftPx - 1, 0, viewport.widthPx, viewport.heightPx + 1);
+  const hitTest = (px: number, py: number) =>
+    hitTestPills(layout, pills, px, py) ?? hitTestDiagram(layout, px, py);
   return {
-    scene: { ...scene, scrolls },
-    plan,
+    scene: { ...scene, scrollArea },
+    layout,
     pills,
-    description: spacetimeCaption(plan),
-    hitTargets: laneHitTargets(plan),
-    at,
+    description: spacetimeCaption(layout),
+    hitTargets: laneHitTargets(layout),
+    hitTest,
   };
 }

@@ -1,6 +1,6 @@
 import type { LocalEventKind } from '../../../analysis/history/messages/message.ts';
 
-const LABELS: Readonly<Record<LocalEventKind, string>> = {
+const EVENT_LABELS: Readonly<Record<LocalEventKind, string>> = {
   persist: 'disk write',
   gap: 'gap',
   fill: 'gap filled',
@@ -30,4 +30,4 @@ const LABELS: Readonly<Record<LocalEventKind, string>> = {
 };
 
 /** The name of a kind of event in the diagram. */
-export const eventLabel = (kind: LocalEventKind): string => LABELS[kind];
+export const eventKindLabel = (kind: LocalEventKind): string => EVENT_LABELS[kind];

@@ -7,7 +7,7 @@ export interface Lane {
   readonly id: string;
   readonly name: string;
   /** What is said of it after its name. */
-  readonly more: string;
+  readonly nameSuffix: string;
   readonly kind: 'clients' | 'instance' | 'member' | 'others';
   /** The zone whose band it lies in; null outside the bands. */
   readonly zone: string | null;
@@ -16,48 +16,52 @@ export interface Lane {
   readonly y: number;
 }
 
-interface Band {
+interface ZoneBand {
   readonly zone: string;
   readonly y: number;
   readonly h: number;
 }
 
-export interface Lanes {
+export interface LaneLayout {
   readonly all: readonly Lane[];
-  readonly bands: readonly Band[];
+  readonly bands: readonly ZoneBand[];
   /** The lane that all others lie around. */
-  readonly writer: string;
+  readonly writerId: string;
   /** Distance from one to the next. */
   readonly stepPx: number;
   /** The lane of an actor or a host; null for who stands on none. */
-  of(actor: string): Lane | null;
+  forActor(actor: string): Lane | null;
 }
 
-type Draft = Omit<Lane, 'y'>;
+type UnplacedLane = Omit<Lane, 'y'>;
 
 /** Replicas beyond these stand with the others. */
 const MAX_REPLICAS = 4;
-const ZONES_APART_PX = 8;
+const ZONE_GAP_PX = 8;
 /** The lane of the others, and the clients' distance from the writer, in steps. */
-const OTHERS = 0.6;
-const CLIENTS = 0.58;
+const OTHERS_LANE_STEPS = 0.6;
+const CLIENTS_OFFSET_STEPS = 0.58;
 
 /**
  * The hexagon unrolled around whoever writes: the copies of its own zone on either side, another zone above and one
  * below, replicas outermost in theirs.
  */
-export function lanesOf(view: ClusterView, group: number | 'all', heightPx: number): Lanes {
+export function layoutLanes(
+  view: ClusterView,
+  group: number | 'all',
+  heightPx: number,
+): LaneLayout {
   const writer = findRecoveringInstance(view) ?? currentWriter(view) ?? view.instances[0];
   const members =
-    group === 'all' && view.groups.length > 1 ? hostLanes(view) : memberLanes(view, group);
-  const others = view.instances.filter((each) => each !== writer).slice(0, MAX_REPLICAS);
-  const at = view.zones.findIndex(({ az }) => az === writer?.az);
+    group === 'all' && view.groups.length > 1 ? hostLanes(view) : segmentLanes(view, group);
+  const replicas = view.instances.filter((each) => each !== writer).slice(0, MAX_REPLICAS);
+  const writerZoneIndex = view.zones.findIndex(({ az }) => az === writer?.az);
   const zones: readonly string[] = [-1, 0, 1].map(
-    (by) => view.zones.at((at + by) % view.zones.length)?.az ?? '',
+    (offset) => view.zones.at((writerZoneIndex + offset) % view.zones.length)?.az ?? '',
   );
-  const drafts = zones.flatMap((zone, i) => {
+  const unplaced = zones.flatMap((zone, i) => {
     const storageLanes = members.filter((lane) => lane.zone === zone);
-    const instances = others
+    const instances = replicas
       .filter(({ az }) => az === zone)
       .map((each) => instanceLane(each, false));
     if (i === 0) return [...instances, ...storageLanes];
@@ -67,45 +71,49 @@ export function lanesOf(view: ClusterView, group: number | 'all', heightPx: numb
       ...instances,
     ];
   });
-  const stepPx = Math.max(1, (heightPx - 2 * ZONES_APART_PX) / (drafts.length + OTHERS));
-  const placed = drafts.map((draft, i): Lane => {
-    const y = (i + 0.5) * stepPx + zones.indexOf(draft.zone ?? '') * ZONES_APART_PX;
-    return { ...draft, y: Math.round(y) + 0.5 };
+  const stepPx = Math.max(1, (heightPx - 2 * ZONE_GAP_PX) / (unplaced.length + OTHERS_LANE_STEPS));
+  const placed = unplaced.map((lane, i): Lane => {
+    const y = (i + 0.5) * stepPx + zones.indexOf(lane.zone ?? '') * ZONE_GAP_PX;
+    return { ...lane, y: Math.round(y) + 0.5 };
   });
   const writerY = placed.find(({ id }) => id === writer?.id)?.y ?? 0;
   const clients: Lane = {
-    ...NOBODY,
+    ...EMPTY_LANE,
     id: 'clients',
     name: '',
     kind: 'clients',
-    y: writerY - CLIENTS * stepPx,
+    y: writerY - CLIENTS_OFFSET_STEPS * stepPx,
   };
-  const hidden = view.hosts.length + view.instances.length - drafts.length;
-  const rest: Lane = {
-    ...NOBODY,
+  const hidden = view.hosts.length + view.instances.length - unplaced.length;
+  const othersLane: Lane = {
+    ...EMPTY_LANE,
     ...{
       id: 'others',
       name: 'others',
-      more:
+      nameSuffix:
         hidden > 0
           ? `: AWS services and ${formatCount(hidden, 'more node or instance', 'more nodes and instances')}`
           : '',
     },
     kind: 'others',
-    y: Math.round(heightPx - (OTHERS * stepPx) / 2) + 0.5,
+    y: Math.round(heightPx - (OTHERS_LANE_STEPS * stepPx) / 2) + 0.5,
   };
   return {
-    all: [...placed, clients, rest].sort((a, b) => a.y - b.y),
-    bands: zones.flatMap((zone) => bandOf(zone, placed, stepPx)),
-    writer: writer?.id ?? '',
+    all: [...placed, clients, othersLane].sort((a, b) => a.y - b.y),
+    bands: zones.flatMap((zone) => zoneBand(zone, placed, stepPx)),
+    writerId: writer?.id ?? '',
     stepPx,
-    of: finder(placed, clients, rest),
+    forActor: createLaneLookup(placed, clients, othersLane),
   };
 }
 
-const NOBODY = { more: '', zone: null, entity: null, actors: [] } as const;
+const EMPTY_LANE = { nameSuffix: '', zone: null, entity: null, actors: [] } as const;
 
-function finder(lanes: readonly Lane[], clients: Lane, others: Lane): Lanes['of'] {
+function createLaneLookup(
+  lanes: readonly Lane[],
+  clients: Lane,
+  others: Lane,
+): LaneLayout['forActor'] {
   const byActor = new Map(lanes.flatMap((lane) => lane.actors.map((actor) => [actor, lane])));
   return (actor) => {
     const lane = byActor.get(actor);
@@ -114,40 +122,46 @@ function finder(lanes: readonly Lane[], clients: Lane, others: Lane): Lanes['of'
   };
 }
 
-function bandOf(zone: string, lanes: readonly Lane[], stepPx: number): readonly Band[] {
-  const here = lanes.filter((lane) => lane.zone === zone);
-  const [first] = here;
+function zoneBand(zone: string, lanes: readonly Lane[], stepPx: number): readonly ZoneBand[] {
+  const zoneLanes = lanes.filter((lane) => lane.zone === zone);
+  const [first] = zoneLanes;
   return first
-    ? [{ zone, y: Math.round(first.y - 0.5 - stepPx / 2), h: Math.round(here.length * stepPx) }]
+    ? [
+        {
+          zone,
+          y: Math.round(first.y - 0.5 - stepPx / 2),
+          h: Math.round(zoneLanes.length * stepPx),
+        },
+      ]
     : [];
 }
 
-const instanceLane = ({ id, role, az }: InstanceView, writes: boolean): Draft => ({
+const instanceLane = ({ id, role, az }: InstanceView, isWriter: boolean): UnplacedLane => ({
   id,
-  name: writes && id === 'W' ? 'Writer' : id,
-  more: `, ${role}`,
+  name: isWriter && id === 'W' ? 'Writer' : id,
+  nameSuffix: `, ${role}`,
   kind: 'instance',
   zone: az,
   entity: { kind: 'instance', id },
   actors: [id],
 });
 
-const memberLanes = ({ groups }: ClusterView, group: number | 'all'): readonly Draft[] =>
+const segmentLanes = ({ groups }: ClusterView, group: number | 'all'): readonly UnplacedLane[] =>
   (groups[group === 'all' ? 0 : group]?.segments ?? []).map(({ id, host, az }) => ({
     id,
     name: host,
-    more: '',
+    nameSuffix: '',
     kind: 'member',
     zone: az,
     entity: { kind: 'segment', id },
     actors: [id, host],
   }));
 
-const hostLanes = ({ hosts }: ClusterView): readonly Draft[] =>
+const hostLanes = ({ hosts }: ClusterView): readonly UnplacedLane[] =>
   hosts.map(({ id, az, segments }) => ({
     id,
     name: id,
-    more: '',
+    nameSuffix: '',
     kind: 'member',
     zone: az,
     entity: { kind: 'node', id },

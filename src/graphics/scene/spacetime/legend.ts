@@ -1,12 +1,12 @@
 import type { FlightKind } from '../../../sim/aurora/view/view.ts';
-import { drawGlyph, drawLoss, glyphs, tint } from '../drawing/glyphs.ts';
+import { drawGlyph, drawLostMessageMark, glyphColors, MESSAGE_GLYPHS } from '../drawing/glyphs.ts';
 import type { LegendEntry } from '../drawing/legend.ts';
-import { drawSeal } from '../drawing/seal.ts';
+import { drawQuorumBadge } from '../drawing/seal.ts';
 
-const message =
+const messageSwatch =
   (kind: FlightKind, dash: readonly number[] = []): LegendEntry['draw'] =>
   (pen, { x, y }) => {
-    const { stroke } = tint(pen.colors, glyphs[kind].color);
+    const { stroke } = glyphColors(pen.colors, MESSAGE_GLYPHS[kind].color);
     pen.lines('line', 'flight', [x - 16, y - 5, x + 10, y + 4], { stroke, width: 1.5, dash });
     drawGlyph(pen, kind, x + 10, y + 4, { scale: 0.8 });
   };
@@ -16,41 +16,41 @@ export const SPACETIME_LEGEND: readonly LegendEntry[] = [
   {
     name: 'Redo records',
     description: 'sent from the writer to a segment; the thick bar is the disk write',
-    draw: message('redo'),
+    draw: messageSwatch('redo'),
   },
   {
     name: 'Acknowledgment',
     description: 'sent from a segment to the writer',
-    draw: message('ack'),
+    draw: messageSwatch('ack'),
   },
   {
     name: 'Round trip',
     description: 'shaded if it counted toward the write quorum, gray and dashed if it ended later',
     draw: (pen, { x, y }) => {
-      const cloth = { fill: pen.colors.redo, fade: pen.colors.ack };
-      pen.poly('sail', 'edge', [x - 16, y + 8, x + 4, y - 8, x + 16, y + 8], cloth, true);
+      const gradient = { fill: pen.colors.redo, fade: pen.colors.ack };
+      pen.poly('sail', 'edge', [x - 16, y + 8, x + 4, y - 8, x + 16, y + 8], gradient, true);
     },
   },
   {
     name: 'Durable',
     description:
       'the VDL reaches this write; green sectors are the segments that formed the quorum',
-    draw: (pen, middle) => drawSeal(pen, middle, 10, [...'abde']),
+    draw: (pen, middle) => drawQuorumBadge(pen, middle, 10, [...'abde']),
   },
   {
     name: 'Page read',
     description: 'an instance requests a page, and a segment returns it',
-    draw: message('page'),
+    draw: messageSwatch('page'),
   },
   {
     name: 'Gossip',
     description: 'segments compare logs and fill each other’s gaps',
-    draw: message('gossip', [1.5, 3]),
+    draw: messageSwatch('gossip', [1.5, 3]),
   },
   {
     name: 'Lost message',
     description: 'the cross marks where it was dropped',
-    draw: (pen, { x, y }) => drawLoss(pen, x, y, 1),
+    draw: (pen, { x, y }) => drawLostMessageMark(pen, x, y, 1),
   },
   {
     name: 'Delayed read',

@@ -1,8 +1,8 @@
 import type { SentMessage } from '../../../analysis/history/messages/message.ts';
-import { drawGlyph, drawLoss, glyphs, tint } from '../drawing/glyphs.ts';
+import { drawGlyph, drawLostMessageMark, glyphColors, MESSAGE_GLYPHS } from '../drawing/glyphs.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { isRoutine, strengthOf } from './emphasis.ts';
-import type { SeenMessage, SpacetimePlan } from './seen.ts';
+import { isRoutineMark, messageOpacity } from './emphasis.ts';
+import type { SpacetimeLayout, VisibleMessage } from './seen.ts';
 
 /** A message in the picture: from where it was sent to where it has come. */
 export interface MessageLine {
@@ -13,9 +13,9 @@ export interface MessageLine {
   readonly state: 'under way' | 'arrived' | 'lost';
 }
 
-export function lineOf(
-  { xOf, options }: SpacetimePlan,
-  { message, from, to }: SeenMessage,
+export function messageLineOf(
+  { xOf, options }: SpacetimeLayout,
+  { message, from, to }: VisibleMessage,
 ): MessageLine {
   const { sentUs, dueUs, lost, reach } = message;
   const [x0, endX] = [xOf(sentUs), xOf(dueUs)];
@@ -23,59 +23,66 @@ export function lineOf(
   if (dueUs <= options.nowUs)
     return { x0, y0: from.y, x1: endX, y1: endY, state: lost === null ? 'arrived' : 'lost' };
   const nowX = xOf(options.nowUs);
-  const share = endX > x0 ? Math.min(1, (nowX - x0) / (endX - x0)) : 1;
-  return { x0, y0: from.y, x1: nowX, y1: from.y + (endY - from.y) * share, state: 'under way' };
+  const progress = endX > x0 ? Math.min(1, (nowX - x0) / (endX - x0)) : 1;
+  return { x0, y0: from.y, x1: nowX, y1: from.y + (endY - from.y) * progress, state: 'under way' };
 }
 
 /** Every message but those of the write that is followed: routine ones without colour, a few strokes for all. */
-export function drawMessages(pen: Pen, plan: SpacetimePlan): void {
-  const { write, cone, selectedMark, options } = plan;
+export function drawMessageLines(pen: Pen, layout: SpacetimeLayout): void {
+  const { write, cone, selectedMark, options } = layout;
   const writeMessages = [
     write?.query,
     write?.reply,
-    ...(write?.trips.flatMap(({ redo, back }) => [redo, back]) ?? []),
+    ...(write?.roundTrips.flatMap(({ redo, ack }) => [redo, ack]) ?? []),
   ];
   const strokes = { cone: [] as number[], plain: [] as number[], aside: [] as number[] };
-  const special: SeenMessage[] = [];
-  const others = plan.messages.filter(
+  const highlighted: VisibleMessage[] = [];
+  const others = layout.messages.filter(
     ({ message }) => !writeMessages.includes(message) || message.lost !== null,
   );
-  for (const seen of others) {
-    const { message } = seen;
+  for (const visible of others) {
+    const { message } = visible;
     if (
       message === selectedMark ||
-      options.pointed === `m${message.order}` ||
-      !isRoutine(message)
+      options.hoveredMarkId === `m${message.order}` ||
+      !isRoutineMark(message)
     ) {
-      special.push(seen);
+      highlighted.push(visible);
       continue;
     }
-    const { x0, y0, x1, y1 } = lineOf(plan, seen);
-    strokes[cone?.messages.has(message.order) ? 'cone' : faintOf(seen)].push(x0, y0, x1, y1);
+    const { x0, y0, x1, y1 } = messageLineOf(layout, visible);
+    strokes[cone?.messages.has(message.order) ? 'cone' : strokeGroupOf(visible)].push(
+      x0,
+      y0,
+      x1,
+      y1,
+    );
   }
   const { ghost, muted } = pen.colors;
   pen.lines('aside', 'flight', strokes.aside, { stroke: ghost, width: 1 }, 0.35);
   pen.lines('plain', 'flight', strokes.plain, { stroke: ghost, width: 1 }, 0.8);
   pen.lines('cone', 'flight', strokes.cone, { stroke: muted, width: 1 }, 0.8);
-  for (const seen of special)
-    pen.for(`m${seen.message.order}`, strengthOf(plan, seen), () => drawMessage(pen, plan, seen));
+  for (const visible of highlighted)
+    pen.withOwner(`m${visible.message.order}`, messageOpacity(layout, visible), () =>
+      drawMessage(pen, layout, visible),
+    );
 }
 
 /** What goes to replicas, and to the copies of other groups, steps back furthest. */
-const faintOf = ({ message, from, to }: SeenMessage): 'plain' | 'aside' =>
+const strokeGroupOf = ({ message, from, to }: VisibleMessage): 'plain' | 'aside' =>
   message.kind === 'stream' || from.kind === 'others' || to.kind === 'others' ? 'aside' : 'plain';
 
 /** A message in its colour, with the shape of its kind at the head. */
-function drawMessage(pen: Pen, plan: SpacetimePlan, seen: SeenMessage): void {
-  const { message } = seen;
-  const { x0, y0, x1, y1, state } = lineOf(plan, seen);
-  const { stroke } = tint(pen.colors, glyphs[message.kind].color);
-  const style = { stroke, width: 1.5, ...dashOf(message, plan.history.isSlow(message)) };
+function drawMessage(pen: Pen, layout: SpacetimeLayout, visible: VisibleMessage): void {
+  const { message } = visible;
+  const { x0, y0, x1, y1, state } = messageLineOf(layout, visible);
+  const { stroke } = glyphColors(pen.colors, MESSAGE_GLYPHS[message.kind].color);
+  const style = { stroke, width: 1.5, ...dashOf(message, layout.history.isSlow(message)) };
   pen.lines('line', 'flight', [x0, y0, x1, y1], style);
-  if (state === 'lost') drawLoss(pen, x1, y1, 1);
+  if (state === 'lost') drawLostMessageMark(pen, x1, y1, 1);
   else
     drawGlyph(pen, message.kind, x1, y1, {
-      back: message.undoes > 0 && message.undoes === message.count,
+      isUndo: message.undoes > 0 && message.undoes === message.count,
     });
   if (message.ignored)
     pen.circle('unheard', 'mark', x1, y1, 8, { stroke: pen.colors.failText, width: 1.25 });
@@ -83,5 +90,5 @@ function drawMessage(pen: Pen, plan: SpacetimePlan, seen: SeenMessage): void {
 
 function dashOf({ kind }: SentMessage, slow: boolean): { readonly dash?: readonly number[] } {
   if (slow) return { dash: [8, 5] };
-  return glyphs[kind].line === 'dotted' ? { dash: [1.5, 3] } : {};
+  return MESSAGE_GLYPHS[kind].line === 'dotted' ? { dash: [1.5, 3] } : {};
 }

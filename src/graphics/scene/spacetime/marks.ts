@@ -6,12 +6,12 @@ import type {
 import type { Rect } from '../drawing/display.ts';
 import { overlaps, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { faces } from '../theme/fonts.ts';
-import type { Shades } from '../theme/shades.ts';
-import { eventStrength, isRoutine } from './emphasis.ts';
-import { eventLabel } from './event-labels.ts';
+import { canvasFonts } from '../theme/fonts.ts';
+import type { SceneColors } from '../theme/shades.ts';
+import { eventOpacity, isRoutineMark } from './emphasis.ts';
+import { eventKindLabel } from './event-labels.ts';
 import type { Lane } from './lanes.ts';
-import type { SeenEvent, SpacetimePlan } from './seen.ts';
+import type { SpacetimeLayout, VisibleEvent } from './seen.ts';
 
 /** Deeds of one kind in a row at one place. */
 export interface EventStreak {
@@ -25,52 +25,56 @@ export interface EventStreak {
 export const MIN_PILL_EVENTS = 3;
 
 /** The deeds of each lane in runs of the same kind with no message of that lane and no other deed between. */
-export function runsOf({
+export function groupEventStreaks({
   events,
   messages,
-}: Pick<SpacetimePlan, 'events' | 'messages'>): readonly EventStreak[] {
-  const touched = touches(messages);
+}: Pick<SpacetimeLayout, 'events' | 'messages'>): readonly EventStreak[] {
+  const ordinals = messageOrdinalsByLane(messages);
   const last = new Map<string, { kind: LocalEventKind; lane: Lane; events: ActorLocalEvent[] }>();
-  const runs: EventStreak[] = [];
+  const streaks: EventStreak[] = [];
   for (const { event, lane } of events) {
-    const before = last.get(lane.id);
-    const prior = before?.events.at(-1);
-    const between = prior ? isBetween(touched.get(lane.id) ?? [], prior.n, event.n) : true;
-    if (before?.kind === event.action && !between) before.events.push(event);
+    const current = last.get(lane.id);
+    const prior = current?.events.at(-1);
+    const isInterrupted = prior
+      ? hasMessageBetween(ordinals.get(lane.id) ?? [], prior.n, event.n)
+      : true;
+    if (current?.kind === event.action && !isInterrupted) current.events.push(event);
     else {
-      const run = { kind: event.action, lane, events: [event] };
-      last.set(lane.id, run);
-      runs.push(run);
+      const streak = { kind: event.action, lane, events: [event] };
+      last.set(lane.id, streak);
+      streaks.push(streak);
     }
   }
-  return runs;
+  return streaks;
 }
 
 /** Whether a message was sent or received after one event and before or with another. */
-const isBetween = (touched: readonly number[], after: number, upTo: number): boolean =>
-  (touched[bisectRight(touched, after)] ?? Number.POSITIVE_INFINITY) <= upTo;
+const hasMessageBetween = (ordinals: readonly number[], after: number, upTo: number): boolean =>
+  (ordinals[bisectRight(ordinals, after)] ?? Number.POSITIVE_INFINITY) <= upTo;
 
 /** The numbers of the events in which a message left or reached each lane, in order. */
-function touches(messages: SpacetimePlan['messages']): ReadonlyMap<string, readonly number[]> {
-  const touched = new Map<string, number[]>();
-  const touch = (lane: Lane, n: number | null): void => {
+function messageOrdinalsByLane(
+  messages: SpacetimeLayout['messages'],
+): ReadonlyMap<string, readonly number[]> {
+  const ordinals = new Map<string, number[]>();
+  const add = (lane: Lane, n: number | null): void => {
     if (n === null) return;
-    const existing = touched.get(lane.id);
+    const existing = ordinals.get(lane.id);
     if (existing) existing.push(n);
-    else touched.set(lane.id, [n]);
+    else ordinals.set(lane.id, [n]);
   };
   for (const { message, from, to } of messages) {
-    touch(from, message.sentN);
-    touch(to, message.arrivedN);
+    add(from, message.sentN);
+    add(to, message.arrivedN);
   }
-  for (const each of touched.values()) each.sort((a, b) => a - b);
-  return touched;
+  for (const each of ordinals.values()) each.sort((a, b) => a - b);
+  return ordinals;
 }
 
 type Shape = 'dot' | 'ring' | 'tick' | 'bar' | 'cross' | 'notch' | 'diamond' | 'square';
 
 /** A shape for every deed: what is rare and weighty is large. */
-const SHAPES: Readonly<
+const EVENT_SHAPES: Readonly<
   Record<LocalEventKind, readonly [Shape, 'redo' | 'ack' | 'page' | 'gossip' | 'fail' | 'plain']>
 > = {
   persist: ['square', 'redo'],
@@ -101,8 +105,8 @@ const SHAPES: Readonly<
   up: ['ring', 'ack'],
 };
 
-function eventColor(colors: Shades, kind: LocalEventKind): string {
-  switch (SHAPES[kind][1]) {
+function eventColor(colors: SceneColors, kind: LocalEventKind): string {
+  switch (EVENT_SHAPES[kind][1]) {
     case 'redo':
       return colors.redoStroke;
     case 'ack':
@@ -119,64 +123,66 @@ function eventColor(colors: Shades, kind: LocalEventKind): string {
 }
 
 /** A run that stands as one pill, and the room that it takes. */
-export interface Pill {
-  readonly run: EventStreak;
+export interface StreakPill {
+  readonly streak: EventStreak;
   readonly box: Rect;
 }
 
 /** Draws every run; returns those that became pills. What every write brings about is a notch in its lane. */
-export function drawLaneMarks(pen: Pen, plan: SpacetimePlan): readonly Pill[] {
-  const pills: Pill[] = [];
-  const notches = plan.events.flatMap(({ event, lane: { y } }) => {
-    const x = plan.xOf(event.atUs);
-    return isRoutine(event) ? [x, y - 2.5, x, y + 2.5] : [];
+export function drawEventMarks(pen: Pen, layout: SpacetimeLayout): readonly StreakPill[] {
+  const pills: StreakPill[] = [];
+  const notches = layout.events.flatMap(({ event, lane: { y } }) => {
+    const x = layout.xOf(event.atUs);
+    return isRoutineMark(event) ? [x, y - 2.5, x, y + 2.5] : [];
   });
   pen.lines('routine', 'mark', notches, { stroke: pen.colors.ghost, width: 1 });
-  if (notches.length === 4 * plan.events.length) return pills;
-  for (const run of runsOf(plan)) {
-    const [first] = run.events;
-    if (first === undefined || isRoutine(first)) continue;
-    const strength = Math.max(...run.events.map((event) => eventStrength(plan, event)));
-    pen.for(`e${first.id}`, strength, () => {
-      const box = run.events.length >= MIN_PILL_EVENTS ? drawPill(pen, plan, run, pills) : null;
-      if (box) pills.push({ run, box });
-      else for (const event of run.events) drawMark(pen, plan, { event, lane: run.lane });
+  if (notches.length === 4 * layout.events.length) return pills;
+  for (const streak of groupEventStreaks(layout)) {
+    const [first] = streak.events;
+    if (first === undefined || isRoutineMark(first)) continue;
+    const opacity = Math.max(...streak.events.map((event) => eventOpacity(layout, event)));
+    pen.withOwner(`e${first.id}`, opacity, () => {
+      const box =
+        streak.events.length >= MIN_PILL_EVENTS ? drawPill(pen, layout, streak, pills) : null;
+      if (box) pills.push({ streak, box });
+      else
+        for (const event of streak.events) drawEventMark(pen, layout, { event, lane: streak.lane });
     });
   }
   return pills;
 }
 
-const PILL_PX = 20;
+const PILL_HEIGHT_PX = 20;
 
 /** One pill above the lane, with a bar over the time of the run; null where another one stands. */
 function drawPill(
   pen: Pen,
-  { xOf }: SpacetimePlan,
+  { xOf }: SpacetimeLayout,
   { kind, lane: { y }, events }: EventStreak,
-  others: readonly Pill[],
+  others: readonly StreakPill[],
 ): Rect | null {
   const { colors } = pen;
   const [x0, x1] = [xOf(events[0]?.atUs ?? 0), xOf(events.at(-1)?.atUs ?? 0)];
-  const text = `${eventLabel(kind)} ×${events.length}`;
-  const w = pen.measure(text, faces.dense.font) + 14;
-  const box = rect((x0 + x1 - w) / 2, y - 7 - PILL_PX, w, PILL_PX);
+  const text = `${eventKindLabel(kind)} ×${events.length}`;
+  const w = pen.measure(text, canvasFonts.dense.font) + 14;
+  const box = rect((x0 + x1 - w) / 2, y - 7 - PILL_HEIGHT_PX, w, PILL_HEIGHT_PX);
   if (others.some((other) => overlaps(other.box, box))) return null;
   const stroke = eventColor(colors, kind);
   pen.lines('run', 'mark', [x0, y, Math.max(x1, x0 + 2), y], { stroke, width: 4 });
-  pen.rect('pill', 'chip', box, PILL_PX / 2, { fill: colors.surface, stroke, width: 1 });
-  const how = { face: 'dense', fill: colors.text, align: 'center' } as const;
-  pen.text('pill text', text, box.x + w / 2, box.y + 14.5, how);
+  pen.rect('pill', 'chip', box, PILL_HEIGHT_PX / 2, { fill: colors.surface, stroke, width: 1 });
+  const textStyle = { face: 'dense', fill: colors.text, align: 'center' } as const;
+  pen.text('pill text', text, box.x + w / 2, box.y + 14.5, textStyle);
   return box;
 }
 
-const drawMark = (pen: Pen, { xOf }: SpacetimePlan, { event, lane }: SeenEvent): void =>
+const drawEventMark = (pen: Pen, { xOf }: SpacetimeLayout, { event, lane }: VisibleEvent): void =>
   drawEventShape(pen, `mark ${event.id}`, event.action, xOf(event.atUs), lane.y);
 
 /** The mark of a deed, centred on a point. */
 function drawEventShape(pen: Pen, name: string, kind: LocalEventKind, x: number, y: number): void {
   const stroke = eventColor(pen.colors, kind);
   const line = { stroke, width: 1.5 };
-  switch (SHAPES[kind][0]) {
+  switch (EVENT_SHAPES[kind][0]) {
     case 'dot':
       pen.circle(name, 'mark', x, y, 2.25, { fill: stroke });
       break;

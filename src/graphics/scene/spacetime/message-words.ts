@@ -1,11 +1,11 @@
 import type { ActorLocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
 import type { ClusterView, FlightKind } from '../../../sim/aurora/view/view.ts';
 import { formatCount } from '../../../text/format.ts';
-import { durationText, rangeText } from '../drawing/amount-words.ts';
+import { formatLsnRange, formatShortDuration } from '../drawing/amount-words.ts';
 import type { Micros } from '../drawing/view-types.ts';
-import { eventLabel } from './event-labels.ts';
+import { eventKindLabel } from './event-labels.ts';
 
-const KINDS: Readonly<Record<FlightKind, string>> = {
+const MESSAGE_KIND_LABELS: Readonly<Record<FlightKind, string>> = {
   query: 'Statement',
   reply: 'Reply',
   redo: 'Redo batch',
@@ -25,11 +25,11 @@ const KINDS: Readonly<Record<FlightKind, string>> = {
   order: 'Control message',
 };
 
-export const messageKindLabel = (kind: FlightKind): string => KINDS[kind];
+export const messageKindLabel = (kind: FlightKind): string => MESSAGE_KIND_LABELS[kind];
 
 type Actors = Pick<ClusterView, 'groups' | 'instances'>;
 
-const SERVICES: Readonly<Record<string, string>> = {
+const SERVICE_NAMES: Readonly<Record<string, string>> = {
   control: 'the control plane',
   S3: 'S3',
   cluster: 'the cluster endpoint',
@@ -41,7 +41,7 @@ export function actorDisplayName({ groups, instances }: Actors, actor: string): 
   if (actor === 'W' && instances.some(({ id, role }) => id === actor && role === 'writer'))
     return 'the writer';
   const [group, member] = actor.split('/');
-  if (member === undefined) return SERVICES[actor] ?? actor;
+  if (member === undefined) return SERVICE_NAMES[actor] ?? actor;
   const segment = groups[Number(group)]?.segments.find(({ id }) => id === actor);
   return `PG ${group} segment ${member.split('@')[0]}${segment ? ` on ${segment.host}` : ''}`;
 }
@@ -49,7 +49,7 @@ export function actorDisplayName({ groups, instances }: Actors, actor: string): 
 const recordsText = (first: number | null, last: number | null, count: number): string =>
   first === null || last === null
     ? formatCount(count, 'record')
-    : `LSN ${rangeText(first, last, count)}`;
+    : `LSN ${formatLsnRange(first, last, count)}`;
 
 /** What a message carries, in words; empty when that says nothing. */
 export function describePayload({ kind, first, last, count, page, label }: SentMessage): string {
@@ -63,9 +63,13 @@ export function describePayload({ kind, first, last, count, page, label }: SentM
   return kind === 'query' || kind === 'reply' || kind === 'feedback' ? '' : label;
 }
 
-export type Fate = 'in flight' | 'arrived' | 'slow' | 'ignored' | 'lost';
+export type DeliveryStatus = 'in flight' | 'arrived' | 'slow' | 'ignored' | 'lost';
 
-export function fateOf(message: SentMessage, nowUs: Micros, slow: boolean): Fate {
+export function deliveryStatusOf(
+  message: SentMessage,
+  nowUs: Micros,
+  slow: boolean,
+): DeliveryStatus {
   if (message.dueUs > nowUs) return 'in flight';
   if (message.lost !== null) return 'lost';
   if (message.ignored) return 'ignored';
@@ -73,7 +77,7 @@ export function fateOf(message: SentMessage, nowUs: Micros, slow: boolean): Fate
 }
 
 /** A moment in milliseconds. */
-export const momentText = (us: Micros): string => `${(us / 1_000).toFixed(3)} ms`;
+export const formatTimestampMs = (us: Micros): string => `${(us / 1_000).toFixed(3)} ms`;
 
 /** A message in a sentence. */
 export function describeMessage(
@@ -83,23 +87,23 @@ export function describeMessage(
   slow: boolean,
 ): string {
   const { kind, from, to, sentUs, dueUs, lost } = message;
-  const cargo = describePayload(message);
-  const what = `${KINDS[kind]}${cargo ? ` (${cargo})` : ''}`;
+  const payload = describePayload(message);
+  const subject = `${MESSAGE_KIND_LABELS[kind]}${payload ? ` (${payload})` : ''}`;
   const route = `${actorDisplayName(view, from)} to ${actorDisplayName(view, to)}`;
-  const took = durationText(dueUs - sentUs);
-  const ends = {
+  const duration = formatShortDuration(dueUs - sentUs);
+  const outcome = {
     'in flight': 'still in flight',
-    arrived: `took ${took}`,
-    slow: `took ${took} (slow)`,
-    ignored: `took ${took} and was ignored`,
+    arrived: `took ${duration}`,
+    slow: `took ${duration} (slow)`,
+    ignored: `took ${duration} and was ignored`,
     lost: `never arrived (${lost})`,
-  }[fateOf(message, nowUs, slow)];
-  return `${what} from ${route}: sent at ${momentText(sentUs)}, ${ends}.`;
+  }[deliveryStatusOf(message, nowUs, slow)];
+  return `${subject} from ${route}: sent at ${formatTimestampMs(sentUs)}, ${outcome}.`;
 }
 
 /** What somebody did, in a sentence. */
 export const describeLocalEvent = (view: Actors, { actor, text, atUs }: ActorLocalEvent): string =>
-  `At ${momentText(atUs)}, ${actorDisplayName(view, actor)} ${text}.`;
+  `At ${formatTimestampMs(atUs)}, ${actorDisplayName(view, actor)} ${text}.`;
 
 /** A run of deeds of one kind. */
 export function describeEventStreak(view: Actors, events: readonly ActorLocalEvent[]): string {
@@ -107,6 +111,7 @@ export function describeEventStreak(view: Actors, events: readonly ActorLocalEve
   const last = events.at(-1);
   if (first === undefined || last === undefined) return '';
   if (events.length === 1) return describeLocalEvent(view, first);
-  const span = last.atUs > first.atUs ? ` within ${durationText(last.atUs - first.atUs)}` : '';
-  return `${events.length} “${eventLabel(first.action)}” events in a row${span}. ${describeLocalEvent(view, last)}`;
+  const span =
+    last.atUs > first.atUs ? ` within ${formatShortDuration(last.atUs - first.atUs)}` : '';
+  return `${events.length} “${eventKindLabel(first.action)}” events in a row${span}. ${describeLocalEvent(view, last)}`;
 }

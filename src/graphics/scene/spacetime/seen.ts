@@ -6,8 +6,8 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { LabelDensity } from '../drawing/labels.ts';
 import type { EntityRef, PictureSize } from '../drawing/picture.ts';
 import type { Micros } from '../drawing/view-types.ts';
-import type { Axis } from './axis.ts';
-import type { Lane, Lanes } from './lanes.ts';
+import type { TimeAxis } from './axis.ts';
+import type { Lane, LaneLayout } from './lanes.ts';
 
 /** What was said and done: what the picture is made of. */
 export type SpacetimeHistory = Pick<
@@ -29,43 +29,43 @@ export interface SpacetimeDisplayOptions {
   /** What is pointed at elsewhere on the page, else what is selected. */
   readonly selected: EntityRef | null;
   /** The mark under the pointer: `m` and the order of a message, or `e` and the name of an event. */
-  readonly pointed: string | null;
-  readonly cursor: { readonly lane: string; readonly mark: string } | null;
+  readonly hoveredMarkId: string | null;
+  readonly cursor: { readonly lane: string; readonly markId: string } | null;
   /** Null lets the picture choose: a write is seen whole. */
   readonly pxPerMs: number | null;
   /** Idle time is cut short. */
-  readonly folds: boolean;
+  readonly collapseIdle: boolean;
   /** The moment at the right edge; null follows the present. */
   readonly endUs: Micros | null;
   readonly nowUs: Micros;
   /** The run of deeds that is told one by one, by the name of its first; null for none. */
-  readonly opened: string | null;
+  readonly expandedStreak: string | null;
 }
 
 /** A commit record's way to one copy, and that of its answer. */
-export interface Trip {
+export interface SegmentRoundTrip {
   readonly redo: SentMessage | null;
-  readonly back: SentMessage | null;
+  readonly ack: SentMessage | null;
   readonly slot: string;
   /** `late`: the write quorum was complete without it. */
-  readonly part: 'open' | 'counted' | 'decides' | 'late';
+  readonly role: 'open' | 'counted' | 'decides' | 'late';
 }
 
 /** The write that the picture is about. */
 export interface FollowedWrite {
   readonly commit: CommitLifecycle;
-  readonly trips: readonly Trip[];
+  readonly roundTrips: readonly SegmentRoundTrip[];
   readonly query: SentMessage | null;
   readonly reply: SentMessage | null;
 }
 
 /** Where everything in the diagram stands, and what of it can be seen. */
-export interface SpacetimePlan extends PictureSize {
+export interface SpacetimeLayout extends PictureSize {
   readonly view: ClusterView;
   readonly history: SpacetimeHistory;
   readonly options: SpacetimeDisplayOptions;
-  readonly lanes: Lanes;
-  readonly axis: Axis;
+  readonly lanes: LaneLayout;
+  readonly axis: TimeAxis;
   /** Where lanes begin, and below which there is only time. */
   readonly leftPx: number;
   readonly bottomPx: number;
@@ -74,8 +74,8 @@ export interface SpacetimePlan extends PictureSize {
   readonly scrollPx: number;
   /** The last moment in the picture. */
   readonly toUs: Micros;
-  readonly messages: readonly SeenMessage[];
-  readonly events: readonly SeenEvent[];
+  readonly messages: readonly VisibleMessage[];
+  readonly events: readonly VisibleEvent[];
   readonly write: FollowedWrite | null;
   /** What the cursor stands on, or else what is selected. */
   readonly selectedMark: ActorLocalEvent | SentMessage | null;
@@ -85,13 +85,13 @@ export interface SpacetimePlan extends PictureSize {
   xOf(us: Micros): number;
 }
 
-export interface SeenMessage {
+export interface VisibleMessage {
   readonly message: SentMessage;
   readonly from: Lane;
   readonly to: Lane;
 }
 
-export interface SeenEvent {
+export interface VisibleEvent {
   readonly event: ActorLocalEvent;
   readonly lane: Lane;
 }

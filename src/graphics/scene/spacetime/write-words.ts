@@ -1,36 +1,39 @@
 import type { ActorLocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
 import { spellOrdinal } from '../../../status/components/words.ts';
 import { capitalize, plural, spellCount, spellNumber } from '../../../text/format.ts';
-import { durationText } from '../drawing/amount-words.ts';
+import { formatShortDuration } from '../drawing/amount-words.ts';
 import type { Micros } from '../drawing/view-types.ts';
-import { isRoutine } from './emphasis.ts';
+import { isRoutineMark } from './emphasis.ts';
 import { actorDisplayName, messageKindLabel } from './message-words.ts';
-import type { FollowedWrite, SpacetimePlan } from './seen.ts';
+import type { FollowedWrite, SpacetimeLayout } from './seen.ts';
 
 /** What the diagram says first: of its write, else of what is chosen, else of the last thing out of the ordinary. */
-export function spacetimeCaption(plan: SpacetimePlan): string {
-  const { write, selectedMark, events, messages, history } = plan;
+export function spacetimeCaption(layout: SpacetimeLayout): string {
+  const { write, selectedMark, events, messages, history } = layout;
   if (write) return describeWrite(write);
-  const mark = selectedMark ?? events.findLast(({ event }) => !isRoutine(event))?.event;
-  if (mark) return describeMark(plan, mark);
+  const mark = selectedMark ?? events.findLast(({ event }) => !isRoutineMark(event))?.event;
+  if (mark) return describeMark(layout, mark);
   if (history.activePeriods.length === 0) return 'Nothing has happened yet.';
   const count = messages.length;
   return `This time range has ${spellCount(count, 'message')} and no commits on these segments.`;
 }
 
-function describeMark({ view, lanes }: SpacetimePlan, mark: ActorLocalEvent | SentMessage): string {
-  const who = (actor: string): string => {
-    const lane = lanes.of(actor);
+function describeMark(
+  { view, lanes }: SpacetimeLayout,
+  mark: ActorLocalEvent | SentMessage,
+): string {
+  const nameOf = (actor: string): string => {
+    const lane = lanes.forActor(actor);
     if (actor === 'W') return 'the writer';
     return lane?.kind === 'member' ? lane.name : actorDisplayName(view, actor);
   };
-  if ('action' in mark) return capitalize(`${who(mark.actor)} ${mark.text}.`);
-  return `${messageKindLabel(mark.kind)} from ${who(mark.from)} to ${who(mark.to)}.`;
+  if ('action' in mark) return capitalize(`${nameOf(mark.actor)} ${mark.text}.`);
+  return `${messageKindLabel(mark.kind)} from ${nameOf(mark.from)} to ${nameOf(mark.to)}.`;
 }
 
 const formatAckCount = (count: number): string => spellCount(count, 'ack');
 
-function describeWrite({ commit, trips }: FollowedWrite): string {
+function describeWrite({ commit, roundTrips }: FollowedWrite): string {
   const { quorumUs, durableUs, interruptedUs, acks } = commit;
   if (interruptedUs !== null) return 'The writer stopped before this write was durable.';
   if (quorumUs === null && durableUs === null)
@@ -42,19 +45,17 @@ function describeWrite({ commit, trips }: FollowedWrite): string {
   if (durableUs !== quorumUs)
     return `This write had ${formatAckCount(count)}, then waited for earlier writes to be durable.`;
   if (deciding < 0) return `This write is durable with ${formatAckCount(count)}.`;
-  return `The ${spellOrdinal(count)} ack completed the write quorum.${describeRemainingAcks({ commit, trips }, count)}`;
+  return `The ${spellOrdinal(count)} ack completed the write quorum.${describeRemainingAcks({ commit, roundTrips }, count)}`;
 }
 
 /** What became of the answers that were not among so many. */
 function describeRemainingAcks(
-  { commit, trips }: Pick<FollowedWrite, 'commit' | 'trips'>,
+  { commit, roundTrips }: Pick<FollowedWrite, 'commit' | 'roundTrips'>,
   count: number,
 ): string {
-  const late = trips.filter(({ part }) => part === 'late');
+  const late = roundTrips.filter(({ role }) => role === 'late');
   // A copy with a gap answers too, but not for this record.
-  const early = late.filter(
-    ({ back }) => back?.lost === null && back.dueUs < (commit.quorumUs ?? 0),
-  );
+  const early = late.filter(({ ack }) => ack?.lost === null && ack.dueUs < (commit.quorumUs ?? 0));
   if (early.length > 0)
     return ` ${capitalize(formatAckCount(early.length))} did not count because of a gap.`;
   if (late.length === 0) return '';
@@ -64,18 +65,18 @@ function describeRemainingAcks(
 }
 
 /** Where the time of a safe write went, along the trip that decided; together it is the whole wait. */
-export function waitParts({
+export function commitLatencyBreakdown({
   commit,
-  trips,
+  roundTrips,
 }: FollowedWrite): readonly (readonly [string, Micros])[] {
-  const { redo, back } = trips.find(({ part }) => part === 'decides') ?? {};
-  if (!redo || !back || redo.lost !== null || commit.durableUs === null) return [];
+  const { redo, ack } = roundTrips.find(({ role }) => role === 'decides') ?? {};
+  if (!redo || !ack || redo.lost !== null || commit.durableUs === null) return [];
   const parts = [
     ['Batching', redo.sentUs - commit.closedUs],
     ['Network, outbound', redo.dueUs - redo.sentUs],
-    ['Disk write', back.sentUs - redo.dueUs],
-    ['Network, return', back.dueUs - back.sentUs],
-    ['Waiting for earlier writes', commit.durableUs - back.dueUs],
+    ['Disk write', ack.sentUs - redo.dueUs],
+    ['Network, return', ack.dueUs - ack.sentUs],
+    ['Waiting for earlier writes', commit.durableUs - ack.dueUs],
   ] as const;
   return parts.filter(([, us]) => us > 0);
 }
@@ -83,6 +84,6 @@ export function waitParts({
 /** How a write stands, in a few words. */
 export function writeStatusLabel({ commit }: FollowedWrite): string {
   const { durableUs, interruptedUs, closedUs } = commit;
-  if (durableUs !== null) return `durable after ${durationText(durableUs - closedUs)}`;
+  if (durableUs !== null) return `durable after ${formatShortDuration(durableUs - closedUs)}`;
   return interruptedUs === null ? 'not durable yet' : 'writer stopped';
 }

@@ -3,17 +3,25 @@ import type { Rect } from '../drawing/display.ts';
 import { rect } from '../drawing/geometry.ts';
 import type { DisplayOptions } from '../drawing/look.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { type ClusterLayout, type InstancePlace, leadIn } from '../layout/layout-types.ts';
-import { drawCapsule, drawStack } from '../machines/capsule.ts';
-import { drawGroup, drawMoreGroups, drawSmallGroup } from '../machines/group.ts';
-import { drawNode, nodeInputs, nodeScene } from '../machines/node.ts';
-import { meteredGroup } from '../machines/quorum-readings.ts';
+import {
+  type ClusterLayout,
+  findWriterLayout,
+  type InstanceLayout,
+} from '../layout/layout-types.ts';
+import { drawInstanceStack, drawInstanceWithStatus } from '../machines/capsule.ts';
+import { drawFocusedGroup, drawHiddenGroupCount, drawSmallGroup } from '../machines/group.ts';
+import {
+  createNodeDrawContext,
+  drawStorageNode,
+  nodeRenderDependencies,
+} from '../machines/node.ts';
+import { focusedGroup } from '../machines/quorum-readings.ts';
 import { drawClient } from './client.ts';
-import { drawFrames } from './selection.ts';
+import { drawSelectionOutlines } from './selection.ts';
 import { drawService } from './services.ts';
 
 /** One thing on the stage, that is painted again by itself. */
-interface Actor {
+interface Drawable {
   readonly node: string;
   readonly box: Rect;
   /** All that it is drawn from, where that is known. */
@@ -22,115 +30,120 @@ interface Actor {
 }
 
 /** The frames around what is selected: nothing dims them. */
-export const FRAMES = 'frames';
+export const SELECTION_DRAWABLE_ID = 'frames';
 
 /** Room for the words beside a client. */
 const STATUS_WIDTH_PX = 340;
 
 /** Room for the number of groups that are not shown. */
-const MORE_PX = 60;
+const HIDDEN_COUNT_PX = 60;
 
 /** A capsule with its words, which stand below it, or beside the client. */
-function capsuleArea(
-  { rect: box, statusBox, leads }: InstancePlace,
+function instanceBounds(
+  { rect: box, statusBox, isWriter }: InstanceLayout,
   { client }: ClusterLayout,
 ): Rect {
-  if (!leads) return rect(statusBox.x, box.y, statusBox.w, box.h + statusBox.h);
+  if (!isWriter) return rect(statusBox.x, box.y, statusBox.w, box.h + statusBox.h);
   const top = client.y - client.r;
   return rect(box.x, top, Math.max(box.w, STATUS_WIDTH_PX), box.y + box.h - top);
 }
 
-function instancesOf(
+function instanceDrawables(
   view: ClusterView,
   layout: ClusterLayout,
   options: DisplayOptions,
-): readonly Actor[] {
-  return view.instances.flatMap((instance): readonly Actor[] => {
+): readonly Drawable[] {
+  return view.instances.flatMap((instance): readonly Drawable[] => {
     const place = layout.instances.get(instance.id);
     if (!place) return [];
-    const draw = (pen: Pen): void => drawCapsule(pen, place, instance, layout, options);
-    return [{ node: instance.id, box: capsuleArea(place, layout), inputs: null, draw }];
+    const draw = (pen: Pen): void => drawInstanceWithStatus(pen, place, instance, layout, options);
+    return [{ node: instance.id, box: instanceBounds(place, layout), inputs: null, draw }];
   });
 }
 
-function groupsOf(
+function groupDrawables(
   view: ClusterView,
   layout: ClusterLayout,
   options: DisplayOptions,
-): readonly Actor[] {
-  const atHand = meteredGroup(view, options.focusGroup);
-  if (!atHand) return [];
+): readonly Drawable[] {
+  const focused = focusedGroup(view, options.focusGroup);
+  if (!focused) return [];
   const { hexagon, groups } = layout;
   const { x, y, r } = hexagon;
-  const lead = leadIn(layout)?.id ?? 'group';
-  const large: Actor = {
+  const writerId = findWriterLayout(layout)?.id ?? 'group';
+  const large: Drawable = {
     node: 'group',
     box: rect(x - r, y - r, 2 * r, 2 * r),
     inputs: null,
-    draw: (pen) => pen.for(lead, 1, () => drawGroup(pen, view, atHand, hexagon)),
+    draw: (pen) => pen.withOwner(writerId, 1, () => drawFocusedGroup(pen, view, focused, hexagon)),
   };
-  const small = layout.groups.flatMap((place): readonly Actor[] => {
+  const small = layout.groups.flatMap((place): readonly Drawable[] => {
     const group = view.groups[place.id];
     if (!group) return [];
-    const isAtHand = group === atHand;
-    const inputs = [place, group.writesOk, isAtHand];
-    const draw = (pen: Pen): void => drawSmallGroup(pen, place, group, isAtHand);
+    const isFocused = group === focused;
+    const inputs = [place, group.writesOk, isFocused];
+    const draw = (pen: Pen): void => drawSmallGroup(pen, place, group, isFocused);
     return [{ node: `group ${place.id}`, box: rect(place.x, place.y, 0, 0), inputs, draw }];
   });
-  const more = view.groups.length - groups.length;
+  const hiddenCount = view.groups.length - groups.length;
   const last = groups.at(-1) ?? hexagon;
-  const drawMore = (pen: Pen): void => drawMoreGroups(pen, groups, more);
-  const rest: Actor = {
+  const drawHiddenCount = (pen: Pen): void => drawHiddenGroupCount(pen, groups, hiddenCount);
+  const overflow: Drawable = {
     node: 'more groups',
-    box: rect(last.x, last.y - MORE_PX / 2, MORE_PX, MORE_PX),
-    inputs: [groups, more],
-    draw: drawMore,
+    box: rect(last.x, last.y - HIDDEN_COUNT_PX / 2, HIDDEN_COUNT_PX, HIDDEN_COUNT_PX),
+    inputs: [groups, hiddenCount],
+    draw: drawHiddenCount,
   };
-  return [large, ...small, ...(more > 0 ? [rest] : [])];
+  return [large, ...small, ...(hiddenCount > 0 ? [overflow] : [])];
 }
 
-function nodesOf(
+function nodeDrawables(
   view: ClusterView,
   layout: ClusterLayout,
   options: DisplayOptions,
-): readonly Actor[] {
-  const around = nodeScene(view, options);
-  return view.hosts.flatMap((host): readonly Actor[] => {
+): readonly Drawable[] {
+  const context = createNodeDrawContext(view, options);
+  return view.hosts.flatMap((host): readonly Drawable[] => {
     const place = layout.hosts.get(host.id);
     if (!place) return [];
-    const inputs = nodeInputs(place, host, around);
-    const draw = (pen: Pen): void => drawNode(pen, place, host, around);
+    const inputs = nodeRenderDependencies(place, host, context);
+    const draw = (pen: Pen): void => drawStorageNode(pen, place, host, context);
     return [{ node: host.id, box: place.rect, inputs, draw }];
   });
 }
 
 /** Everything on the stage, from the client down, and last what frames it. */
-export function actorsOf(
+export function clusterDrawables(
   view: ClusterView,
   layout: ClusterLayout,
   options: DisplayOptions,
-): readonly Actor[] {
+): readonly Drawable[] {
   const { client, hexagon, services, stacks, viewport } = layout;
   const top = client.y - client.r;
-  const hanging = rect(client.x, top, hexagon.x - client.x, hexagon.y - hexagon.r - top);
+  const clientBounds = rect(client.x, top, hexagon.x - client.x, hexagon.y - hexagon.r - top);
   return [
-    { node: 'clients', box: hanging, inputs: null, draw: (pen) => drawClient(pen, view, layout) },
-    ...services.map((place): Actor => {
+    {
+      node: 'clients',
+      box: clientBounds,
+      inputs: null,
+      draw: (pen) => drawClient(pen, view, layout),
+    },
+    ...services.map((place): Drawable => {
       const draw = (pen: Pen): void => drawService(pen, view, place);
       return { node: place.id, box: place.rect, inputs: null, draw };
     }),
-    ...instancesOf(view, layout, options),
-    ...stacks.map((stack): Actor => {
-      const draw = (pen: Pen): void => drawStack(pen, stack);
+    ...instanceDrawables(view, layout, options),
+    ...stacks.map((stack): Drawable => {
+      const draw = (pen: Pen): void => drawInstanceStack(pen, stack);
       return { node: `more ${stack.az}`, box: stack.rect, inputs: [stack], draw };
     }),
-    ...groupsOf(view, layout, options),
-    ...nodesOf(view, layout, options),
+    ...groupDrawables(view, layout, options),
+    ...nodeDrawables(view, layout, options),
     {
-      node: FRAMES,
+      node: SELECTION_DRAWABLE_ID,
       box: rect(0, 0, viewport.widthPx, viewport.heightPx),
       inputs: null,
-      draw: (pen) => drawFrames(pen, view, layout, options),
+      draw: (pen) => drawSelectionOutlines(pen, view, layout, options),
     },
   ];
 }

@@ -3,11 +3,11 @@
  * follow the view; only the front follows the time between two events.
  */
 import type { ClusterView, PageRebuildView } from '../../../sim/aurora/view/view.ts';
-import { dimmed, litOwners } from '../drawing/attention.ts';
+import { dimUnhighlightedItems, highlightedOwners } from '../drawing/attention.ts';
 import type {
   DisplayItem,
   LayerName,
-  Measure,
+  MeasureText,
   PaintPatch,
   Rect,
   Scene,
@@ -16,56 +16,68 @@ import type { DisplayOptions } from '../drawing/look.ts';
 import { Pen } from '../drawing/pen.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import type { ClusterLayout } from '../layout/layout-types.ts';
-import { shades } from '../theme/shades.ts';
+import { sceneColors } from '../theme/shades.ts';
 import { drawFlightLabels } from '../travel/flight-labels.ts';
 import { drawFlights } from '../travel/flights.ts';
 import { drawHydration } from '../travel/hydration.ts';
-import { areaAround, type Parcel, patchesBetween, unchanged } from '../travel/parcels.ts';
-import { drawRebuild } from '../travel/rebuild-scene.ts';
-import { drawStreams } from '../travel/streams.ts';
-import { actorsOf, FRAMES } from './actors.ts';
-import { drawLights } from './lights.ts';
+import {
+  diffNodeDrawings,
+  type NodeDrawing,
+  nodePaintArea,
+  reuseIfUnchanged,
+} from '../travel/parcels.ts';
+import { drawPageRebuild } from '../travel/rebuild-scene.ts';
+import { drawEdgeTraffic } from '../travel/streams.ts';
+import { clusterDrawables, SELECTION_DRAWABLE_ID } from './actors.ts';
+import { drawChangeHighlights } from './lights.ts';
 import { backgroundCacheKey, drawClusterBackground } from './zones.ts';
 
-type Items = readonly DisplayItem[];
+type DisplayList = readonly DisplayItem[];
 
 function backgroundItems(
   view: ClusterView,
   layout: ClusterLayout,
   options: DisplayOptions,
-  measure: Measure,
-): Items {
-  const pen = new Pen(shades(options.theme), measure);
+  measure: MeasureText,
+): DisplayList {
+  const pen = new Pen(sceneColors(options.theme), measure);
   drawClusterBackground(pen, view, layout, options);
-  return dimmed(pen.items, litOwners(view, options), options, pen.colors);
+  return dimUnhighlightedItems(pen.items, highlightedOwners(view, options), options, pen.colors);
 }
 
 /** The actors one by one: what an event changes is mostly one of them. */
-function actorParcels(
+function actorChunks(
   view: ClusterView,
   layout: ClusterLayout,
   options: DisplayOptions,
-  measure: Measure,
-  before: readonly Parcel[],
-): readonly Parcel[] {
-  const colors = shades(options.theme);
-  const lit = litOwners(view, options);
-  return actorsOf(view, layout, options).map(({ node, box, inputs, draw }, k) => {
+  measure: MeasureText,
+  previous: readonly NodeDrawing[],
+): readonly NodeDrawing[] {
+  const colors = sceneColors(options.theme);
+  const highlighted = highlightedOwners(view, options);
+  return clusterDrawables(view, layout, options).map(({ node, box, inputs, draw }, k) => {
     // What is dimmed follows from messages too, which are no input of anything.
-    const dependencies = lit ? null : inputs;
-    const same = dependencies && unchanged(before[k], node, dependencies);
-    if (same) return same;
+    const dependencies = highlighted ? null : inputs;
+    const reused = dependencies && reuseIfUnchanged(previous[k], node, dependencies);
+    if (reused) return reused;
     const pen = new Pen(colors, measure);
     draw(pen);
-    const items = node === FRAMES ? pen.items : dimmed(pen.items, lit, options, colors);
-    return { node, area: areaAround(box), items, inputs: dependencies };
+    const items =
+      node === SELECTION_DRAWABLE_ID
+        ? pen.items
+        : dimUnhighlightedItems(pen.items, highlighted, options, colors);
+    return { node, area: nodePaintArea(box), items, inputs: dependencies };
   });
 }
 
-const itemsOf = (parcels: readonly Parcel[]): Items => parcels.flatMap(({ items }) => items);
+const flattenChunks = (chunks: readonly NodeDrawing[]): DisplayList =>
+  chunks.flatMap(({ items }) => items);
 
 /** The rebuild to show: the followed one, else the one that began last. One at a time. */
-export function featured(view: ClusterView, options: DisplayOptions): PageRebuildView | null {
+export function featuredRebuild(
+  view: ClusterView,
+  options: DisplayOptions,
+): PageRebuildView | null {
   const { followedRead } = options;
   const followed = view.rebuilds.find(
     ({ instance, page }) => instance === followedRead?.instance && page === followedRead.page,
@@ -73,51 +85,51 @@ export function featured(view: ClusterView, options: DisplayOptions): PageRebuil
   return followed ?? view.rebuilds[view.rebuilds.length - 1] ?? null;
 }
 
-function frontItems(
+function foregroundItems(
   view: ClusterView,
   shownUs: Micros,
   layout: ClusterLayout,
   options: DisplayOptions,
-  measure: Measure,
-): Items {
-  const pen = new Pen(shades(options.theme), measure);
-  drawLights(pen, view, shownUs, layout, options);
+  measure: MeasureText,
+): DisplayList {
+  const pen = new Pen(sceneColors(options.theme), measure);
+  drawChangeHighlights(pen, view, shownUs, layout, options);
   drawHydration(pen, view, layout, options);
-  const rebuild = featured(view, options);
-  const drama = (): readonly Rect[] => {
+  const rebuild = featuredRebuild(view, options);
+  const drawFeaturedRebuild = (): readonly Rect[] => {
     if (!rebuild) return [];
-    const area = drawRebuild(pen, rebuild, layout, shownUs, options.followedRead !== null);
+    const area = drawPageRebuild(pen, rebuild, layout, shownUs, options.followedRead !== null);
     return area ? [area] : [];
   };
   if (options.lod >= 2) {
-    drawStreams(pen, view, layout, options);
-    drama();
+    drawEdgeTraffic(pen, view, layout, options);
+    drawFeaturedRebuild();
     return pen.items;
   }
   const bundles = drawFlights(pen, view, shownUs, layout, options);
-  drawFlightLabels(pen, bundles, layout, options, drama());
+  drawFlightLabels(pen, bundles, layout, options, drawFeaturedRebuild());
   return pen.items;
 }
 
-const sceneOf = (layout: ClusterLayout, options: DisplayOptions) => ({
+const sceneBase = (layout: ClusterLayout, options: DisplayOptions) => ({
   width: layout.viewport.widthPx,
   height: layout.viewport.heightPx,
-  background: shades(options.theme).stage,
+  background: sceneColors(options.theme).stage,
 });
 
 /** The whole picture of a moment. `measure` gives the width of a text in a CSS font. */
-export function clusterScene(
+export function renderClusterScene(
   view: ClusterView,
   shownUs: Micros,
   layout: ClusterLayout,
   options: DisplayOptions,
-  measure: Measure,
+  measure: MeasureText,
 ): Scene {
   return {
-    ...sceneOf(layout, options),
+    ...sceneBase(layout, options),
     ground: backgroundItems(view, layout, options, measure),
-    actors: itemsOf(actorParcels(view, layout, options, measure, [])),
-    front: frontItems(view, shownUs, layout, options, measure),
+    actors: flattenChunks(actorChunks(view, layout, options, measure, [])),
+    front: foregroundItems(view, shownUs, layout, options, measure),
   };
 }
 
@@ -135,56 +147,72 @@ interface FrameCache {
   readonly view: ClusterView;
   readonly layout: ClusterLayout;
   readonly options: DisplayOptions;
-  readonly ground: Items;
+  readonly ground: DisplayList;
   /** What the ground was drawn from. */
-  readonly grounds: string;
-  readonly parcels: readonly Parcel[];
-  readonly actors: Items;
+  readonly backgroundKey: string;
+  readonly chunks: readonly NodeDrawing[];
+  readonly actors: DisplayList;
 }
 
 /** The layers below the front, taken over from the frame before as far as they are the same. */
-function below(
+function updateCachedLayers(
   view: ClusterView,
   layout: ClusterLayout,
   options: DisplayOptions,
-  measure: Measure,
+  measure: MeasureText,
   last: FrameCache | null,
 ): { readonly cache: FrameCache; readonly dirty: Omit<LayerChanges, 'front'> } {
-  const seenAlike =
+  const sameLayoutAndOptions =
     last !== null && last.layout === layout && hasSameOptions(last.options, options);
-  if (seenAlike && last.view === view && samePointed(last.options, options)) {
+  if (sameLayoutAndOptions && last.view === view && hasSameSelection(last.options, options)) {
     return { cache: { ...last, options }, dirty: { ground: false, actors: false, patches: null } };
   }
-  const lit = litOwners(view, options) ?? [];
-  const grounds = `${backgroundCacheKey(view, options)} ${[...lit].join()}`;
-  const grounded = seenAlike && last.grounds === grounds;
-  const ground = grounded ? last.ground : backgroundItems(view, layout, options, measure);
-  const parcels = actorParcels(view, layout, options, measure, seenAlike ? last.parcels : []);
-  if (!seenAlike) {
-    const cache = { view, layout, options, ground, grounds, parcels, actors: itemsOf(parcels) };
+  const highlighted = highlightedOwners(view, options) ?? [];
+  const backgroundKey = `${backgroundCacheKey(view, options)} ${[...highlighted].join()}`;
+  const isBackgroundCurrent = sameLayoutAndOptions && last.backgroundKey === backgroundKey;
+  const ground = isBackgroundCurrent
+    ? last.ground
+    : backgroundItems(view, layout, options, measure);
+  const chunks = actorChunks(
+    view,
+    layout,
+    options,
+    measure,
+    sameLayoutAndOptions ? last.chunks : [],
+  );
+  if (!sameLayoutAndOptions) {
+    const cache = {
+      view,
+      layout,
+      options,
+      ground,
+      backgroundKey,
+      chunks,
+      actors: flattenChunks(chunks),
+    };
     return { cache, dirty: { ground: true, actors: true, patches: null } };
   }
-  const patches = patchesBetween(last.parcels, parcels);
-  const still = patches !== null && patches.length === 0;
+  const patches = diffNodeDrawings(last.chunks, chunks);
+  const isUnchanged = patches !== null && patches.length === 0;
   return {
     cache: {
       view,
       layout,
       options,
-      parcels,
+      chunks,
       ground,
-      grounds,
-      actors: still ? last.actors : itemsOf(parcels),
+      backgroundKey,
+      actors: isUnchanged ? last.actors : flattenChunks(chunks),
     },
-    dirty: { ground: !grounded, actors: !still, patches },
+    dirty: { ground: !isBackgroundCurrent, actors: !isUnchanged, patches },
   };
 }
 
 /**
  * The same picture frame by frame: between two events only the front is made anew, and at an event
- * only what it changed is to be painted. `forget` when fonts have arrived.
+ * only what it changed is to be painted. `clearCache` when fonts have arrived.
  */
-export function createSceneBuilder(measure: Measure) {
+export function createClusterSceneBuilder(measure: MeasureText) {
   let last: FrameCache | null = null;
   return {
     frame(
@@ -193,20 +221,20 @@ export function createSceneBuilder(measure: Measure) {
       layout: ClusterLayout,
       options: DisplayOptions,
     ): ClusterFrame {
-      const { cache, dirty } = below(view, layout, options, measure, last);
+      const { cache, dirty } = updateCachedLayers(view, layout, options, measure, last);
       last = cache;
       const { ground, actors } = cache;
-      const front = frontItems(view, shownUs, layout, options, measure);
-      const scene = { ...sceneOf(layout, options), ground, actors, front };
+      const front = foregroundItems(view, shownUs, layout, options, measure);
+      const scene = { ...sceneBase(layout, options), ground, actors, front };
       return { scene, dirty: { ...dirty, front: true } };
     },
-    forget(): void {
+    clearCache(): void {
       last = null;
     },
   };
 }
 
-const samePointed = (a: DisplayOptions, b: DisplayOptions): boolean =>
+const hasSameSelection = (a: DisplayOptions, b: DisplayOptions): boolean =>
   a.selection === b.selection && a.hover === b.hover;
 
 /** Whether two ways of looking give the same ground and actors, but for what is pointed at. */

@@ -4,10 +4,10 @@ import { center, rect } from '../drawing/geometry.ts';
 import type { EntityRef, HitTarget } from '../drawing/picture.ts';
 
 /** How far from its middle a message can still be pointed at. */
-const REACH_PX = 14;
+const HIT_RADIUS_PX = 14;
 
 /** Where the glyph of a message is; null for its tail and label. */
-function placeOf(item: DisplayItem): Point | null {
+function glyphPosition(item: DisplayItem): Point | null {
   if (item.role !== 'flight') return null;
   switch (item.kind) {
     case 'rect':
@@ -23,28 +23,33 @@ function placeOf(item: DisplayItem): Point | null {
 }
 
 /** What a message is about: the page it is after, or its newest record. */
-function subjectOf({ page, last }: FlightView): EntityRef | null {
+function entityOfFlight({ page, last }: FlightView): EntityRef | null {
   if (page !== null) return { kind: 'page', id: String(page) };
   return last === null ? null : { kind: 'record', id: String(last) };
 }
 
 /** The message nearest to a point of the stage, if one is near enough to be meant. */
-export function messageAt(
+export function hitTestMessage(
   scene: Scene,
   view: ClusterView,
   px: number,
   py: number,
 ): HitTarget | null {
   let nearest: HitTarget | null = null;
-  let nearestPx = REACH_PX;
+  let nearestPx = HIT_RADIUS_PX;
   for (const item of scene.front) {
-    const at = placeOf(item);
-    const flight = at && view.flights.find(({ id }) => String(id) === item.of);
-    const awayPx = at ? Math.hypot(at.x - px, at.y - py) : nearestPx;
-    if (!at || !flight || awayPx >= nearestPx) continue;
-    nearestPx = awayPx;
+    const position = glyphPosition(item);
+    const flight = position && view.flights.find(({ id }) => String(id) === item.of);
+    const distancePx = position ? Math.hypot(position.x - px, position.y - py) : nearestPx;
+    if (!position || !flight || distancePx >= nearestPx) continue;
+    nearestPx = distancePx;
     const { id, kind } = flight;
-    nearest = { id: String(id), name: kind, entity: subjectOf(flight), ...rect(at.x, at.y, 1, 1) };
+    nearest = {
+      id: String(id),
+      name: kind,
+      entity: entityOfFlight(flight),
+      ...rect(position.x, position.y, 1, 1),
+    };
   }
   return nearest;
 }

@@ -1,27 +1,27 @@
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import type { Rect } from '../drawing/display.ts';
-import { inset } from '../drawing/geometry.ts';
-import { outlinePath, sectorPath } from '../drawing/hexagon.ts';
+import { insetRect } from '../drawing/geometry.ts';
+import { hexagonPath, sectorPath } from '../drawing/hexagon.ts';
 import type { DisplayOptions } from '../drawing/look.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { type ClusterLayout, leadIn } from '../layout/layout-types.ts';
-import { meteredGroup } from '../machines/quorum-readings.ts';
-import { wireOf } from '../travel/routes.ts';
-import { shapeOf } from '../world/copies.ts';
+import { type ClusterLayout, findWriterLayout } from '../layout/layout-types.ts';
+import { focusedGroup } from '../machines/quorum-readings.ts';
+import { segmentWireRoute } from '../travel/routes.ts';
+import { hexagonShapeFor } from '../world/copies.ts';
 
-type Pointed = NonNullable<DisplayOptions['selection']>;
+type SelectionRef = NonNullable<DisplayOptions['selection']>;
 
 /** The outline of a thing: its box, and how round that is. */
 type Outline = readonly [box: Rect, radius: number];
 
 const NODE_RADIUS_PX = 10;
 
-const nodeOf = (layout: ClusterLayout, id: string): readonly Outline[] => {
+const nodeOutlines = (layout: ClusterLayout, id: string): readonly Outline[] => {
   const place = layout.hosts.get(id as never);
   return place ? [[place.rect, NODE_RADIUS_PX]] : [];
 };
 
-const instanceOf = (layout: ClusterLayout, id: string): readonly Outline[] => {
+const instanceOutlines = (layout: ClusterLayout, id: string): readonly Outline[] => {
   const place = layout.instances.get(id) ?? layout.stacks.find(({ hidden }) => hidden.includes(id));
   return place ? [[place.rect, place.rect.h / 2]] : [];
 };
@@ -31,24 +31,24 @@ function segmentOutlines(view: ClusterView, layout: ClusterLayout, id: string): 
   const host = view.hosts.find(({ segments }) => segments.includes(id as never));
   const place = layout.segments.get(id as never);
   const isShared = (layout.hosts.get(host?.id ?? ('' as never))?.visibleSegments.length ?? 0) > 1;
-  return place && isShared ? [[place.rect, 4]] : nodeOf(layout, host?.id ?? '');
+  return place && isShared ? [[place.rect, 4]] : nodeOutlines(layout, host?.id ?? '');
 }
 
 const groupOutlines = (view: ClusterView, layout: ClusterLayout, group: GroupView | undefined) =>
   (group?.segments ?? []).flatMap(({ id }) => segmentOutlines(view, layout, id));
 
 /** The outlines of what is pointed at; a page has one for each copy of its group and for all who have it. */
-function outlinesOf(
+function entityOutlines(
   view: ClusterView,
   layout: ClusterLayout,
-  { kind, id }: Pointed,
+  { kind, id }: SelectionRef,
 ): readonly Outline[] {
   switch (kind) {
     case 'node':
     case 'host':
-      return nodeOf(layout, id);
+      return nodeOutlines(layout, id);
     case 'instance':
-      return instanceOf(layout, id);
+      return instanceOutlines(layout, id);
     case 'segment':
       return segmentOutlines(view, layout, id);
     case 'group':
@@ -56,16 +56,18 @@ function outlinesOf(
     case 'page': {
       const page = Number(id);
       const group = view.groups.find((each) => each.firstPage <= page && page <= each.lastPage);
-      const readers = view.instances.filter(({ cache }) =>
-        cache.some((held) => held.page === page),
+      const cachingInstances = view.instances.filter(({ cache }) =>
+        cache.some((cached) => cached.page === page),
       );
       return [
         ...groupOutlines(view, layout, group),
-        ...readers.flatMap((reader) => instanceOf(layout, reader.id)),
+        ...cachingInstances.flatMap((instance) => instanceOutlines(layout, instance.id)),
       ];
     }
     case 'zone':
-      return layout.zones.filter(({ az }) => az === id).map(({ header }) => [inset(header, 2), 8]);
+      return layout.zones
+        .filter(({ az }) => az === id)
+        .map(({ header }) => [insetRect(header, 2), 8]);
     case 'service':
       return layout.services.filter((place) => place.id === id).map((place) => [place.rect, 8]);
     case 'client': {
@@ -78,48 +80,48 @@ function outlinesOf(
 }
 
 /** Where a node's copy is in the group at hand, and its wire there. */
-function drawSeat(
+function drawSelectedSector(
   pen: Pen,
   view: ClusterView,
   layout: ClusterLayout,
   options: DisplayOptions,
   id: string,
 ): void {
-  const group = meteredGroup(view, options.focusGroup);
+  const group = focusedGroup(view, options.focusGroup);
   const segment = group?.segments.find((each) => each.host === id || each.id === id);
-  const lead = leadIn(layout);
-  if (!segment || !lead || !layout.hosts.has(segment.host)) return;
+  const writer = findWriterLayout(layout);
+  if (!segment || !writer || !layout.hosts.has(segment.host)) return;
   const stroke = { stroke: pen.colors.selected, width: 2 };
-  const { samples } = wireOf(layout, lead.id, segment.id, segment.host);
+  const { samples } = segmentWireRoute(layout, writer.id, segment.id, segment.host);
   pen.poly('selected-wire', 'mark', samples, stroke);
-  const isOne = group !== null && 'k' in group.write;
-  if (!isOne) return;
+  const isSingleQuorumSet = group !== null && 'k' in group.write;
+  if (!isSingleQuorumSet) return;
   const { x, y, r } = layout.hexagon;
-  const d = sectorPath(segment.slot, shapeOf(r));
+  const d = sectorPath(segment.slot, hexagonShapeFor(r));
   pen.path('selected-sector', 'mark', d, [x, y, 1], { stroke: pen.colors.selected, width: 3.5 });
 }
 
 /** Frames what is selected and, finer, what is hovered. */
-export function drawFrames(
+export function drawSelectionOutlines(
   pen: Pen,
   view: ClusterView,
   layout: ClusterLayout,
   options: DisplayOptions,
 ): void {
   const { selection, hover } = options;
-  const frame = (name: string, pointed: Pointed, width: number): void => {
-    outlinesOf(view, layout, pointed).forEach(([box, r], k) => {
+  const drawOutline = (name: string, entity: SelectionRef, width: number): void => {
+    entityOutlines(view, layout, entity).forEach(([box, r], k) => {
       pen.rect(`${name}-${k}`, 'mark', box, r, { stroke: pen.colors.selected, width });
     });
   };
-  if (hover) frame('hover', hover, 1.5);
+  if (hover) drawOutline('hover', hover, 1.5);
   if (!selection) return;
-  frame('selected', selection, 3);
+  drawOutline('selected', selection, 3);
   if (selection.kind === 'node' || selection.kind === 'segment')
-    drawSeat(pen, view, layout, options, selection.id);
+    drawSelectedSector(pen, view, layout, options, selection.id);
   if (selection.kind !== 'group') return;
   const { x, y, r } = layout.hexagon;
-  if (meteredGroup(view, options.focusGroup)?.id !== Number(selection.id)) return;
+  if (focusedGroup(view, options.focusGroup)?.id !== Number(selection.id)) return;
   const stroke = { stroke: pen.colors.selected, width: 3 };
-  pen.path('selected-group', 'mark', outlinePath(r + 1), [x, y, 1], stroke);
+  pen.path('selected-group', 'mark', hexagonPath(r + 1), [x, y, 1], stroke);
 }

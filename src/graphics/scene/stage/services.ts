@@ -2,9 +2,9 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { center, rect, right } from '../drawing/geometry.ts';
 import { type CustomIcon, drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { ServicePlace } from '../layout/layout-types.ts';
-import { newsOf } from '../layout/service-news.ts';
-import { faces } from '../theme/fonts.ts';
+import type { ServiceLayout } from '../layout/layout-types.ts';
+import { serviceStatusLabel } from '../layout/service-news.ts';
+import { canvasFonts } from '../theme/fonts.ts';
 
 /** What each is called while it has nothing to tell, and its icon. */
 const SERVICES: Readonly<Record<string, readonly [name: string, icon: CustomIcon]>> = {
@@ -28,28 +28,28 @@ const SERVICES: Readonly<Record<string, readonly [name: string, icon: CustomIcon
 const ICON_PX = 16;
 
 /** What stands beside the cluster, in its words while it has something to tell. */
-export function drawService(pen: Pen, view: ClusterView, place: ServicePlace): void {
-  pen.for(place.id, 1, () => drawMark(pen, view, place));
+export function drawService(pen: Pen, view: ClusterView, place: ServiceLayout): void {
+  pen.withOwner(place.id, 1, () => drawServiceBadge(pen, view, place));
 }
 
-function drawMark(pen: Pen, view: ClusterView, { id, rect: box }: ServicePlace): void {
+function drawServiceBadge(pen: Pen, view: ClusterView, { id, rect: box }: ServiceLayout): void {
   const [name, icon] = SERVICES[id] ?? [id, ['', ''] as const];
-  const news = newsOf(view, id);
+  const status = serviceStatusLabel(view, id);
   const { colors } = pen;
-  const isDown = news?.tone === 'fail';
-  const fill = isDown ? colors.failText : news ? colors.text : colors.muted;
+  const isDown = status?.tone === 'fail';
+  const fill = isDown ? colors.failText : status ? colors.text : colors.muted;
   const end = right(box) - 8;
-  const variants = news?.variants ?? [name];
+  const variants = status?.variants ?? [name];
   const availablePx = end - box.x - ICON_PX - 6;
-  const fits = variants.find((each) => pen.measure(each, faces.dense.font) <= availablePx);
+  const text = variants.find((each) => pen.measure(each, canvasFonts.dense.font) <= availablePx);
   const y = center(box).y;
-  const how = { face: 'dense', fill, align: 'right' } as const;
-  const w = (fits ? pen.measure(fits, faces.dense.font) + 6 : 0) + ICON_PX + 12;
+  const textStyle = { face: 'dense', fill, align: 'right' } as const;
+  const w = (text ? pen.measure(text, canvasFonts.dense.font) + 6 : 0) + ICON_PX + 12;
   // The hatching of a zone that is gone runs around it.
-  const background = rect(fits ? end + 6 - w : center(box).x - w / 2, y - 15, w, 30);
+  const background = rect(text ? end + 6 - w : center(box).x - w / 2, y - 15, w, 30);
   pen.rect('ground', 'band', background, 0, { fill: colors.band });
-  const took = fits ? pen.text('state', fits, end, y + 5, how) + 6 : 0;
-  const x = fits ? end - took - ICON_PX / 2 : center(box).x;
+  const textWidth = text ? pen.text('state', text, end, y + 5, textStyle) + 6 : 0;
+  const x = text ? end - textWidth - ICON_PX / 2 : center(box).x;
   drawIcon(pen, icon, x, y, ICON_PX, fill);
   if (isDown)
     pen.lines('off', 'state', [x - 8, y + 8, x + 8, y - 8], { stroke: colors.failText, width: 2 });

@@ -7,9 +7,9 @@ import {
 } from '../../../status/components/machines.ts';
 import type { DisplayOptions } from '../drawing/look.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { type ClusterLayout, leadIn } from '../layout/layout-types.ts';
-import { meteredGroup } from '../machines/quorum-readings.ts';
-import { routeOf, wireOf } from '../travel/routes.ts';
+import { type ClusterLayout, findWriterLayout } from '../layout/layout-types.ts';
+import { focusedGroup } from '../machines/quorum-readings.ts';
+import { messageRoute, segmentWireRoute } from '../travel/routes.ts';
 
 /** Who has answered whoever opens the volume. */
 const recoveryResponders = ({ recovery }: InstanceView): ReadonlySet<string> =>
@@ -19,15 +19,15 @@ const recoveryResponders = ({ recovery }: InstanceView): ReadonlySet<string> =>
 function drawSegmentWires(
   pen: Pen,
   view: ClusterView,
-  lead: InstanceView,
+  writer: InstanceView,
   layout: ClusterLayout,
   options: DisplayOptions,
 ): void {
   const { colors } = pen;
-  const responders = recoveryResponders(lead);
-  for (const { id, host } of meteredGroup(view, options.focusGroup)?.segments ?? []) {
+  const responders = recoveryResponders(writer);
+  for (const { id, host } of focusedGroup(view, options.focusGroup)?.segments ?? []) {
     if (!layout.hosts.has(host)) continue;
-    const { samples } = wireOf(layout, lead.id, id, host);
+    const { samples } = segmentWireRoute(layout, writer.id, id, host);
     const node = findHostView(view, host);
     const stroke =
       !node || isDownOrDestroyed(node)
@@ -35,7 +35,7 @@ function drawSegmentWires(
         : responders.has(id)
           ? { stroke: colors.ackStroke, width: 2 }
           : { stroke: colors.lineStrong, width: 1.25 };
-    pen.for(`wire:${id}`, 0.85, () => pen.poly('wire', 'edge', samples, stroke));
+    pen.withOwner(`wire:${id}`, 0.85, () => pen.poly('wire', 'edge', samples, stroke));
   }
 }
 
@@ -46,22 +46,22 @@ export function drawWires(
   layout: ClusterLayout,
   options: DisplayOptions,
 ): void {
-  const lead = leadIn(layout);
-  const writer = findInstanceView(view, lead?.id ?? null);
+  const writerLayout = findWriterLayout(layout);
+  const writer = findInstanceView(view, writerLayout?.id ?? null);
   if (!writer) return;
   drawSegmentWires(pen, view, writer, layout, options);
   if (!isUp(writer)) return;
-  for (const reader of view.instances) {
-    const { id, role } = reader;
-    if (id === writer.id || role !== 'replica' || isDownOrDestroyed(reader)) continue;
+  for (const replica of view.instances) {
+    const { id, role } = replica;
+    if (id === writer.id || role !== 'replica' || isDownOrDestroyed(replica)) continue;
     if (!layout.instances.has(id)) continue;
-    const { samples } = routeOf(layout, {
+    const { samples } = messageRoute(layout, {
       from: writer.id,
       to: id,
       fromHost: writer.id,
       toHost: id,
     });
     const stroke = { stroke: pen.colors.lineStrong, width: 1.25 };
-    pen.for(`wire:${id}`, 0.85, () => pen.poly('wire', 'edge', samples, stroke));
+    pen.withOwner(`wire:${id}`, 0.85, () => pen.poly('wire', 'edge', samples, stroke));
   }
 }

@@ -4,28 +4,28 @@ import { bottom, center, rect, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { DisplayOptions } from '../drawing/look.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { ClusterLayout, ZonePlace } from '../layout/layout-types.ts';
-import { drawAwaited, drawPower } from '../machines/power.ts';
-import { meteredGroup } from '../machines/quorum-readings.ts';
+import type { ClusterLayout, ZoneLayout } from '../layout/layout-types.ts';
+import { drawPowerButton, drawPowerButtonHighlight } from '../machines/power.ts';
+import { focusedGroup } from '../machines/quorum-readings.ts';
 import { drawWires } from './wires.ts';
 
 const HATCH_PX = 17;
-const SIGN_PX = 13;
+const ICON_PX = 13;
 
 /** A zone: a column down to the foot. One that is gone is hatched, but for its name. */
-function drawBand(pen: Pen, { band, header }: ZonePlace, down: boolean): void {
+function drawBand(pen: Pen, { band, header }: ZoneLayout, isDown: boolean): void {
   const { colors } = pen;
   pen.rect('band', 'band', band, 0, { fill: colors.band });
-  if (!down) return;
+  if (!isDown) return;
   pen.hatch('down', band, 0, colors.failStroke, 0.24, HATCH_PX);
   const background = rect(header.x + 6, header.y + 7, header.w - 10, header.h - 14);
   pen.rect('name-ground', 'band', background, 0, { fill: colors.band });
 }
 
 /** Its name and its sign of power, and how it stands where that needs words. */
-function drawName(
+function drawZoneHeader(
   pen: Pen,
-  place: ZonePlace,
+  place: ZoneLayout,
   status: ZoneStatus,
   options: DisplayOptions,
   narrow: boolean,
@@ -33,34 +33,34 @@ function drawName(
   const { colors } = pen;
   const { az, band, header } = place;
   const isDown = status.name === 'down';
-  const [prefixFont, letter] = narrow
+  const [prefixFont, nameFont] = narrow
     ? (['dense', 'name'] as const)
     : (['client', 'clientName'] as const);
   const x = band.x + (narrow ? 8 : 16);
   const y = center(header).y + 5;
   const faint = isDown ? colors.failText : colors.muted;
-  const took = pen.text('word', 'AZ', x, y, { face: prefixFont, fill: faint }) + 4;
+  const prefixWidth = pen.text('word', 'AZ', x, y, { face: prefixFont, fill: faint }) + 4;
   const fill = isDown ? colors.failText : colors.text;
-  const end = x + took + pen.text('name', az, x + took, y, { face: letter, fill });
+  const end = x + prefixWidth + pen.text('name', az, x + prefixWidth, y, { face: nameFont, fill });
   const power = { x: right(header) - header.h / 2, y: y - 5 };
-  drawPower(pen, power, narrow ? 15 : 17, isDown);
-  if (options.awaited === az) drawAwaited(pen, power, 17);
+  drawPowerButton(pen, power, narrow ? 15 : 17, isDown);
+  if (options.awaited === az) drawPowerButtonHighlight(pen, power, 17);
   // Its nodes say which of them are.
   if (!isDown && status.name !== 'partly down')
-    drawState(pen, place, status, narrow ? end + 9 : right(header), y);
+    drawZoneStatus(pen, place, status, narrow ? end + 9 : right(header), y);
 }
 
 /** A phone has room for the sign alone, between name and power. */
-function drawState(
+function drawZoneStatus(
   pen: Pen,
-  { band, header }: ZonePlace,
+  { band, header }: ZoneLayout,
   { icon, tone, label }: ZoneStatus,
   x: number,
   y: number,
 ): void {
   if (icon === null) return;
   const fill = tone === 'fail' ? pen.colors.failText : pen.colors.warnText;
-  drawIcon(pen, icon, x, y - 5, SIGN_PX, fill);
+  drawIcon(pen, icon, x, y - 5, ICON_PX, fill);
   if (x < right(header)) return;
   pen.text('state', label, x + 10, y, { face: 'dense', fill, maxWidth: right(band) - x - 18 });
 }
@@ -89,13 +89,13 @@ export function drawClusterBackground(
   options: DisplayOptions,
 ): void {
   for (const place of layout.zones)
-    pen.for(place.az, 1, () => drawBand(pen, place, isZoneDown(view, place.az)));
+    pen.withOwner(place.az, 1, () => drawBand(pen, place, isZoneDown(view, place.az)));
   drawFade(pen, layout);
   for (const zone of view.zones) {
     const place = layout.zones.find(({ az }) => az === zone.az);
     if (!place) continue;
     const status = zoneStatus(view, zone);
-    pen.for(zone.az, 1, () => drawName(pen, place, status, options, layout.narrow));
+    pen.withOwner(zone.az, 1, () => drawZoneHeader(pen, place, status, options, layout.narrow));
   }
   drawWires(pen, view, layout, options);
 }
@@ -103,7 +103,7 @@ export function drawClusterBackground(
 /** All that the ground depends on: while this is the same, so is the ground. */
 export function backgroundCacheKey(view: ClusterView, options: DisplayOptions): string {
   const { zones, hosts, instances } = view;
-  const group = meteredGroup(view, options.focusGroup);
+  const group = focusedGroup(view, options.focusGroup);
   return [
     options.awaited,
     ...zones.map(({ state }) => state),

@@ -4,7 +4,7 @@ type Triple = readonly [number, number, number];
 type Matrix = readonly [Triple, Triple, Triple];
 
 /** Machado, Oliveira and Fernandes 2009, severity 1, in linear RGB. */
-const visions = {
+const COLOR_VISION_MATRICES = {
   normal: [
     [1, 0, 0],
     [0, 1, 0],
@@ -27,13 +27,13 @@ const visions = {
   ],
 } as const satisfies Record<string, Matrix>;
 
-export type Vision = keyof typeof visions;
-export const visionNames = Object.keys(visions) as readonly Vision[];
+export type ColorVisionType = keyof typeof COLOR_VISION_MATRICES;
+export const COLOR_VISION_TYPES = Object.keys(COLOR_VISION_MATRICES) as readonly ColorVisionType[];
 
 const dot = (a: Triple, b: Triple): number => a[0] * b[0] + a[1] * b[1] + a[2] * b[2];
-const times = (m: Matrix, v: Triple): Triple => [dot(m[0], v), dot(m[1], v), dot(m[2], v)];
+const multiply = (m: Matrix, v: Triple): Triple => [dot(m[0], v), dot(m[1], v), dot(m[2], v)];
 
-function linear(hex: string): Triple {
+function toLinearRgb(hex: string): Triple {
   const channel = (at: number): number => {
     const value = Number.parseInt(hex.slice(at, at + 2), 16) / 255;
     return value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4;
@@ -41,22 +41,24 @@ function linear(hex: string): Triple {
   return [channel(1), channel(3), channel(5)];
 }
 
-const luminance = (hex: string): number => dot([0.2126, 0.7152, 0.0722], linear(hex));
+const luminance = (hex: string): number => dot([0.2126, 0.7152, 0.0722], toLinearRgb(hex));
 
-export function contrast(a: string, b: string): number {
+export function contrastRatio(a: string, b: string): number {
   const [la, lb] = [luminance(a), luminance(b)];
   return (Math.max(la, lb) + 0.05) / (Math.min(la, lb) + 0.05);
 }
 
-const toXyz: Matrix = [
+const RGB_TO_XYZ: Matrix = [
   [0.4124564, 0.3575761, 0.1804375],
   [0.2126729, 0.7151522, 0.072175],
   [0.0193339, 0.119192, 0.9503041],
 ];
 
-function lab(hex: string, vision: Vision): Triple {
-  const seen = times(visions[vision], linear(hex)).map((c) => Math.min(1, Math.max(0, c)));
-  const [x, y, z] = times(toXyz, seen as unknown as Triple);
+function toLab(hex: string, vision: ColorVisionType): Triple {
+  const simulated = multiply(COLOR_VISION_MATRICES[vision], toLinearRgb(hex)).map((c) =>
+    Math.min(1, Math.max(0, c)),
+  );
+  const [x, y, z] = multiply(RGB_TO_XYZ, simulated as unknown as Triple);
   const f = (t: number): number =>
     t > 216 / 24389 ? Math.cbrt(t) : (t * 24389) / 27 / 116 + 4 / 29;
   const [fx, fy, fz] = [f(x / 0.95047), f(y), f(z / 1.08883)];
@@ -68,19 +70,19 @@ const hueOf = (b: number, a: number): number =>
   a === 0 && b === 0 ? 0 : ((Math.atan2(b, a) * 180) / Math.PI + 360) % 360;
 
 /** The signed turn from one hue to another, and the hue midway, the short way round. */
-function hues(h1: number, h2: number): readonly [turn: number, mean: number] {
-  const turn = ((h2 - h1 + 540) % 360) - 180;
-  return [turn, (h1 + turn / 2 + 360) % 360];
+function hueDeltaAndMean(h1: number, h2: number): readonly [hueDelta: number, mean: number] {
+  const hueDelta = ((h2 - h1 + 540) % 360) - 180;
+  return [hueDelta, (h1 + hueDelta / 2 + 360) % 360];
 }
 
 /** CIEDE2000 (Sharma, Wu and Dalal 2005) between two colours as somebody with this vision sees them. */
-export function difference(first: string, second: string, vision: Vision): number {
-  const [l1, a1, b1] = lab(first, vision);
-  const [l2, a2, b2] = lab(second, vision);
+export function colorDifference(first: string, second: string, vision: ColorVisionType): number {
+  const [l1, a1, b1] = toLab(first, vision);
+  const [l2, a2, b2] = toLab(second, vision);
   const chroma7 = ((Math.hypot(a1, b1) + Math.hypot(a2, b2)) / 2) ** 7;
   const stretch = 1.5 - 0.5 * Math.sqrt(chroma7 / (chroma7 + 25 ** 7));
   const [c1, c2] = [Math.hypot(a1 * stretch, b1), Math.hypot(a2 * stretch, b2)];
-  const [turn, mean] = hues(hueOf(b1, a1 * stretch), hueOf(b2, a2 * stretch));
+  const [hueDelta, mean] = hueDeltaAndMean(hueOf(b1, a1 * stretch), hueOf(b2, a2 * stretch));
   const [lightness, chroma] = [(l1 + l2) / 2, (c1 + c2) / 2];
   const t =
     1 -
@@ -91,7 +93,7 @@ export function difference(first: string, second: string, vision: Vision): numbe
   const middle = (lightness - 50) ** 2;
   const dl = (l2 - l1) / (1 + (0.015 * middle) / Math.sqrt(20 + middle));
   const dc = (c2 - c1) / (1 + 0.045 * chroma);
-  const dh = (2 * Math.sqrt(c1 * c2) * Math.sin(radians(turn / 2))) / (1 + 0.015 * chroma * t);
+  const dh = (2 * Math.sqrt(c1 * c2) * Math.sin(radians(hueDelta / 2))) / (1 + 0.015 * chroma * t);
   const rotation =
     -2 *
     Math.sqrt(chroma ** 7 / (chroma ** 7 + 25 ** 7)) *

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { contrast, difference, visionNames } from './colour.testkit.ts';
-import { PALETTES, palette, type Theme, themeOf } from './palettes.ts';
-import { type ColorName, flows, type as typeScale } from './tokens.ts';
+import { COLOR_VISION_TYPES, colorDifference, contrastRatio } from './colour.testkit.ts';
+import { composeTheme, PALETTE_NAMES, resolveThemeColors, type Theme } from './palettes.ts';
+import { type ColorName, messageColorNames, typeScale } from './tokens.ts';
 
-const themes: readonly Theme[] = PALETTES.flatMap((name) => [
-  themeOf('light', name),
-  themeOf('dark', name),
+const themes: readonly Theme[] = PALETTE_NAMES.flatMap((name) => [
+  composeTheme('light', name),
+  composeTheme('dark', name),
 ]);
 const grounds = ['bg', 'stage', 'surface', 'raised'] as const;
 const words = ['text', 'muted', 'faint', 'warnText'] as const;
@@ -20,25 +20,27 @@ const inks: readonly (readonly [ink: ColorName, on: ColorName])[] = [
   ['onFail', 'fail'],
 ];
 
-const pairs = flows.flatMap((a, at) => flows.slice(at + 1).map((b) => [a, b] as const));
+const pairs = messageColorNames.flatMap((a, at) =>
+  messageColorNames.slice(at + 1).map((b) => [a, b] as const),
+);
 
 describe('the arithmetic of these tests', () => {
   it('knows the published contrast of black on white', () => {
-    expect(contrast('#000000', '#FFFFFF')).toBeCloseTo(21, 10);
-    expect(contrast('#FFFFFF', '#777777')).toBeCloseTo(4.48, 2);
+    expect(contrastRatio('#000000', '#FFFFFF')).toBeCloseTo(21, 10);
+    expect(contrastRatio('#FFFFFF', '#777777')).toBeCloseTo(4.48, 2);
   });
   it('finds no difference between a colour and itself, and the full scale from black to white', () => {
-    expect(difference('#4F95FF', '#4F95FF', 'normal')).toBe(0);
-    expect(difference('#000000', '#FFFFFF', 'normal')).toBeCloseTo(100, 2);
+    expect(colorDifference('#4F95FF', '#4F95FF', 'normal')).toBe(0);
+    expect(colorDifference('#000000', '#FFFFFF', 'normal')).toBeCloseTo(100, 2);
   });
 });
 
 describe.each(themes)('colours of the %s theme', (theme) => {
-  const color = palette(theme);
+  const color = resolveThemeColors(theme);
   const weakest = (name: ColorName): number =>
-    Math.min(...grounds.map((ground) => contrast(color[name], color[ground])));
+    Math.min(...grounds.map((ground) => contrastRatio(color[name], color[ground])));
 
-  it.each([...words, ...flows.map((flow) => `${flow}Text` as const)])(
+  it.each([...words, ...messageColorNames.map((flow) => `${flow}Text` as const)])(
     '%s can be read on every ground',
     (name) => {
       expect(weakest(name)).toBeGreaterThanOrEqual(4.5);
@@ -47,24 +49,24 @@ describe.each(themes)('colours of the %s theme', (theme) => {
   it.each(controls)('%s can be seen on every ground', (name) => {
     expect(weakest(name)).toBeGreaterThanOrEqual(3);
   });
-  it.each(flows)('a %s mark can be seen on every ground by its stroke', (flow) => {
+  it.each(messageColorNames)('a %s mark can be seen on every ground by its stroke', (flow) => {
     expect(weakest(`${flow}Stroke`)).toBeGreaterThanOrEqual(3);
   });
   it.each(inks)('%s can be read on %s', (ink, on) => {
-    expect(contrast(color[ink], color[on])).toBeGreaterThanOrEqual(4.5);
+    expect(contrastRatio(color[ink], color[on])).toBeGreaterThanOrEqual(4.5);
   });
-  describe.each(visionNames)('seen with %s vision', (vision) => {
+  describe.each(COLOR_VISION_TYPES)('seen with %s vision', (vision) => {
     it.each(pairs)('%s and %s marks cannot be confused', (a, b) => {
-      expect(difference(color[a], color[b], vision)).toBeGreaterThanOrEqual(12);
+      expect(colorDifference(color[a], color[b], vision)).toBeGreaterThanOrEqual(12);
     });
   });
 });
 
 it('the closest two marks are as far apart as they were chosen to be', () => {
   const closest = themes.map((theme) => {
-    const color = palette(theme);
-    return visionNames.map((vision) =>
-      Math.min(...pairs.map(([a, b]) => difference(color[a], color[b], vision))).toFixed(1),
+    const color = resolveThemeColors(theme);
+    return COLOR_VISION_TYPES.map((vision) =>
+      Math.min(...pairs.map(([a, b]) => colorDifference(color[a], color[b], vision))).toFixed(1),
     );
   });
   expect(closest).toEqual([
@@ -80,8 +82,10 @@ it('the closest two marks are as far apart as they were chosen to be', () => {
 });
 
 it('monochrome has no hue in anything that carries meaning', () => {
-  const color = palette('dark monochrome');
-  const names = [...flows.flatMap((flow) => [flow, `${flow}Stroke`, `${flow}Text`] as const)];
+  const color = resolveThemeColors('dark monochrome');
+  const names = [
+    ...messageColorNames.flatMap((flow) => [flow, `${flow}Stroke`, `${flow}Text`] as const),
+  ];
   for (const name of [...names, 'selected', 'focus', 'destructive', 'warnText'] as const)
     expect(color[name]).toMatch(/^#(..)\1\1$/);
 });

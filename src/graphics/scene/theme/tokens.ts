@@ -4,10 +4,10 @@
  * `light-dark()`, a style sheet cannot read TypeScript, and a virtual module of the bundler could not be searched.
  */
 
-export type Themed = { readonly light: string; readonly dark: string };
-export type Brightness = keyof Themed;
+export type ThemedColor = { readonly light: string; readonly dark: string };
+export type ColorScheme = keyof ThemedColor;
 
-const both = (value: string): Themed => ({ light: value, dark: value });
+const sameInBothSchemes = (value: string): ThemedColor => ({ light: value, dark: value });
 
 /** `x` is a mark's fill, `xStroke` its outline, `xText` the same hue for words, `onX` ink upon it. */
 export const colorTokens = {
@@ -29,7 +29,7 @@ export const colorTokens = {
   destructive: { light: '#851810', dark: '#FF9C8C' },
   onDestructive: { light: '#FFFFFF', dark: '#1A0B08' },
   // One amber in both themes: an amber dark enough for white paper is brown, so its stroke contrasts.
-  redo: both('#FFB224'),
+  redo: sameInBothSchemes('#FFB224'),
   redoStroke: { light: '#7F4E00', dark: '#FFB224' },
   redoText: { light: '#7F4E00', dark: '#FFC555' },
   onRedo: { light: '#141A2A', dark: '#08121F' },
@@ -52,28 +52,28 @@ export const colorTokens = {
   onFail: { light: '#FFFFFF', dark: '#08121F' },
   warnText: { light: '#6B5200', dark: '#FFE07A' },
   shadow: { light: 'rgb(0 0 0 / 0.16)', dark: 'rgb(0 0 0 / 0.32)' },
-} as const satisfies Record<string, Themed>;
+} as const satisfies Record<string, ThemedColor>;
 
 export type ColorName = keyof typeof colorTokens;
 export type ThemeColors = Readonly<Record<ColorName, string>>;
 
 /** The five kinds of thing that travel across the stage; no two may be confused. */
-export const flows = ['redo', 'ack', 'page', 'gossip', 'fail'] as const;
+export const messageColorNames = ['redo', 'ack', 'page', 'gossip', 'fail'] as const;
 
-export const families = {
+export const fontFamilies = {
   ui: "'Inter Variable', system-ui, sans-serif",
   mono: "'JetBrains Mono Variable', ui-monospace, monospace",
 } as const;
 
 interface TypeStyle {
-  readonly family: keyof typeof families;
+  readonly family: keyof typeof fontFamilies;
   readonly size: number;
   readonly line: number;
   readonly weight: number;
 }
 
 /** Sizes in CSS pixels at the browser's default; the style sheet has them in rem. */
-export const type = {
+export const typeScale = {
   caption: { family: 'ui', size: 13, line: 16, weight: 500 },
   dense: { family: 'ui', size: 13, line: 18, weight: 450 },
   body: { family: 'ui', size: 14, line: 20, weight: 400 },
@@ -85,14 +85,14 @@ export const type = {
 } as const satisfies Record<string, TypeStyle>;
 
 /** The only distances there are, in CSS pixels. */
-export const space = [2, 4, 8, 12, 16, 24, 32, 48, 64] as const;
+export const spacingScale = [2, 4, 8, 12, 16, 24, 32, 48, 64] as const;
 
-export const radii = { chip: 4, control: 6, panel: 10, pill: 999 } as const;
+export const borderRadii = { chip: 4, control: 6, panel: 10, pill: 999 } as const;
 
-export const borders = { hairline: 1, node: 1.25, strong: 2, focus: 3 } as const;
+export const borderWidths = { hairline: 1, node: 1.25, strong: 2, focus: 3 } as const;
 
 /** Durations of interface motion in milliseconds; what moves in simulated time never eases. */
-export const motion = {
+export const motionTokens = {
   tick: 80,
   hover: 150,
   panel: 240,
@@ -102,7 +102,7 @@ export const motion = {
 } as const;
 
 /** Stacking order, lowest first. */
-export const layers = {
+export const zIndexes = {
   stage: 0,
   overlay: 10,
   banner: 20,
@@ -118,7 +118,7 @@ export const layers = {
  */
 export const breakpoints = { md: 768, lg: 1280 } as const;
 
-export const icon = { small: 16, large: 20, stroke: 1.75 } as const;
+export const iconSizes = { small: 16, large: 20, stroke: 1.75 } as const;
 
 /** The pattern of what is down, drawn in `fail` with an outline. */
-export const hatch = { degrees: 45, pitch: 6, width: 1.5, opacity: 0.45 } as const;
+export const hatchPattern = { degrees: 45, pitch: 6, width: 1.5, opacity: 0.45 } as const;

@@ -1,18 +1,18 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { flight, restingView } from '../fixtures.testkit.ts';
-import { layoutCluster, topologyOf } from '../layout/layout.ts';
-import { everyState } from '../states.testkit.ts';
-import { airborne, trail } from './flight-path.ts';
-import { progress, travelled } from './progress.ts';
-import { wireOf } from './routes.ts';
+import { idleClusterView, makeFlightView } from '../fixtures.testkit.ts';
+import { clusterTopologyOf, layoutCluster } from '../layout/layout.ts';
+import { allStatesView } from '../states.testkit.ts';
+import { flightPositionAt, trailPoints } from './flight-path.ts';
+import { flightPathFraction, flightTimeFraction } from './progress.ts';
+import { segmentWireRoute } from './routes.ts';
 
 const layout = layoutCluster(
-  topologyOf(restingView()),
+  clusterTopologyOf(idleClusterView()),
   { widthPx: 792, heightPx: 640 },
-  { coarse: false, focusGroup: 0 },
+  { coarsePointer: false, focusGroup: 0 },
 );
-const flights = everyState().flights;
+const flights = allStatesView().flights;
 const anyFlight = fc.constantFrom(...flights);
 const share = fc.double({ min: 0, max: 1, noNaN: true });
 
@@ -20,7 +20,7 @@ describe('a message in flight', () => {
   it('is where its share of the time says, and nowhere else', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 9_999 }), share, (hop, part) => {
-        const one = flight({
+        const one = makeFlightView({
           id: 1,
           kind: 'redo',
           from: 'W',
@@ -28,7 +28,7 @@ describe('a message in flight', () => {
           sentUs: 100,
           dueUs: 100 + hop,
         });
-        expect(progress(one, 100 + hop * part)).toBeCloseTo(part, 9);
+        expect(flightTimeFraction(one, 100 + hop * part)).toBeCloseTo(part, 9);
       }),
     );
   });
@@ -37,7 +37,7 @@ describe('a message in flight', () => {
     fc.assert(
       fc.property(anyFlight, fc.integer({ min: 0, max: 9 }), (one, k) => {
         const at = (part: number) =>
-          airborne(one, layout, one.sentUs + (one.dueUs - one.sentUs) * part);
+          flightPositionAt(one, layout, one.sentUs + (one.dueUs - one.sentUs) * part);
         const { route } = at(0);
         const a = at(k / 10).at;
         const b = at((k + 1) / 10).at;
@@ -51,29 +51,30 @@ describe('a message in flight', () => {
   it('never goes back', () => {
     fc.assert(
       fc.property(anyFlight, share, share, (one, a, b) => {
-        const at = (part: number) => travelled(one, one.sentUs + (one.dueUs - one.sentUs) * part);
+        const at = (part: number) =>
+          flightPathFraction(one, one.sentUs + (one.dueUs - one.sentUs) * part);
         expect(at(Math.max(a, b))).toBeGreaterThanOrEqual(at(Math.min(a, b)));
       }),
     );
   });
 
   it('has a tail of places where it was', () => {
-    const one = flight({ id: 1, kind: 'redo', from: 'W', to: '0/e', toHost: 'C1' });
-    const head = airborne(one, layout, 12_800);
-    const points = trail(head, 12_800);
+    const one = makeFlightView({ id: 1, kind: 'redo', from: 'W', to: '0/e', toHost: 'C1' });
+    const head = flightPositionAt(one, layout, 12_800);
+    const points = trailPoints(head, 12_800);
     expect([points[0], points[1]]).toEqual([head.at.x, head.at.y]);
-    const before = airborne(one, layout, 12_670).at;
+    const before = flightPositionAt(one, layout, 12_670).at;
     expect(points.slice(-2)).toEqual([before.x, before.y]);
   });
 
   it('has no tail before it left', () => {
-    const one = flight({ id: 1, kind: 'redo', from: 'W', to: '0/e', toHost: 'C1' });
-    const points = trail(airborne(one, layout, one.sentUs), one.sentUs);
+    const one = makeFlightView({ id: 1, kind: 'redo', from: 'W', to: '0/e', toHost: 'C1' });
+    const points = trailPoints(flightPositionAt(one, layout, one.sentUs), one.sentUs);
     expect(points).toHaveLength(2);
   });
 
   it('goes only part of the way when it is lost, and is doomed only at the end', () => {
-    const lost = flight({
+    const lost = makeFlightView({
       id: 1,
       kind: 'redo',
       from: 'W',
@@ -82,9 +83,9 @@ describe('a message in flight', () => {
       lost: 'down',
       reach: 0.6,
     });
-    expect(travelled(lost, lost.dueUs)).toBeCloseTo(0.6);
-    expect(airborne(lost, layout, lost.sentUs + 200).doom).toBe(0);
-    expect(airborne(lost, layout, lost.dueUs).doom).toBe(1);
+    expect(flightPathFraction(lost, lost.dueUs)).toBeCloseTo(0.6);
+    expect(flightPositionAt(lost, layout, lost.sentUs + 200).lossProgress).toBe(0);
+    expect(flightPositionAt(lost, layout, lost.dueUs).lossProgress).toBe(1);
   });
 });
 
@@ -115,13 +116,23 @@ describe('the ways', () => {
   );
   it.each(cases)(
     'from the group below %s to %i nodes a zone never cross at %j',
-    (lead, nodes, size) => {
-      const view = restingView({ hostsPerZone: nodes, replicas: 2, groups: nodes === 2 ? 1 : 4 });
+    (writerId, nodes, size) => {
+      const view = idleClusterView({
+        hostsPerZone: nodes,
+        replicas: 2,
+        groups: nodes === 2 ? 1 : 4,
+      });
       for (const { id, segments } of view.groups.slice(0, 2)) {
         const [widthPx, heightPx] = size;
-        const options = { coarse: widthPx < 560, focusGroup: id };
-        const placed = layoutCluster({ ...topologyOf(view), lead }, { widthPx, heightPx }, options);
-        const ways = segments.map((one) => wireOf(placed, lead, one.id, one.host).samples);
+        const options = { coarsePointer: widthPx < 560, focusGroup: id };
+        const placed = layoutCluster(
+          { ...clusterTopologyOf(view), writerId },
+          { widthPx, heightPx },
+          options,
+        );
+        const ways = segments.map(
+          (one) => segmentWireRoute(placed, writerId, one.id, one.host).samples,
+        );
         const crossing = ways.flatMap((way, k) =>
           ways
             .slice(k + 1)
@@ -132,10 +143,10 @@ describe('the ways', () => {
     },
   );
   it('are the same for a record and its acknowledgement', () => {
-    const out = flight({ id: 1, kind: 'redo', from: 'W', to: '0/d', toHost: 'B2' });
-    const back = flight({ id: 2, kind: 'ack', from: '0/d', to: 'W', fromHost: 'B2' });
-    const start = airborne(out, layout, out.sentUs).at;
-    const end = airborne(back, layout, back.dueUs).at;
+    const out = makeFlightView({ id: 1, kind: 'redo', from: 'W', to: '0/d', toHost: 'B2' });
+    const back = makeFlightView({ id: 2, kind: 'ack', from: '0/d', to: 'W', fromHost: 'B2' });
+    const start = flightPositionAt(out, layout, out.sentUs).at;
+    const end = flightPositionAt(back, layout, back.dueUs).at;
     expect([end.x, end.y]).toEqual([start.x, start.y]);
   });
 });

@@ -1,35 +1,35 @@
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
-import { drawGlyph, glyphs, tint } from '../drawing/glyphs.ts';
+import { drawGlyph, glyphColors, MESSAGE_GLYPHS } from '../drawing/glyphs.ts';
 import type { DisplayOptions } from '../drawing/look.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { ClusterLayout } from '../layout/layout-types.ts';
-import { pointOn } from './route.ts';
-import { routeOf } from './routes.ts';
+import { pointOnRoute } from './route.ts';
+import { messageRoute } from './routes.ts';
 
 /** Percent that one pair of sheets stands for on its way: a copy comes in sixteen parts. */
-const PART = 100 / 16;
+const CHUNK_PERCENT = 100 / 16;
 
-interface Filling {
+interface ActiveHydration {
   readonly group: GroupView;
   readonly replacement: NonNullable<GroupView['places'][number]['replacement']>;
   readonly fromHost: string;
 }
 
-const hydrationCache = new WeakMap<ClusterView, readonly Filling[]>();
+const hydrationCache = new WeakMap<ClusterView, readonly ActiveHydration[]>();
 
 /** New copies that are being filled, found once for an event. */
-function fillings(view: ClusterView): readonly Filling[] {
-  const found = hydrationCache.get(view);
-  if (found) return found;
-  const fresh = view.groups.flatMap((group) =>
+function activeHydrations(view: ClusterView): readonly ActiveHydration[] {
+  const cached = hydrationCache.get(view);
+  if (cached) return cached;
+  const hydrations = view.groups.flatMap((group) =>
     group.places.flatMap(({ replacement }) => {
       const from = group.segments.find(({ id }) => id === replacement?.source);
       if (!replacement || replacement.hydrated || !from) return [];
       return [{ group, replacement, fromHost: from.host }];
     }),
   );
-  hydrationCache.set(view, fresh);
-  return fresh;
+  hydrationCache.set(view, hydrations);
+  return hydrations;
 }
 
 /**
@@ -42,14 +42,14 @@ export function drawHydration(
   layout: ClusterLayout,
   display: DisplayOptions,
 ): void {
-  const { stroke } = tint(pen.colors, glyphs.hydration.color);
-  for (const { group, replacement, fromHost } of fillings(view)) {
+  const { stroke } = glyphColors(pen.colors, MESSAGE_GLYPHS.hydration.color);
+  for (const { group, replacement, fromHost } of activeHydrations(view)) {
     if (!layout.hosts.has(fromHost) || !layout.hosts.has(replacement.host)) continue;
-    const strength = display.focusGroup === 'all' || display.focusGroup === group.id ? 1 : 0.5;
+    const opacity = display.focusGroup === 'all' || display.focusGroup === group.id ? 1 : 0.5;
     const { source, segment, host, percent } = replacement;
-    const route = routeOf(layout, { from: source ?? '', to: segment, fromHost, toHost: host });
-    const { x, y } = pointOn(route, (percent % PART) / PART);
-    pen.for(`fill:${segment}`, strength, () => {
+    const route = messageRoute(layout, { from: source ?? '', to: segment, fromHost, toHost: host });
+    const { x, y } = pointOnRoute(route, (percent % CHUNK_PERCENT) / CHUNK_PERCENT);
+    pen.withOwner(`fill:${segment}`, opacity, () => {
       pen.poly('way', 'edge', route.samples, { stroke, width: 1.5, dash: [1, 5] });
       drawGlyph(pen, 'hydration', x, y);
     });

@@ -1,9 +1,9 @@
 import type { DisplayItem, PaintPatch, Rect } from '../drawing/display.ts';
-import { inset, overlaps } from '../drawing/geometry.ts';
-import { sameItems } from '../drawing/same-items.ts';
+import { insetRect, overlaps } from '../drawing/geometry.ts';
+import { areItemListsEqual } from '../drawing/same-items.ts';
 
 /** What is drawn for one node of the stage, and the area it may touch. */
-export interface Parcel {
+export interface NodeDrawing {
   readonly node: string;
   readonly area: Rect;
   readonly items: readonly DisplayItem[];
@@ -12,16 +12,16 @@ export interface Parcel {
 }
 
 /** Ports, tabs and frames reach this far out of their node. */
-const REACH = 13;
+const OVERFLOW_PX = 13;
 
-export const areaAround = (box: Rect): Rect => inset(box, -REACH);
+export const nodePaintArea = (box: Rect): Rect => insetRect(box, -OVERFLOW_PX);
 
 /** The parcel of before, if it was drawn from the same inputs. */
-export function unchanged(
-  previous: Parcel | undefined,
+export function reuseIfUnchanged(
+  previous: NodeDrawing | undefined,
   node: string,
   inputs: readonly unknown[],
-): Parcel | null {
+): NodeDrawing | null {
   if (previous?.node !== node || previous.inputs?.length !== inputs.length) return null;
   return previous.inputs.every((input, k) => input === inputs[k]) ? previous : null;
 }
@@ -30,16 +30,17 @@ export function unchanged(
  * The patches that turn one picture into the next; null when the nodes are not the same ones. A patch
  * holds everything that reaches into its area, so that neighbours are not cut.
  */
-export function patchesBetween(
-  before: readonly Parcel[],
-  after: readonly Parcel[],
+export function diffNodeDrawings(
+  before: readonly NodeDrawing[],
+  after: readonly NodeDrawing[],
 ): readonly PaintPatch[] | null {
   if (before.length !== after.length) return null;
-  const changed: Parcel[] = [];
-  for (const [k, parcel] of after.entries()) {
+  const changed: NodeDrawing[] = [];
+  for (const [k, drawing] of after.entries()) {
     const previous = before[k];
-    if (previous?.node !== parcel.node) return null;
-    if (previous !== parcel && !sameItems(previous.items, parcel.items)) changed.push(parcel);
+    if (previous?.node !== drawing.node) return null;
+    if (previous !== drawing && !areItemListsEqual(previous.items, drawing.items))
+      changed.push(drawing);
   }
   return changed.map(({ area }) => ({
     area,

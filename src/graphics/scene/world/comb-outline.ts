@@ -1,15 +1,15 @@
 import type { Point } from '../drawing/display.ts';
-import { ROOT_3 } from '../fleet/comb.ts';
+import { SQRT_3 } from '../fleet/comb.ts';
 
 /** Hexagons side by side, from the first to the last: in widths, from the middle of the picture. */
-export interface Row {
+export interface HexRow {
   readonly y: number;
   readonly from: number;
   readonly to: number;
 }
 
 /** Steps of half a width along the hexagons above (`direction` -1) or below a row, both ends left out. */
-function teeth(
+function zigzagPoints(
   from: number,
   to: number,
   y: number,
@@ -24,22 +24,26 @@ function teeth(
 }
 
 /** One outline around all hexagons of some rows, along their sides. */
-export function outlineOf(rows: readonly Row[], middleX: number, r: number): readonly number[] {
+export function hexRowsOutline(
+  rows: readonly HexRow[],
+  centerX: number,
+  r: number,
+): readonly number[] {
   const [first, last] = [rows[0], rows.at(-1)];
   if (!first || !last) return [];
-  const left = ({ from }: Row): number => from - 0.5;
-  const right = ({ to }: Row): number => to + 0.5;
-  const down = (edge: (row: Row) => number): readonly Point[] =>
+  const left = ({ from }: HexRow): number => from - 0.5;
+  const right = ({ to }: HexRow): number => to + 0.5;
+  const down = (edge: (row: HexRow) => number): readonly Point[] =>
     rows.flatMap((row, i) => {
       const [x, next] = [edge(row), rows[i + 1]];
-      const on = next ? teeth(x, edge(next), row.y, 1, r) : [];
-      return [{ x, y: row.y - r / 2 }, { x, y: row.y + r / 2 }, ...on];
+      const zigzag = next ? zigzagPoints(x, edge(next), row.y, 1, r) : [];
+      return [{ x, y: row.y - r / 2 }, { x, y: row.y + r / 2 }, ...zigzag];
     });
-  const around = [
-    ...teeth(left(first), right(first), first.y, -1, r),
+  const points = [
+    ...zigzagPoints(left(first), right(first), first.y, -1, r),
     ...down(right),
-    ...teeth(right(last), left(last), last.y, 1, r),
+    ...zigzagPoints(right(last), left(last), last.y, 1, r),
     ...down(left).toReversed(),
   ];
-  return around.flatMap(({ x, y }) => [middleX + x * ROOT_3 * r, y]);
+  return points.flatMap(({ x, y }) => [centerX + x * SQRT_3 * r, y]);
 }

@@ -4,16 +4,16 @@ import { findHostView, isDownOrDestroyed } from '../../../status/components/mach
 import type { PaintStyle, Point, Rect } from '../drawing/display.ts';
 import {
   type HexagonShape,
-  outlinePath,
+  hexagonPath,
   sectorCenter,
   sectorCorners,
   sectorPath,
 } from '../drawing/hexagon.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { hatchPath } from '../drawing/sector-hatch.ts';
-import { sized } from '../theme/fonts.ts';
-import type { Shades } from '../theme/shades.ts';
+import { sectorHatchPath } from '../drawing/sector-hatch.ts';
+import { createCanvasFont } from '../theme/fonts.ts';
+import type { SceneColors } from '../theme/shades.ts';
 
 /** Where a group of six copies stands: a hexagon, by its middle and a corner. */
 export interface Hexagon extends Point {
@@ -59,22 +59,22 @@ export const segmentSectorsOf = (
   });
 
 /** The number that answers the question, and what it counts. */
-export interface Middle {
-  readonly big: string;
-  readonly small?: string;
+export interface HexagonCenterLabel {
+  readonly value: string;
+  readonly caption?: string;
   /** The size of the number; it grows with the hexagon where that is not said. */
-  readonly bigPx?: number;
+  readonly valuePx?: number;
   /** Four have answered. */
-  readonly sealed?: boolean;
+  readonly hasQuorum?: boolean;
   /** Each copy shows that it can be switched off and on. */
-  readonly power?: boolean;
+  readonly showPower?: boolean;
 }
 
 /** Below this a sector has no room for a name. */
-const NAMED_R = 84;
+const MIN_LABELED_RADIUS_PX = 84;
 
 /** How a copy is filled and outlined. */
-export function segmentStyle(appearance: SegmentAppearance, ink: Shades): PaintStyle {
+export function segmentStyle(appearance: SegmentAppearance, ink: SceneColors): PaintStyle {
   if (typeof appearance === 'number')
     return { fill: ink.surface, stroke: ink.pageStroke, width: 2 };
   const styles: Readonly<Record<Exclude<SegmentAppearance, number>, PaintStyle>> = {
@@ -92,7 +92,7 @@ export function segmentStyle(appearance: SegmentAppearance, ink: Shades): PaintS
   return styles[appearance];
 }
 
-function labelColor(appearance: SegmentAppearance, ink: Shades): string {
+function labelColor(appearance: SegmentAppearance, ink: SceneColors): string {
   // What has arrived lies beneath the name from then on.
   if (typeof appearance === 'number') return appearance > 0.75 ? ink.onPage : ink.text;
   switch (appearance) {
@@ -112,7 +112,7 @@ function labelColor(appearance: SegmentAppearance, ink: Shades): string {
 }
 
 /** How the six copies part a hexagon of this size. */
-export const shapeOf = (r: number): HexagonShape => ({
+export const hexagonShapeFor = (r: number): HexagonShape => ({
   r: r * 0.94,
   hole: 0.5,
   gap: Math.max(2, r * 0.037),
@@ -120,8 +120,8 @@ export const shapeOf = (r: number): HexagonShape => ({
 });
 
 /** The part of a sector that has arrived, from the inside out. */
-function partOf(shape: HexagonShape, share: number): HexagonShape {
-  const r = shape.r * interpolateNumber(shape.hole, 1)(share);
+function partialShape(shape: HexagonShape, fraction: number): HexagonShape {
+  const r = shape.r * interpolateNumber(shape.hole, 1)(fraction);
   return { ...shape, r, hole: (shape.r * shape.hole) / r };
 }
 
@@ -130,8 +130,8 @@ export function drawSegmentSector(
   pen: Pen,
   { x, y, r }: Hexagon,
   { slot, host, appearance }: SegmentSector,
-  power = false,
-  shape = shapeOf(r),
+  showPower = false,
+  shape = hexagonShapeFor(r),
 ): void {
   const { colors } = pen;
   pen.path(
@@ -142,59 +142,65 @@ export function drawSegmentSector(
     segmentStyle(appearance, colors),
   );
   if (typeof appearance === 'number' && appearance > 0) {
-    const part = sectorPath(slot, partOf(shape, appearance));
+    const part = sectorPath(slot, partialShape(shape, appearance));
     pen.path('arrived', 'sector', part, [x, y, 1], { fill: colors.page });
   }
   if (appearance === 'dead') {
-    const strokes = hatchPath(slot, shape, 7);
+    const strokes = sectorHatchPath(slot, shape, 7);
     pen.path('hatch', 'state', strokes, [x, y, 1], { stroke: colors.failStroke, width: 1 }, 0.4);
   }
-  if (r < NAMED_R) return;
+  if (r < MIN_LABELED_RADIUS_PX) return;
   const at = sectorCenter(slot, shape);
   const size = Math.max(13, Math.round(r * 0.1));
   const fill = labelColor(appearance, colors);
-  const up = power ? size * 0.7 : 0;
-  pen.text('name', host, x + at.x, y + at.y + size * 0.36 - up, {
-    face: sized('ui', size, 650),
+  const offsetY = showPower ? size * 0.7 : 0;
+  pen.text('name', host, x + at.x, y + at.y + size * 0.36 - offsetY, {
+    face: createCanvasFont('ui', size, 650),
     fill,
     align: 'center',
   });
-  if (power) drawIcon(pen, 'power', x + at.x, y + at.y + size * 0.75, size, fill);
+  if (showPower) drawIcon(pen, 'power', x + at.x, y + at.y + size * 0.75, size, fill);
 }
 
 /** Six copies, each in its place: zone A at the left, B below, C at the right; in the middle the number that answers. */
 export function drawGroupHexagon(
   pen: Pen,
-  place: Hexagon,
+  hexagon: Hexagon,
   sectors: readonly SegmentSector[],
-  { big, small, bigPx, sealed = false, power = false }: Middle,
+  { value, caption, valuePx, hasQuorum = false, showPower = false }: HexagonCenterLabel,
 ): void {
   const { colors } = pen;
-  const { x, y, r } = place;
-  pen.path('outline', 'seal', outlinePath(r + 1), [x, y, 1], {
+  const { x, y, r } = hexagon;
+  pen.path('outline', 'seal', hexagonPath(r + 1), [x, y, 1], {
     fill: colors.surface,
-    stroke: sealed ? colors.ackStroke : colors.lineStrong,
-    width: sealed ? Math.max(2, r * 0.03) : 1.25,
+    stroke: hasQuorum ? colors.ackStroke : colors.lineStrong,
+    width: hasQuorum ? Math.max(2, r * 0.03) : 1.25,
   });
   for (const sector of sectors)
-    pen.for(sector.id ?? sector.host, 1, () => drawSegmentSector(pen, place, sector, power));
-  const fill = sealed ? colors.ackText : colors.text;
-  const size = bigPx ?? Math.round(r * (/%|.../.test(big) ? 0.29 : 0.46));
-  const under = Math.max(13, Math.round(r * 0.115));
+    pen.withOwner(sector.id ?? sector.host, 1, () =>
+      drawSegmentSector(pen, hexagon, sector, showPower),
+    );
+  const fill = hasQuorum ? colors.ackText : colors.text;
+  const size = valuePx ?? Math.round(r * (/%|.../.test(value) ? 0.29 : 0.46));
+  const captionPx = Math.max(13, Math.round(r * 0.115));
   // The word has a least size: in a small hexagon both stand higher, so that it keeps off the copies.
-  const up = small === undefined ? size * 0.36 : size * 0.2 - (under - r * 0.115) * 1.2;
-  pen.text('count', big, x, y + up, { face: sized('ui', size, 700), fill, align: 'center' });
-  if (small === undefined) return;
-  pen.text('counted', small, x, y + up + under * 1.45, {
-    face: sized('ui', under, 600),
-    fill: sealed ? colors.ackText : colors.muted,
+  const offsetY = caption === undefined ? size * 0.36 : size * 0.2 - (captionPx - r * 0.115) * 1.2;
+  pen.text('count', value, x, y + offsetY, {
+    face: createCanvasFont('ui', size, 700),
+    fill,
+    align: 'center',
+  });
+  if (caption === undefined) return;
+  pen.text('counted', caption, x, y + offsetY + captionPx * 1.45, {
+    face: createCanvasFont('ui', captionPx, 600),
+    fill: hasQuorum ? colors.ackText : colors.muted,
     align: 'center',
   });
 }
 
 /** The box around one copy. */
 export function segmentSectorRect({ x, y, r }: Hexagon, slot: string): Rect {
-  const corners = sectorCorners(slot, shapeOf(r));
+  const corners = sectorCorners(slot, hexagonShapeFor(r));
   const [xs, ys] = [corners.map((corner) => corner.x), corners.map((corner) => corner.y)];
   const [left, top] = [Math.min(...xs), Math.min(...ys)];
   return { x: x + left, y: y + top, w: Math.max(...xs) - left, h: Math.max(...ys) - top };

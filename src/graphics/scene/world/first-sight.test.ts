@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { outlinePath } from '../drawing/hexagon.ts';
+import { hexagonPath } from '../drawing/hexagon.ts';
 import { hexagonRect } from './copies.ts';
 import { landingDiagramFrame } from './first-sight.ts';
 
 it("reads the protection group's radius from the path data of its outline", () => {
   const at = { x: 640, y: 300 };
-  const { places } = landingDiagramFrame([
-    { kind: 'path', id: 'outline', role: 'seal', d: outlinePath(112.5), scale: 1, ...at },
+  const { boxes } = landingDiagramFrame([
+    { kind: 'path', id: 'outline', role: 'seal', d: hexagonPath(112.5), scale: 1, ...at },
   ]);
-  expect(places['group']).toEqual(hexagonRect({ ...at, r: 112.5 }));
+  expect(boxes['group']).toEqual(hexagonRect({ ...at, r: 112.5 }));
 });

@@ -3,20 +3,20 @@ import type { DiagramFrame } from './between.ts';
 import { hexagonRect } from './copies.ts';
 
 /** Half the height of the hexagon stands at the beginning of its outline. */
-const TOP = /^M0,-([\d.]+)/;
+const HEXAGON_TOP_PATTERN = /^M0,-([\d.]+)/;
 
 /** Where plates and quorum stand on the first stage, for whoever moves on from there. */
 export function landingDiagramFrame(items: readonly DisplayItem[]): DiagramFrame {
-  const places: Record<string, Rect> = {};
+  const boxes: Record<string, Rect> = {};
   for (const item of items) {
     if (item.kind === 'rect' && item.role === 'frame' && item.of) {
       const { x, y, w, h } = item;
-      places[item.of] = { x, y, w, h };
+      boxes[item.of] = { x, y, w, h };
     }
     if (item.kind === 'path' && item.role === 'seal') {
-      const r = Number(TOP.exec(item.d)?.[1] ?? 0);
-      places['group'] = hexagonRect({ x: item.x, y: item.y, r });
+      const r = Number(HEXAGON_TOP_PATTERN.exec(item.d)?.[1] ?? 0);
+      boxes['group'] = hexagonRect({ x: item.x, y: item.y, r });
     }
   }
-  return { items, places };
+  return { items, boxes };
 }

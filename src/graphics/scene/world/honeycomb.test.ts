@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { honeycombIn } from './honeycomb.ts';
+import { layoutHexGrid } from './honeycomb.ts';
 import { createQuestionViewport } from './question-room.ts';
-import { seatsIn } from './seats.ts';
+import { layoutGroupHexagons } from './seats.ts';
 
 const ROOMS = [
   createQuestionViewport(1_440, 900),
@@ -20,8 +20,8 @@ function polygonArea(points: readonly number[]): number {
 describe('a honeycomb around a large hexagon', () => {
   it.each(ROOMS)('has exactly as many small ones as it is asked for', (room) => {
     for (const count of [26_214, 13_107, 6_399, 500]) {
-      const { area, over, gap, r } = honeycombIn(room, count);
-      const whole = over.reduce((sum, { w, h }) => sum - w * h, area.w * area.h);
+      const { area, unusedAreas, gap, r } = layoutHexGrid(room, count);
+      const whole = unusedAreas.reduce((sum, { w, h }) => sum - w * h, area.w * area.h);
       const rows = Math.round(area.h / (1.5 * r));
       // Every other row is half a hexagon further, and is cut there.
       const cut = rows / 2;
@@ -31,15 +31,15 @@ describe('a honeycomb around a large hexagon', () => {
   });
 
   it.each(ROOMS)('stays between the head of the page and its words', (room) => {
-    const { y, h } = honeycombIn(room, 26_214).area;
+    const { y, h } = layoutHexGrid(room, 26_214).area;
     expect(y).toBeGreaterThanOrEqual(room.top);
     expect(y + h).toBeLessThanOrEqual(room.captionY);
   });
 
   it.each(ROOMS)('gives every group a place of its own, however many there are', (room) => {
-    const comb = honeycombIn(room, 26_214);
+    const comb = layoutHexGrid(room, 26_214);
     for (const count of [1, 15, 400, 26_214]) {
-      const seats = seatsIn(comb, room, count);
+      const seats = layoutGroupHexagons(comb, room, count);
       expect(seats).toHaveLength(count);
       const places = new Set(seats.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`));
       expect(places.size).toBe(count);

@@ -12,198 +12,207 @@ import {
 } from '../../../status/components/machines.ts';
 import type { DisplayItem, Rect } from '../drawing/display.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { drawThirds } from '../landing/ground.ts';
+import { drawZones } from '../landing/ground.ts';
 import type { LandingDisplayOptions } from '../landing/simple-moment.ts';
 import { type DirectedRoute, drawFlight } from '../landing/travellers.ts';
 import type { Route } from '../travel/route.ts';
 import {
   drawGroupHexagon,
   type Hexagon,
+  type HexagonCenterLabel,
   hexagonRect,
-  type Middle,
   type SegmentSector,
   segmentSectorRect,
 } from './copies.ts';
 import { drawInstance } from './instance.ts';
-import { boxAround, type QuestionViewport } from './question-room.ts';
-import { stringsOf } from './strings.ts';
+import { centeredRect, type QuestionViewport } from './question-room.ts';
+import { writerWireRoutes } from './strings.ts';
 
 /** A group that hangs from whoever writes, the other instances beside it, and clients above. */
-export interface StrungGroup {
+export interface GroupDiagramLayout {
   readonly hexagon: Hexagon;
   /** Whoever the group hangs from, and the others, each with its place. */
-  readonly seats: readonly { readonly instance: InstanceView; readonly box: Rect }[];
+  readonly instances: readonly { readonly instance: InstanceView; readonly box: Rect }[];
   /** The ways from the first seat to the copies, in slot order. */
-  readonly strings: readonly Route[];
+  readonly wires: readonly Route[];
   readonly clientsY: number;
 }
 
 /** Whoever opens the volume has it from the first step; until somebody does, it is still the old writer's. */
-const leadOf = (view: ClusterView): InstanceView | undefined =>
+const volumeOwner = (view: ClusterView): InstanceView | undefined =>
   findRecoveringInstance(view) ?? currentWriter(view);
 
 /** Middle and radius of the hexagon, as it was drawn. */
-interface Drawn {
+interface HexagonDesign {
   readonly cy: number;
   readonly r: number;
   /** Where the other instances stand on phones. */
-  readonly besideY?: number;
+  readonly replicasY?: number;
 }
 
 /** Gives everything its place. */
-export function strungGroup(
+export function layoutGroupDiagram(
   view: ClusterView,
   viewport: QuestionViewport,
-  { cy, r, besideY = 124 }: Drawn = viewport.narrow ? { cy: 352, r: 92 } : { cy: 434, r: 152 },
-): StrungGroup {
-  const { narrow, k, at } = viewport;
-  const size = (px: number): number => px * k;
-  const [cx, leadY] = narrow ? [195, 162] : [720, 186];
-  const hexagon = { ...at(cx, cy), r: size(r) };
-  const lead = leadOf(view);
-  const others = view.instances.filter((each) => each !== lead);
-  const places = narrow
-    ? [[cx + 130, besideY] as const, [cx - 130, besideY] as const]
+  { cy, r, replicasY = 124 }: HexagonDesign = viewport.narrow
+    ? { cy: 352, r: 92 }
+    : { cy: 434, r: 152 },
+): GroupDiagramLayout {
+  const { narrow, scale, toScreen } = viewport;
+  const size = (px: number): number => px * scale;
+  const [cx, ownerY] = narrow ? [195, 162] : [720, 186];
+  const hexagon = { ...toScreen(cx, cy), r: size(r) };
+  const owner = volumeOwner(view);
+  const others = view.instances.filter((each) => each !== owner);
+  const positions = narrow
+    ? [[cx + 130, replicasY] as const, [cx - 130, replicasY] as const]
     : [[cx + 300, 150] as const, [cx - 300, 150] as const];
   const box = (x: number, y: number, isLong: boolean): Rect => {
     const [w, h] = narrow ? [isLong ? 104 : 76, 36] : [isLong ? 148 : 112, 52];
-    return boxAround(at(x, y), Math.max(isLong ? 96 : 60, size(w)), Math.max(28, size(h)));
+    return centeredRect(toScreen(x, y), Math.max(isLong ? 96 : 60, size(w)), Math.max(28, size(h)));
   };
-  const seats = [
-    ...(lead ? [{ instance: lead, box: box(cx, leadY, true) }] : []),
+  const instances = [
+    ...(owner ? [{ instance: owner, box: box(cx, ownerY, true) }] : []),
     ...others.flatMap((instance, i) => {
-      const place = places[i];
-      return place ? [{ instance, box: box(place[0], place[1], instance.id === 'W') }] : [];
+      const position = positions[i];
+      return position
+        ? [{ instance, box: box(position[0], position[1], instance.id === 'W') }]
+        : [];
     }),
   ];
-  const from = at(cx, leadY + (narrow ? 18 : 26));
-  const strings = stringsOf(hexagon, from, narrow ? k * 0.56 : k);
-  return { hexagon, seats, strings, clientsY: at(0, narrow ? 88 : 102).y };
+  const from = toScreen(cx, ownerY + (narrow ? 18 : 26));
+  const wires = writerWireRoutes(hexagon, from, narrow ? scale * 0.56 : scale);
+  return { hexagon, instances, wires, clientsY: toScreen(0, narrow ? 88 : 102).y };
 }
 
 /** Where its parts stand, for whoever moves between pictures. */
-export const placesOf = (
-  { hexagon, seats }: StrungGroup,
+export const groupDiagramBoxes = (
+  { hexagon, instances }: GroupDiagramLayout,
   sectors: readonly SegmentSector[],
 ): Readonly<Record<string, Rect>> => ({
   group: hexagonRect(hexagon),
   ...Object.fromEntries(sectors.map(({ host, slot }) => [host, segmentSectorRect(hexagon, slot)])),
-  ...Object.fromEntries(seats.map(({ instance, box }) => [instance.id, box])),
+  ...Object.fromEntries(instances.map(({ instance, box }) => [instance.id, box])),
 });
 
 /** Zones lie around the group. */
 export function drawZoneBackground(
   pen: Pen,
-  { hexagon }: StrungGroup,
+  { hexagon }: GroupDiagramLayout,
   { narrow }: QuestionViewport,
 ): void {
-  drawThirds(pen, { center: hexagon, narrow, zones: [], short: true });
+  drawZones(pen, { center: hexagon, narrow, zones: [], short: true });
 }
 
 function drawClients(
   pen: Pen,
-  { seats, clientsY: y }: StrungGroup,
+  { instances, clientsY: y }: GroupDiagramLayout,
   viewport: QuestionViewport,
-  types: boolean,
+  singleClient: boolean,
 ): void {
   const { colors } = pen;
-  const [lead] = seats;
-  if (!lead) return;
-  const { instance, box } = lead;
+  const [owner] = instances;
+  if (!owner) return;
+  const { instance, box } = owner;
   const x = box.x + box.w / 2;
   const isServed = isNodeReachable(instance);
   const r = viewport.narrow ? 6 : 8;
-  const apart = (viewport.narrow ? 26 : 44) * viewport.k;
-  for (const i of types ? [0] : [-1, 0, 1]) {
-    const at = x + i * apart;
+  const spacing = (viewport.narrow ? 26 : 44) * viewport.scale;
+  for (const i of singleClient ? [0] : [-1, 0, 1]) {
+    const at = x + i * spacing;
     if (isServed) {
-      const wire = [at, y + r, x + i * apart * 0.3, box.y];
+      const wire = [at, y + r, x + i * spacing * 0.3, box.y];
       pen.lines(`client-${i}.way`, 'edge', wire, { stroke: colors.wire, width: 1.25 });
     }
     const dotStyle = isServed
       ? { fill: colors.lineStrong }
       : { fill: colors.stage, stroke: colors.redoStroke, width: 2.5 };
-    pen.for(`client-${i}`, 1, () => pen.circle('dot', 'port', at, y, r, dotStyle));
+    pen.withOwner(`client-${i}`, 1, () => pen.circle('dot', 'port', at, y, r, dotStyle));
   }
-  if (types) return;
+  if (singleClient) return;
   const label = isServed ? 'clients' : 'clients waiting';
-  const how = { face: 'client', fill: colors.muted, align: 'right' } as const;
-  pen.text('clients', label, x - apart - r - 10, y + 5, how);
+  const textStyle = { face: 'client', fill: colors.muted, align: 'right' } as const;
+  pen.text('clients', label, x - spacing - r - 10, y + 5, textStyle);
 }
 
 /** The label of an instance. The original writer is named by its role, so its label changes after a failover. */
-export function instanceName({ id }: Pick<InstanceView, 'id'>, writes: boolean): string {
+export function instanceLabel({ id }: Pick<InstanceView, 'id'>, isWriter: boolean): string {
   if (id !== 'W') return id;
-  return writes ? 'Writer' : 'Old writer';
+  return isWriter ? 'Writer' : 'Old writer';
 }
 
 /** What is to be seen of a group and its instances. */
-interface Strung {
+interface GroupDiagramContent {
   readonly sectors: readonly SegmentSector[];
-  readonly middle: Middle;
+  readonly centerLabel: HexagonCenterLabel;
   /** All that can be switched off has the sign of it. */
-  readonly power?: boolean;
+  readonly showPower?: boolean;
   /** The only client is the reader. */
-  readonly types?: boolean;
+  readonly singleClient?: boolean;
 }
 
 /** Instances, clients, strings and copies as they are at one moment. */
-export function actorsOf(
+export function drawGroupDiagram(
   pen: Pen,
-  group: StrungGroup,
+  group: GroupDiagramLayout,
   viewport: QuestionViewport,
-  { sectors, middle, power = false, types = false }: Strung,
+  { sectors, centerLabel, showPower = false, singleClient = false }: GroupDiagramContent,
 ): readonly DisplayItem[] {
   const { colors } = pen;
-  const { seats, strings, hexagon } = group;
-  const [lead] = seats;
-  if (lead && !isDownOrDestroyed(lead.instance)) {
+  const { instances, wires, hexagon } = group;
+  const [owner] = instances;
+  if (owner && !isDownOrDestroyed(owner.instance)) {
     sectors.forEach(({ appearance, host }, i) => {
-      const samples = strings[i]?.samples ?? [];
+      const samples = wires[i]?.samples ?? [];
       const stroke =
         appearance === 'safe'
           ? { stroke: colors.ackStroke, width: 2 }
           : appearance === 'dead'
             ? { stroke: colors.ghost, width: 1.25, dash: [2, 5] }
             : { stroke: colors.lineStrong, width: 1.25 };
-      pen.for(host, 1, () => pen.poly('string', 'edge', samples, stroke));
+      pen.withOwner(host, 1, () => pen.poly('string', 'edge', samples, stroke));
     });
   }
-  drawClients(pen, group, viewport, types);
-  seats.forEach(({ instance, box }, i) => {
+  drawClients(pen, group, viewport, singleClient);
+  instances.forEach(({ instance, box }, i) => {
     const appearance = {
-      name: instanceName(instance, i === 0),
-      writes: i === 0,
+      name: instanceLabel(instance, i === 0),
+      isWriter: i === 0,
       dead: isDownOrDestroyed(instance),
-      opens: instance.state === 'recovering',
-      power,
+      isRecovering: instance.state === 'recovering',
+      showPower,
     };
-    pen.for(instance.id, 1, () => drawInstance(pen, box, appearance));
+    pen.withOwner(instance.id, 1, () => drawInstance(pen, box, appearance));
   });
-  drawGroupHexagon(pen, hexagon, sectors, { ...middle, power });
+  drawGroupHexagon(pen, hexagon, sectors, { ...centerLabel, showPower });
   return pen.items;
 }
 
-const DOWN: readonly FlightView['kind'][] = ['redo', 'page-request', 'recovery'];
-const UP: readonly FlightView['kind'][] = ['ack', 'page', 'refusal', 'recovery-answer'];
+const TO_STORAGE_KINDS: readonly FlightView['kind'][] = ['redo', 'page-request', 'recovery'];
+const FROM_STORAGE_KINDS: readonly FlightView['kind'][] = [
+  'ack',
+  'page',
+  'refusal',
+  'recovery-answer',
+];
 
 /** By which string a message goes; null for those that are not shown. */
 function flightRouteOf(
   { kind, fromHost, toHost, from, to }: FlightView,
-  { strings, seats: [lead] }: StrungGroup,
+  { wires, instances: [owner] }: GroupDiagramLayout,
   hosts: readonly string[],
 ): DirectedRoute | null {
-  const isDown = DOWN.includes(kind) && from === lead?.instance.id;
-  const isUp = UP.includes(kind) && to === lead?.instance.id;
-  const route = strings[hosts.indexOf(isDown ? toHost : fromHost)];
-  return route && (isDown || isUp) ? { route, back: isUp } : null;
+  const isDown = TO_STORAGE_KINDS.includes(kind) && from === owner?.instance.id;
+  const isUp = FROM_STORAGE_KINDS.includes(kind) && to === owner?.instance.id;
+  const route = wires[hosts.indexOf(isDown ? toHost : fromHost)];
+  return route && (isDown || isUp) ? { route, isReversed: isUp } : null;
 }
 
 /** What travels between whoever writes and the copies. */
-export function drawStrung(
+export function drawGroupFlights(
   pen: Pen,
   view: ClusterView,
-  group: StrungGroup,
+  group: GroupDiagramLayout,
   hosts: readonly string[],
   display: LandingDisplayOptions,
   scale: number,
@@ -215,5 +224,5 @@ export function drawStrung(
 }
 
 /** Who has each of the six places, in slot order. */
-export const hostsOf = ({ segments }: GroupView): readonly string[] =>
+export const groupHostIds = ({ segments }: GroupView): readonly string[] =>
   segments.slice(0, 6).map(({ host }) => host);

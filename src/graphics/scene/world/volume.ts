@@ -1,10 +1,10 @@
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import type { Rect } from '../drawing/display.ts';
 import { polygonPath } from '../drawing/geometry.ts';
-import { outlineCorners, outlinePath } from '../drawing/hexagon.ts';
+import { hexagonCorners, hexagonPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { ROOT_3 } from '../fleet/comb.ts';
-import { CLOSED, COUNTED, sectorsPath, UNIT } from '../fleet/shapes.ts';
+import { SQRT_3 } from '../fleet/comb.ts';
+import { CLOSED_OUTLINE_PATH, COMPACT_HEXAGON, sectorsPath, UNIT_RADIUS } from '../fleet/shapes.ts';
 import {
   drawGroupHexagon,
   type Hexagon,
@@ -14,27 +14,27 @@ import {
   segmentSectorsOf,
   segmentStyle,
 } from './copies.ts';
-import { type Honeycomb, honeycombIn } from './honeycomb.ts';
+import { type HexGrid, layoutHexGrid } from './honeycomb.ts';
 import type { QuestionViewport } from './question-room.ts';
-import { seatsIn } from './seats.ts';
+import { layoutGroupHexagons } from './seats.ts';
 
 /** One group of the run, and where it stands. */
-interface Seated {
+interface PlacedGroup {
   readonly group: GroupView;
-  readonly at: Hexagon;
+  readonly hexagon: Hexagon;
 }
 
 /** A volume: one of its groups large, the others around it, and room for those to come. */
-export interface Volume {
-  readonly grid: Honeycomb;
-  readonly large: Seated;
-  readonly others: readonly Seated[];
+export interface VolumeLayout {
+  readonly grid: HexGrid;
+  readonly large: PlacedGroup;
+  readonly others: readonly PlacedGroup[];
   /** Where the next group will be. */
   readonly next: Hexagon | undefined;
 }
 
 /** What there is to be shown of it. */
-export interface VolumeParts {
+export interface VolumeLayoutInput {
   readonly view: ClusterView;
   /** The group that is held large. */
   readonly large: GroupView;
@@ -42,43 +42,43 @@ export interface VolumeParts {
   readonly maxGroups: number;
 }
 
-export function volumeIn(
-  { view, large, maxGroups }: VolumeParts,
+export function layoutVolume(
+  { view, large, maxGroups }: VolumeLayoutInput,
   viewport: QuestionViewport,
-): Volume {
-  const grid = honeycombIn(viewport, maxGroups - 1);
+): VolumeLayout {
+  const grid = layoutHexGrid(viewport, maxGroups - 1);
   const others = view.groups.filter((group) => group !== large);
-  const seats = seatsIn(grid, viewport, others.length + 1);
+  const positions = layoutGroupHexagons(grid, viewport, others.length + 1);
   return {
     grid,
-    large: { group: large, at: grid.large },
-    others: seats.flatMap((at, i) => {
+    large: { group: large, hexagon: grid.large },
+    others: positions.flatMap((hexagon, i) => {
       const group = others[i];
-      return group ? [{ group, at }] : [];
+      return group ? [{ group, hexagon }] : [];
     }),
-    next: seats[others.length],
+    next: positions[others.length],
   };
 }
 
 /** How much of its place a small hexagon takes. */
-const SHARE = 0.8;
+const CELL_FILL_RATIO = 0.8;
 
 /** Room for groups: thousands of hexagons in one woven area. */
-export function drawVolumeCapacity(pen: Pen, { grid }: Volume): void {
-  const { large, r, area, over, gap } = grid;
-  const nothing = { fill: pen.colors.stage };
-  const [tileW, tileH] = [ROOT_3 * r, 3 * r];
+export function drawVolumeCapacity(pen: Pen, { grid }: VolumeLayout): void {
+  const { large, r, area, unusedAreas, gap } = grid;
+  const background = { fill: pen.colors.stage };
+  const [tileW, tileH] = [SQRT_3 * r, 3 * r];
   // A tile has one whole hexagon, and the quarters of four others.
-  const middles = [0, 1].flatMap((x) => [-0.5, 2.5].map((y) => [x * tileW, y * r] as const));
-  const d = [[tileW / 2, r] as const, ...middles]
-    .map(([x, y]) => polygonPath(outlineCorners(r * SHARE, { x, y }), 3))
+  const centers = [0, 1].flatMap((x) => [-0.5, 2.5].map((y) => [x * tileW, y * r] as const));
+  const d = [[tileW / 2, r] as const, ...centers]
+    .map(([x, y]) => polygonPath(hexagonCorners(r * CELL_FILL_RATIO, { x, y }), 3))
     .join('');
   const at = { x: large.x - tileW / 2, y: large.y - r };
-  pen.weave('room', 'band', area, { at, tileW, tileH, parts: [{ d, fill: pen.colors.line }] });
-  over.forEach((rest, i) => {
-    pen.rect(`over ${i}`, 'band', rest, 0, nothing);
+  pen.pattern('room', 'band', area, { at, tileW, tileH, parts: [{ d, fill: pen.colors.line }] });
+  unusedAreas.forEach((rest, i) => {
+    pen.rect(`over ${i}`, 'band', rest, 0, background);
   });
-  pen.poly('gap', 'band', gap, nothing, true);
+  pen.poly('gap', 'band', gap, background, true);
 }
 
 /** Smaller ones show no copies. */
@@ -88,74 +88,88 @@ const MIN_SECTORS_RADIUS_PX = 11;
 export type GroupAppearance = Extract<SegmentAppearance, 'full' | 'change' | 'rest'>;
 
 /** A group beside the large one; too small for its copies, it is red where writes wait. */
-function drawSmall(
+function drawSmallGroup(
   pen: Pen,
-  { group, at }: Seated,
+  { group, hexagon }: PlacedGroup,
   view: ClusterView,
   appearance: GroupAppearance,
 ): void {
   const { colors } = pen;
-  const { x, y, r } = at;
-  const well = segmentStyle(appearance, colors);
-  clear(pen, at);
+  const { x, y, r } = hexagon;
+  const healthyStyle = segmentStyle(appearance, colors);
+  clearCell(pen, hexagon);
   if (r < MIN_SECTORS_RADIUS_PX) {
-    const how = group.writesOk ? well : { fill: colors.fail };
-    pen.path('all', 'sector', outlinePath(r * 0.9), [x, y, 1], how);
+    const style = group.writesOk ? healthyStyle : { fill: colors.fail };
+    pen.path('all', 'sector', hexagonPath(r * 0.9), [x, y, 1], style);
     return;
   }
-  const place = [x, y, r / UNIT] as const;
+  const transform = [x, y, r / UNIT_RADIUS] as const;
   const sectors = segmentSectorsOf({ view, group }, () => appearance);
-  const alive = sectors.reduce(
+  const aliveMask = sectors.reduce(
     (bits, sector, i) => bits | (sector.appearance === 'dead' ? 0 : 1 << i),
     0,
   );
   const stroke = group.writesOk ? colors.lineStrong : colors.failStroke;
-  pen.path('outline', 'seal', CLOSED, place, { fill: colors.surface, stroke, width: 1.25 });
-  pen.path('alive', 'sector', sectorsPath(alive, COUNTED), place, well);
-  if (alive === ALL) return;
+  pen.path('outline', 'seal', CLOSED_OUTLINE_PATH, transform, {
+    fill: colors.surface,
+    stroke,
+    width: 1.25,
+  });
+  pen.path('alive', 'sector', sectorsPath(aliveMask, COMPACT_HEXAGON), transform, healthyStyle);
+  if (aliveMask === ALL_SEGMENTS_MASK) return;
   const dead = { stroke: colors.failStroke, width: 1.25 };
-  pen.path('dead', 'sector', sectorsPath(ALL - alive, COUNTED), place, dead);
+  pen.path(
+    'dead',
+    'sector',
+    sectorsPath(ALL_SEGMENTS_MASK - aliveMask, COMPACT_HEXAGON),
+    transform,
+    dead,
+  );
 }
 
-const ALL = 63;
+const ALL_SEGMENTS_MASK = 63;
 
-const clear = (pen: Pen, { x, y, r }: Hexagon): void =>
-  pen.path('place', 'band', outlinePath(r * 1.2), [x, y, 1], { fill: pen.colors.stage });
+const clearCell = (pen: Pen, { x, y, r }: Hexagon): void =>
+  pen.path('place', 'band', hexagonPath(r * 1.2), [x, y, 1], { fill: pen.colors.stage });
 
 /** Six machines are asked to carry one more group. */
-function drawComing(pen: Pen, at: Hexagon): void {
+function drawPendingGroup(pen: Pen, at: Hexagon): void {
   const stroke = { stroke: pen.colors.redoStroke, width: 1.75, dash: [1, 4] };
-  clear(pen, at);
-  pen.path('coming', 'seal', outlinePath(at.r * 0.95), [at.x, at.y, 1], stroke);
+  clearCell(pen, at);
+  pen.path('coming', 'seal', hexagonPath(at.r * 0.95), [at.x, at.y, 1], stroke);
 }
 
-/** The groups that there are; `looks`: how each is, by its number. */
-export function drawGroups(
+/** The groups that there are; `appearances`: how each is, by its number. */
+export function drawVolumeGroups(
   pen: Pen,
-  { large, others, next }: Volume,
+  { large, others, next }: VolumeLayout,
   view: ClusterView,
-  looks: readonly GroupAppearance[],
+  appearances: readonly GroupAppearance[],
 ): void {
-  const appearanceOf = ({ group }: Seated): GroupAppearance => looks[group.id] ?? 'rest';
+  const appearanceOf = ({ group }: PlacedGroup): GroupAppearance => appearances[group.id] ?? 'rest';
   const sectors = segmentSectorsOf({ view, group: large.group }, () => appearanceOf(large));
-  drawGroupHexagon(pen, large.at, sectors, { big: '10', small: 'GB' });
+  drawGroupHexagon(pen, large.hexagon, sectors, { value: '10', caption: 'GB' });
   for (const each of others)
-    pen.for(`group:${each.group.id}`, 1, () => drawSmall(pen, each, view, appearanceOf(each)));
-  if (view.control.growing && next) drawComing(pen, next);
+    pen.withOwner(`group:${each.group.id}`, 1, () =>
+      drawSmallGroup(pen, each, view, appearanceOf(each)),
+    );
+  if (view.control.growing && next) drawPendingGroup(pen, next);
 }
 
 /** Where everything is, for whoever moves between pictures. */
-export const volumePlaces = (
-  { large, others }: Volume,
+export const volumeBoxes = (
+  { large, others }: VolumeLayout,
   view: ClusterView,
 ): Readonly<Record<string, Rect>> => ({
-  ...Object.fromEntries(others.map(({ group, at }) => [`group:${group.id}`, hexagonRect(at)])),
-  [`group:${large.group.id}`]: hexagonRect(large.at),
-  group: hexagonRect(large.at),
+  ...Object.fromEntries(
+    others.map(({ group, hexagon }) => [`group:${group.id}`, hexagonRect(hexagon)]),
+  ),
+  [`group:${large.group.id}`]: hexagonRect(large.hexagon),
+  group: hexagonRect(large.hexagon),
   ...Object.fromEntries(
     segmentSectorsOf({ view, group: large.group }, () => 'full').map(({ host, slot }) => [
       host,
-      segmentSectorRect(large.at, slot),
+      segmentSectorRect(large.hexagon, slot),
     ]),
   ),
 });

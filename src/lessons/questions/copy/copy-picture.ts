@@ -1,13 +1,16 @@
-import type { Measure, Rect } from '../../../graphics/scene/drawing/display.ts';
+import type { MeasureText, Rect } from '../../../graphics/scene/drawing/display.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import {
   drawGroupHexagon,
   hexagonRect,
   type SegmentSector,
 } from '../../../graphics/scene/world/copies.ts';
-import { drawFrame, drawName } from '../../../graphics/scene/world/copy-frame.ts';
-import { drawRecords, drawRuler } from '../../../graphics/scene/world/log-ruler.ts';
-import { drawPage, outlineOf } from '../../../graphics/scene/world/page-rows.ts';
+import {
+  drawStorageNodeFrame,
+  drawStorageNodeName,
+} from '../../../graphics/scene/world/copy-frame.ts';
+import { drawLogRuler, drawRulerRecords } from '../../../graphics/scene/world/log-ruler.ts';
+import { drawPageWithRows, pageOutlineStroke } from '../../../graphics/scene/world/page-rows.ts';
 import { drawPageOutline } from '../../../graphics/scene/world/sheet.ts';
 import { findHostView, isDownOrDestroyed } from '../../../status/components/machines.ts';
 import { capitalize, formatCount, spellCount } from '../../../text/format.ts';
@@ -29,16 +32,18 @@ export type { SegmentFocus } from './layout.ts';
 function drawMade(pen: Pen, layout: SegmentPictureLayout): void {
   const { shown, pageBox } = layout;
   for (const page of shown) {
-    if (page.is === 'made') {
+    if (page.state === 'made') {
       const behind = {
         ...pageBox,
         x: pageBox.x - pageBox.w * 0.034,
         y: pageBox.y - pageBox.h * 0.032,
       };
-      pen.for('stored', 0.8, () => drawPageOutline(pen, behind, outlineOf(pen, 'stored', 1)));
+      pen.withOwner('stored', 0.8, () =>
+        drawPageOutline(pen, behind, pageOutlineStroke(pen, 'stored', 1)),
+      );
     }
     drawRedoConnectors(pen, layout, ({ isApplied }) => isApplied);
-    pen.for(placeOfPage(page.no), 1, () => drawPage(pen, pageBox, page));
+    pen.withOwner(placeOfPage(page.no), 1, () => drawPageWithRows(pen, pageBox, page));
   }
 }
 
@@ -57,9 +62,11 @@ const sixOf = (
 function drawActors(pen: Pen, layout: SegmentPictureLayout, moment: Moment): void {
   const { segment, ruler, contents, focus, group, pages, shown } = layout;
   const host = findHostView(moment.view, segment.host);
-  drawRuler(pen, ruler);
-  drawName(pen, layout, segment.host, host !== undefined && isDownOrDestroyed(host));
-  pen.for('group', 1, () => drawGroupHexagon(pen, group, sixOf(moment, layout), { big: '' }));
+  drawLogRuler(pen, ruler);
+  drawStorageNodeName(pen, layout, segment.host, host !== undefined && isDownOrDestroyed(host));
+  pen.withOwner('group', 1, () =>
+    drawGroupHexagon(pen, group, sixOf(moment, layout), { value: '' }),
+  );
   drawReader(pen, layout);
   if (focus.page === null) drawPages(pen, shown, pagePlaces(contents.pages, pages));
   else drawMade(pen, layout);
@@ -68,13 +75,13 @@ function drawActors(pen: Pen, layout: SegmentPictureLayout, moment: Moment): voi
     focus.page === null && !page.hasRows ? [] : page.changes,
   );
   // A replica reads as of its own read point, so the finished page may leave out the newest records.
-  const isFinished = focus.page !== null && shown[0]?.is === 'made' && layout.rebuild === null;
+  const isFinished = focus.page !== null && shown[0]?.state === 'made' && layout.rebuild === null;
   const placed = changes.map(({ lsn, isApplied }) => ({
     lsn,
     at: contents.indexOfLsn(lsn),
     isUnused: isFinished && !isApplied,
   }));
-  drawRecords(
+  drawRulerRecords(
     pen,
     ruler,
     placed.toSorted((a, b) => a.at - b.at),
@@ -84,9 +91,9 @@ function drawActors(pen: Pen, layout: SegmentPictureLayout, moment: Moment): voi
 /** The reader, as far as it is shown. */
 const readerPlace = ({
   requesterView,
-  reader,
+  requester,
 }: SegmentPictureLayout): Readonly<Record<string, Rect>> =>
-  requesterView && reader ? { [requesterView.id]: reader } : {};
+  requesterView && requester ? { [requesterView.id]: requester } : {};
 
 function placesOf(layout: SegmentPictureLayout): Readonly<Record<string, Rect>> {
   const { segment, frame, group, pageBox, contents, focus, pages } = layout;
@@ -110,8 +117,8 @@ function described({
   const log = `The segment on ${segment.host} has a log of ${formatCount(contents.records, 'redo record')}`;
   if (focus.page === null || !page)
     return `${log} and ${formatCount(contents.pages.length, 'page')}.`;
-  const rows = page.lines.map(({ key, text, was }) =>
-    was === null ? `${key} ${text}` : `${key} ${text} (was ${was})`,
+  const rows = page.lines.map(({ key, text, oldText }) =>
+    oldText === null ? `${key} ${text}` : `${key} ${text} (was ${oldText})`,
   );
   const newer = page.changes.filter(({ isApplied }) => !isApplied).length;
   const pending = `${capitalize(spellCount(newer, 'record is', 'records are'))} waiting to be applied to page ${page.no}.`;
@@ -124,12 +131,13 @@ function described({
  * The changes that came after the stored page stand on the ruler; those that were applied lead to their rows.
  */
 export const createSegmentRenderer = (
-  measure: Measure,
+  measure: MeasureText,
   focusOf: (moment: Moment) => SegmentFocus,
 ): DrawMoment =>
   layered<SegmentPictureLayout>(measure, {
     layout: (moment, viewport) => layoutOf(moment, viewport, focusOf(moment)),
-    ground: (pen, layout, viewport) => drawFrame(pen, layout, viewport, layout.segment.host),
+    ground: (pen, layout, viewport) =>
+      drawStorageNodeFrame(pen, layout, viewport, layout.segment.host),
     actors: drawActors,
     front: drawMoving,
     places: placesOf,

@@ -1,17 +1,24 @@
 import { center, right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import { drawChange, layoutRedoConnectors } from '../../../graphics/scene/world/change-way.ts';
+import {
+  drawRedoConnector,
+  layoutRedoConnectors,
+} from '../../../graphics/scene/world/change-way.ts';
 import {
   layoutStorageNode,
   type StorageNodeLayout,
 } from '../../../graphics/scene/world/copy-frame.ts';
 import {
-  barOf,
   type LogRuler,
-  logRuler,
-  recordX,
+  layoutLogRuler,
+  recordBarSize,
+  rulerRecordX,
 } from '../../../graphics/scene/world/log-ruler.ts';
-import { halfOf, lineRects, linesIn } from '../../../graphics/scene/world/page-rows.ts';
+import {
+  maxVisibleRows,
+  pageRowRects,
+  rowHighlightHalfHeight,
+} from '../../../graphics/scene/world/page-rows.ts';
 import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import type {
   GroupView,
@@ -67,7 +74,7 @@ export function layoutOf(
   const rebuild =
     view.rebuilds.find((each) => each.segment === focus.segment && each.page === focus.page) ??
     null;
-  const maxLines = focus.page === null ? ROWS : linesIn(place.pageBox);
+  const maxLines = focus.page === null ? ROWS : maxVisibleRows(place.pageBox);
   const pages = focus.page === null ? contents.pages : [focus.page];
   const shown = pages.map((no) =>
     describePageContents(contents.page(no), rebuild !== null, maxLines),
@@ -79,15 +86,15 @@ export function layoutOf(
     six,
     segment,
     contents,
-    ruler: logRuler({
+    ruler: layoutLogRuler({
       y: place.logY,
       left: place.frame.x,
       right: right(place.frame),
       records: contents.records,
-      ahead: contents.recordsAboveGap,
-      k: viewport.narrow ? viewport.k * 0.62 : viewport.k,
-      fits: viewport.narrow ? 14 : 22,
-      since: first ? contents.indexOfLsn(first.lsn) : contents.records,
+      afterGap: contents.recordsAboveGap,
+      scale: viewport.narrow ? viewport.scale * 0.62 : viewport.scale,
+      capacity: viewport.narrow ? 14 : 22,
+      firstVisible: first ? contents.indexOfLsn(first.lsn) : contents.records,
     }),
     shown,
     rebuild,
@@ -104,17 +111,19 @@ export function drawRedoConnectors(
   share = 1,
 ): void {
   if (!page) return;
-  const places = lineRects(pageBox, page.lines.length);
-  const { w, h } = barOf(ruler);
+  const places = pageRowRects(pageBox, page.lines.length);
+  const { w, h } = recordBarSize(ruler);
   const seen = page.changes.flatMap((change) => {
     const row = places[change.line ?? -1];
-    const from = { x: recordX(ruler, contents.indexOfLsn(change.lsn)), y: ruler.y - h };
+    const from = { x: rulerRecordX(ruler, contents.indexOfLsn(change.lsn)), y: ruler.y - h };
     return row ? [{ change, from, rowY: center(row).y }] : [];
   });
-  const size = { halfFrom: w / 2, halfRow: places[0] ? halfOf(places[0]) : 0 };
+  const size = { halfRecord: w / 2, halfRow: places[0] ? rowHighlightHalfHeight(places[0]) : 0 };
   layoutRedoConnectors(seen, pageBox).forEach((connector, i) => {
     const change = seen[i]?.change;
     if (!change || !isDrawn(change)) return;
-    pen.for(`change-${change.lsn}`, 1, () => drawChange(pen, connector, pageBox, size, share));
+    pen.withOwner(`change-${change.lsn}`, 1, () =>
+      drawRedoConnector(pen, connector, pageBox, size, share),
+    );
   });
 }

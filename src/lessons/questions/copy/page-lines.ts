@@ -1,4 +1,4 @@
-import type { PageDisplay, PageLine } from '../../../graphics/scene/world/page-rows.ts';
+import type { PageDisplay, PageRowDisplay } from '../../../graphics/scene/world/page-rows.ts';
 import type { SegmentPageView } from '../../../sim/aurora/view/view-copy.ts';
 import type { Lsn, PageNo, Row } from '../../../sim/database/ids.ts';
 import { applyDelta } from '../../../sim/database/pages/delta.ts';
@@ -128,15 +128,15 @@ export function describePageContents(
     no,
     hasRows: materialized.body.kind === 'leaf',
     title: `page ${no}${TITLES[materialized.body.kind]}`,
-    lines: lines.map((line, i): PageLine => {
+    lines: lines.map((line, i): PageRowDisplay => {
       const old = before.get(line.id);
       return {
         ...line,
         isNew: changes.some((change) => change.isApplied && change.line === i),
-        was: old && old.text !== line.text ? old.text : null,
+        oldText: old && old.text !== line.text ? old.text : null,
       };
     }),
-    is: materialized.lsn > stored.lsn ? 'made' : isRequested ? 'asked' : 'stored',
+    state: materialized.lsn > stored.lsn ? 'made' : isRequested ? 'asked' : 'stored',
     changes,
   };
 }

@@ -1,8 +1,8 @@
 import type { Rect } from '../../../graphics/scene/drawing/display.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import { sized } from '../../../graphics/scene/theme/fonts.ts';
-import { outlineOf } from '../../../graphics/scene/world/page-rows.ts';
-import { boxAround } from '../../../graphics/scene/world/question-room.ts';
+import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
+import { pageOutlineStroke } from '../../../graphics/scene/world/page-rows.ts';
+import { centeredRect } from '../../../graphics/scene/world/question-room.ts';
 import { drawPageOutline } from '../../../graphics/scene/world/sheet.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import type { PageDescription } from './page-lines.ts';
@@ -23,7 +23,7 @@ export function pagePlaces(
       x: x + ((i % columns) + 0.5) * cell.w,
       y: y + (Math.floor(i / columns) + 0.5) * cell.h,
     };
-    return [placeOfPage(no), boxAround(middle, pageWidth, cell.h * 0.86)] as const;
+    return [placeOfPage(no), centeredRect(middle, pageWidth, cell.h * 0.86)] as const;
   });
   return Object.fromEntries(places);
 }
@@ -42,7 +42,7 @@ export function drawPages(
   places: Readonly<Record<string, Rect>>,
 ): void {
   const { colors } = pen;
-  for (const { no, lines, is, changes } of pages) {
+  for (const { no, lines, state, changes } of pages) {
     const name = placeOfPage(no);
     const place = places[name];
     if (!place) continue;
@@ -57,10 +57,10 @@ export function drawPages(
     const newer = new Set(changes.flatMap(({ line }) => line ?? []));
     const older = lines.flatMap((_, at) => (newer.has(at) ? [] : row(at)));
     const width = Math.max(2, pitch * 0.6);
-    pen.for(name, lines.length > 0 ? 1 : 0.45, () => {
-      drawPageOutline(pen, place, outlineOf(pen, is, 0.5));
-      const fill = is === 'stored' ? colors.muted : colors.pageText;
-      const face = sized('ui', 13, 600);
+    pen.withOwner(name, lines.length > 0 ? 1 : 0.45, () => {
+      drawPageOutline(pen, place, pageOutlineStroke(pen, state, 0.5));
+      const fill = state === 'stored' ? colors.muted : colors.pageText;
+      const face = createCanvasFont('ui', 13, 600);
       if (hasNumber) pen.text('number', String(no), x + w * 0.12, y + 16, { face, fill });
       const thin = Math.min(2, pitch * 0.4);
       pen.lines('older', 'detail', older, { stroke: colors.line, width: thin });

@@ -1,4 +1,4 @@
-import type { Measure } from '../../../graphics/scene/drawing/display.ts';
+import type { MeasureText } from '../../../graphics/scene/drawing/display.ts';
 import { spellCount } from '../../../text/format.ts';
 import { createSegmentRenderer } from '../copy/copy-picture.ts';
 import { clusterCaption, sandboxQuestion } from '../own/own.ts';
@@ -46,7 +46,7 @@ const inGroup = (id: number, moment: Moment): Moment => {
   return group === moment.group ? moment : { ...moment, group };
 };
 
-function drawn(height: Height, measure: Measure): DrawMoment {
+function drawn(height: Height, measure: MeasureText): DrawMoment {
   switch (height.is) {
     case 'volume':
       return volumePicture(measure);

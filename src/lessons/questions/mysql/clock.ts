@@ -51,23 +51,23 @@ const PHONE = {
   mark: 15,
 } as const;
 
-export function clockIn({ narrow, k, at }: QuestionViewport, lengthUs: number): Clock {
+export function clockIn({ narrow, scale, toScreen }: QuestionViewport, lengthUs: number): Clock {
   const drawn = narrow ? PHONE : WIDE;
-  const [startX, endX] = [at(drawn.from, 0).x, at(drawn.to, 0).x];
+  const [startX, endX] = [toScreen(drawn.from, 0).x, toScreen(drawn.to, 0).x];
   const along = interpolateNumber(startX, endX);
   return {
-    k,
+    k: scale,
     narrow,
-    axisY: at(0, drawn.axisY).y,
+    axisY: toScreen(0, drawn.axisY).y,
     startX,
     endX,
-    highPx: drawn.high * k,
-    deepPx: drawn.deep * k,
-    auroraY: at(0, drawn.auroraY).y,
-    mysqlY: at(0, drawn.mysqlY).y,
-    figuresPx: Math.round(drawn.figures * k),
-    lettersPx: Math.max(13, Math.round(drawn.letters * k)),
-    markR: Math.max(15, drawn.mark * k),
+    highPx: drawn.high * scale,
+    deepPx: drawn.deep * scale,
+    auroraY: toScreen(0, drawn.auroraY).y,
+    mysqlY: toScreen(0, drawn.mysqlY).y,
+    figuresPx: Math.round(drawn.figures * scale),
+    lettersPx: Math.max(13, Math.round(drawn.letters * scale)),
+    markR: Math.max(15, drawn.mark * scale),
     lengthUs,
     // d3-scale would put this question over its size limit.
     xAt: (us) => along(us / lengthUs),

@@ -1,7 +1,7 @@
-import type { Measure, Stroke } from '../../../graphics/scene/drawing/display.ts';
+import type { MeasureText, StrokeStyle } from '../../../graphics/scene/drawing/display.ts';
 import { drawGlyph } from '../../../graphics/scene/drawing/glyphs.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import { sized } from '../../../graphics/scene/theme/fonts.ts';
+import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
 import {
   drawGroupHexagon,
   type Hexagon,
@@ -41,7 +41,7 @@ const NAMES: Readonly<Record<Step['step'], string>> = {
 
 /** How a way looks. */
 interface ArcStyle {
-  readonly stroke: Stroke;
+  readonly stroke: StrokeStyle;
   /** What it encloses when it is over. */
   readonly area?: { readonly fill: string; readonly alpha: number };
   /** It is an answer all the way. */
@@ -74,7 +74,7 @@ function drawClock(
   pen.lines('ticks', 'ruler', ticks, { stroke: colors.text, width: 1.75 });
   // One of them says what they are: past the ways above.
   const named = Math.max(1, Math.round(count * 0.66));
-  const face = sized('ui', Math.max(13, lettersPx - 2), 500);
+  const face = createCanvasFont('ui', Math.max(13, lettersPx - 2), 500);
   const how = { face, fill: colors.muted, align: 'center' } as const;
   pen.text('time', `${(named * stepUs) / 1_000} ms`, xs[named - 1] ?? 0, y - 14, how);
 }
@@ -85,7 +85,7 @@ function drawArc(pen: Pen, clock: Clock, swing: Swing, nowUs: number, style: Arc
   const isOver = nowUs >= swing.toUs;
   if (isOver && style.area) {
     const { fill, alpha } = style.area;
-    pen.for(`${pen.owner}.area`, alpha, () => pen.poly('area', 'light', points, { fill }));
+    pen.withOwner(`${pen.owner}.area`, alpha, () => pen.poly('area', 'light', points, { fill }));
   }
   pen.poly('way', 'edge', points, style.stroke);
   if (isOver) return;
@@ -107,7 +107,7 @@ function drawTrips(pen: Pen, { clock, race }: Stand, nowUs: number): void {
       ...(decides ? { area: { fill: colors.ack, alpha: 0.12 } } : {}),
     };
     const swing: Swing = { fromUs: 0, toUs: backUs, side: 'up' };
-    pen.for(host, 1, () => drawArc(pen, clock, swing, nowUs, style));
+    pen.withOwner(host, 1, () => drawArc(pen, clock, swing, nowUs, style));
   }
 }
 
@@ -122,7 +122,7 @@ function drawSteps(pen: Pen, { clock, race }: Stand, nowUs: number): void {
       ...(isAck ? { isAck } : { area: { fill: colors.redo, alpha: 0.16 } }),
     };
     const swing: Swing = { fromUs, toUs, side: 'down' };
-    pen.for(`${block} ${step}`, 1, () => {
+    pen.withOwner(`${block} ${step}`, 1, () => {
       drawArc(pen, clock, swing, nowUs, style);
       if (block === 'redo') drawName(pen, clock, swing, NAMES[step]);
     });
@@ -134,10 +134,13 @@ function drawAgain(pen: Pen, clock: Clock, fromUs: number, toUs: number): void {
   const { colors } = pen;
   const { axisY, deepPx, lettersPx, narrow, startX } = clock;
   const y = axisY + deepPx + lettersPx * 1.3;
-  const face = sized('ui', lettersPx, 600);
+  const face = createCanvasFont('ui', lettersPx, 600);
   if (narrow) {
     const names = '6 hops for the redo log, 6 for the binlog';
-    pen.text('names', names, startX, y, { face: sized('ui', 13, 500), fill: colors.redoText });
+    pen.text('names', names, startX, y, {
+      face: createCanvasFont('ui', 13, 500),
+      fill: colors.redoText,
+    });
     return;
   }
   const [left, right] = [clock.xAt(fromUs) + 6, clock.xAt(toUs) - 6];
@@ -152,7 +155,7 @@ function drawAgain(pen: Pen, clock: Clock, fromUs: number, toUs: number): void {
 /** The name of a step, where its way has room for it; all of them are said once. */
 function drawName(pen: Pen, clock: Clock, { fromUs, toUs }: Swing, name: string): void {
   const [left, right] = [clock.xAt(fromUs), clock.xAt(toUs)];
-  const face = sized('ui', Math.max(13, clock.lettersPx - 2), 600);
+  const face = createCanvasFont('ui', Math.max(13, clock.lettersPx - 2), 600);
   if (clock.narrow || pen.measure(name, face.font) + 6 > right - left) return;
   const y = clock.axisY + clock.lettersPx * 1.4;
   pen.text('name', name, (left + right) / 2, y, {
@@ -178,7 +181,7 @@ function drawAhead(pen: Pen, { clock }: Stand): void {
   const names = Object.values(NAMES);
   for (let i = 0; i < STEPS; i++) {
     const swing: Swing = { fromUs: each * i, toUs: each * (i + 1), side: 'down' };
-    pen.for(`step-${i}`, 1, () => {
+    pen.withOwner(`step-${i}`, 1, () => {
       pen.poly('way', 'edge', arcPointsUpTo(clock, swing, BEFORE_US), {
         stroke: colors.redoStroke,
         width: 1.75,
@@ -204,12 +207,12 @@ function drawFigure(
   const over = name === 'Aurora' ? colors.ackText : colors.redoText;
   const text = us === null ? '' : `${(us / 1_000).toFixed(1)} ms`;
   const took = pen.text(name, text, endX, y, {
-    face: sized('ui', figuresPx, 700),
+    face: createCanvasFont('ui', figuresPx, 700),
     fill: isOver ? over : colors.muted,
     align: 'right',
   });
   pen.text(`${name}.name`, name, endX - took - (took > 0 ? lettersPx * 1.2 : 0), y, {
-    face: sized('ui', lettersPx + 3, 600),
+    face: createCanvasFont('ui', lettersPx + 3, 600),
     fill: colors.muted,
     align: 'right',
   });
@@ -229,7 +232,7 @@ function drawSeal(pen: Pen, stand: Stand, { group }: Moment, nowUs: number): voi
         appearance: first.includes(host) ? 'safe' : 'waits',
       }),
     );
-  drawGroupHexagon(pen, sealOf(stand), sectors, { big: '', sealed: true });
+  drawGroupHexagon(pen, sealOf(stand), sectors, { value: '', hasQuorum: true });
 }
 
 /** It stands on the clock where the fourth answer came. */
@@ -249,7 +252,7 @@ function described(moment: Moment): string {
 }
 
 /** One clock, two ways: side by side above it, one after another below. */
-export const mysqlPicture = (measure: Measure): DrawMoment =>
+export const mysqlPicture = (measure: MeasureText): DrawMoment =>
   layered<Stand>(measure, {
     layout: standOf,
     ground: drawClock,

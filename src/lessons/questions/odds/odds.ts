@@ -1,7 +1,7 @@
 import {
+  formatApproximate,
+  formatFrequency,
   MAX_REPORTED_YEARS,
-  oftenText,
-  roughText,
 } from '../../../graphics/scene/experiments/quorum-words.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { START_POSITION } from '../../../sim/engine/time.ts';
@@ -39,7 +39,7 @@ function timesSafer(sliderSteps: readonly number[]): string {
   const { three, six } = risksFor(sliderSteps);
   const times = Math.min(1 / six, MAX_REPORTED_YEARS) * three;
   const digit = 10 ** Math.floor(Math.log10(times));
-  return roughText(Math.floor(times / digit) * digit);
+  return formatApproximate(Math.floor(times / digit) * digit);
 }
 
 function caption(moment: Moment): QuestionCaption {
@@ -49,7 +49,7 @@ function caption(moment: Moment): QuestionCaption {
     const terabytes = Number(quorumParamsFromSliders(sliderSteps).groups) * GROUP_TB;
     return {
       ...common,
-      headline: `With three copies, data is lost ${oftenText(risksFor(sliderSteps).three)}.`,
+      headline: `With three copies, data is lost ${formatFrequency(risksFor(sliderSteps).three)}.`,
       why: `For a ${formatNumber(terabytes)} TB volume, at these failure rates:`,
       action: { label: 'Add three copies', opens: under('4/6') },
     };

@@ -1,14 +1,14 @@
 import { interpolateNumber } from 'd3-interpolate';
-import type { Measure, Point, Rect } from '../../../graphics/scene/drawing/display.ts';
+import type { MeasureText, Point, Rect } from '../../../graphics/scene/drawing/display.ts';
 import { clamp } from '../../../graphics/scene/drawing/geometry.ts';
-import { outlinePath } from '../../../graphics/scene/drawing/hexagon.ts';
+import { hexagonPath } from '../../../graphics/scene/drawing/hexagon.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import {
-  everyText,
+  formatFrequency,
+  formatShortFrequency,
   MAX_REPORTED_YEARS,
-  oftenText,
 } from '../../../graphics/scene/experiments/quorum-words.ts';
-import { sized } from '../../../graphics/scene/theme/fonts.ts';
+import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
 import {
   drawGroupHexagon,
   type Hexagon,
@@ -58,29 +58,29 @@ const sectorsForSlots = (name: string, slots: string): readonly SegmentSector[] 
   [...slots].map((slot) => ({ slot, host: `${name}:${slot}`, appearance: 'full' }));
 
 function layout(moment: Moment, viewport: QuestionViewport): Years {
-  const { narrow, k, at, widthPx } = viewport;
+  const { narrow, scale, toScreen, widthPx } = viewport;
   const [from, decade, y, top] = narrow ? [34, 31.5, 372, 216] : [150, 112, 508, 286];
   // `scaleLog` would load d3-array, which is bundled with the workbench's panels.
-  const decadeX = interpolateNumber(at(from, 0).x, at(from + decade, 0).x);
+  const decadeX = interpolateNumber(toScreen(from, 0).x, toScreen(from + decade, 0).x);
   const x = (years: number): number => decadeX(Math.log10(years));
-  const r = Math.min(MAX_HEXAGON_RADIUS_PX, (narrow ? 52 : 100) * k);
+  const r = Math.min(MAX_HEXAGON_RADIUS_PX, (narrow ? 52 : 100) * scale);
   const fate = (name: string, slots: string, perYear: number): Fate => {
     // What is rarer than the ruler is long stands just beyond its last name.
     const on = x(Math.min(1 / perYear, 1.4 * MAX_REPORTED_YEARS));
-    const hexagon = { x: clamp(on, r + 16, widthPx - r - 16), y: at(0, top).y, r };
+    const hexagon = { x: clamp(on, r + 16, widthPx - r - 16), y: toScreen(0, top).y, r };
     return {
       name,
       sectors: sectorsForSlots(name, slots),
       perYear,
       hexagon,
-      at: { x: on, y: at(0, y).y },
+      at: { x: on, y: toScreen(0, y).y },
     };
   };
   const { three, six } = risksFor(moment.sliderSteps);
   const fates = hasSix(moment)
     ? [fate('three', 'ace', three), fate('group', 'abcdef', six)]
     : [fate('group', 'ace', three)];
-  return { fates, ruler: { x: 0, y: at(0, y).y, w: widthPx, h: 40 * k }, k, x };
+  return { fates, ruler: { x: 0, y: toScreen(0, y).y, w: widthPx, h: 40 * scale }, k: scale, x };
 }
 
 function drawRuler(pen: Pen, { ruler, x }: Years, { narrow, heightPx }: QuestionViewport): void {
@@ -91,7 +91,7 @@ function drawRuler(pen: Pen, { ruler, x }: Years, { narrow, heightPx }: Question
   pen.lines('decades', 'ruler', strokes, { stroke: colors.muted, width: 1.5 });
   pen.lines('ruler', 'ruler', [0, y, w, y], { stroke: colors.text, width: 2 });
   const size = narrow ? 13 : 16;
-  const face = sized('ui', size, 500);
+  const face = createCanvasFont('ui', size, 500);
   let end = 0;
   for (const [years, name] of LANDMARKS) {
     const at = x(years);
@@ -124,7 +124,7 @@ function drawLosses(pen: Pen, { fates: [three, six], x, k }: Years): void {
   }
   pen.lines('losses', 'mark', strokes, { stroke: pen.colors.fail, width: 1.75 });
   const label = 'losses with three copies';
-  const face = sized('ui', 13, 600);
+  const face = createCanvasFont('ui', 13, 600);
   if (pen.measure(label, face.font) + 16 > six.at.x - three.at.x) return;
   const how = { face, fill: pen.colors.failText, align: 'center' } as const;
   pen.text('losses.name', label, (three.at.x + six.at.x) / 2, top - 8, how);
@@ -134,8 +134,8 @@ function drawFate(pen: Pen, { hexagon, at, sectors }: Fate): void {
   const color = sectors.length === 6 ? pen.colors.ack : pen.colors.fail;
   const stem = [hexagon.x, hexagon.y + hexagon.r, at.x, at.y];
   pen.lines('stem', 'edge', stem, { stroke: color, width: 2.5 });
-  pen.path('end', 'mark', outlinePath(7), [at.x, at.y, 1], { fill: color });
-  drawGroupHexagon(pen, hexagon, sectors, { big: String(sectors.length) });
+  pen.path('end', 'mark', hexagonPath(7), [at.x, at.y, 1], { fill: color });
+  drawGroupHexagon(pen, hexagon, sectors, { value: String(sectors.length) });
 }
 
 const OVER = 'over 10 billion years';
@@ -150,11 +150,11 @@ function inTwoLines(text: string): readonly string[] {
 
 /** When the first loss is to be expected, above the copies; a long one takes two lines where there is little room. */
 function drawYears(pen: Pen, { fates, k }: Years, { narrow, widthPx }: QuestionViewport): void {
-  const face = sized('ui', narrow ? 28 : Math.max(32, Math.round(60 * k)), 700);
+  const face = createCanvasFont('ui', narrow ? 28 : Math.max(32, Math.round(60 * k)), 700);
   const margin = narrow ? 20 : 48;
   let right = widthPx - margin;
   for (const fate of fates.toReversed()) {
-    const label = everyText(fate) || OVER;
+    const label = formatShortFrequency(fate) || OVER;
     const lines =
       narrow && pen.measure(label, face.font) > widthPx / 2 ? inTwoLines(label) : [label];
     const w = Math.max(...lines.map((line) => pen.measure(line, face.font)));
@@ -163,7 +163,7 @@ function drawYears(pen: Pen, { fates, k }: Years, { narrow, widthPx }: QuestionV
     const fill = fate.sectors.length === 6 ? pen.colors.ackText : pen.colors.failText;
     lines.forEach((line, i) => {
       const y = fate.hexagon.y - fate.hexagon.r - face.size * (0.6 + 1.1 * (lines.length - 1 - i));
-      pen.for(fate.name, 1, () =>
+      pen.withOwner(fate.name, 1, () =>
         pen.text(`years-${i}`, line, x, y, { face, fill, align: 'center' }),
       );
     });
@@ -181,18 +181,18 @@ function placesOf({ fates, ruler }: Years): Readonly<Record<string, Rect>> {
 function described(moment: Moment): string {
   const { three, six } = risksFor(moment.sliderSteps);
   const describeRisk = (copies: string, perYear: number): string =>
-    `With ${copies} copies, data is lost ${oftenText(perYear)}.`;
+    `With ${copies} copies, data is lost ${formatFrequency(perYear)}.`;
   return describeRisk('three', three) + (hasSix(moment) ? ` ${describeRisk('six', six)}` : '');
 }
 
 /** Years on a ruler, and where on it each number of copies is expected to lose something. */
-export const oddsPicture = (measure: Measure): DrawMoment =>
+export const oddsPicture = (measure: MeasureText): DrawMoment =>
   layered(measure, {
     layout,
     ground: drawRuler,
     actors: (pen, years, _, viewport) => {
       drawLosses(pen, years);
-      for (const fate of years.fates) pen.for(fate.name, 1, () => drawFate(pen, fate));
+      for (const fate of years.fates) pen.withOwner(fate.name, 1, () => drawFate(pen, fate));
       drawYears(pen, years, viewport);
     },
     front: () => {},

@@ -7,7 +7,7 @@ import {
   type QuorumExperimentParams,
   type QuorumSettingName,
 } from '../../../analysis/experiments/quorum/quorum-settings.ts';
-import { settingText } from '../../../graphics/scene/experiments/quorum-words.ts';
+import { formatSettingValue } from '../../../graphics/scene/experiments/quorum-words.ts';
 import type { Field } from '../question.ts';
 
 /** How often a year data is lost with three copies, and with six. */
@@ -33,7 +33,7 @@ export function quorumParamsFromSliders(sliderSteps: readonly number[]): QuorumE
 
 /** A setting in words. */
 export const formatRiskSetting = (name: QuorumSettingName, value: string): string =>
-  settingText(name, parseDuration(value));
+  formatSettingValue(name, parseDuration(value));
 
 export function slidersFor(sliderSteps: readonly number[]): readonly Field[] {
   const params = quorumParamsFromSliders(sliderSteps);

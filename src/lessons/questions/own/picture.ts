@@ -1,20 +1,23 @@
-import type { Measure } from '../../../graphics/scene/drawing/display.ts';
+import type { MeasureText } from '../../../graphics/scene/drawing/display.ts';
 import {
-  type Middle,
+  type HexagonCenterLabel,
   type SegmentAppearance,
   type SegmentSector,
   segmentSectorsOf,
 } from '../../../graphics/scene/world/copies.ts';
-import { clientY } from '../../../graphics/scene/world/question-room.ts';
+import { singleClientY } from '../../../graphics/scene/world/question-room.ts';
 import {
-  actorsOf,
-  drawStrung,
+  drawGroupDiagram,
+  drawGroupFlights,
   drawZoneBackground,
-  hostsOf,
-  placesOf,
-  strungGroup,
+  groupDiagramBoxes,
+  groupHostIds,
+  layoutGroupDiagram,
 } from '../../../graphics/scene/world/strung-group.ts';
-import { drawZoneNames, zoneNamePlaces } from '../../../graphics/scene/world/zone-names.ts';
+import {
+  drawZoneLabels,
+  zoneLabelsAroundHexagon,
+} from '../../../graphics/scene/world/zone-names.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import { findRecoveringInstance } from '../../../status/components/machines.ts';
 import { plural } from '../../../text/format.ts';
@@ -44,52 +47,60 @@ function segmentAppearance({ view, group }: Moment, { id, host }: SegmentView): 
 const currentSectors = (moment: Moment): readonly SegmentSector[] =>
   segmentSectorsOf(moment, (segment) => segmentAppearance(moment, segment));
 
-function middleOf(moment: Moment): Middle {
+function middleOf(moment: Moment): HexagonCenterLabel {
   const { group, view } = moment;
   const safe = currentSectors(moment).filter(({ appearance }) => appearance === 'safe').length;
   const recovery = findRecoveringInstance(view)?.recovery;
-  if (recovery) return { big: String(safe), small: plural(safe, 'reply', 'replies') };
+  if (recovery) return { value: String(safe), caption: plural(safe, 'reply', 'replies') };
   const { meter } = group;
   if (meter) {
     const { acked, needed, durable } = meter;
     return {
-      big: String(acked),
-      small: durable ? 'durable' : `of ${needed} acks`,
-      sealed: durable,
+      value: String(acked),
+      caption: durable ? 'durable' : `of ${needed} acks`,
+      hasQuorum: durable,
     };
   }
-  return { big: String(group.healthy), small: `${plural(group.healthy, 'node')} up` };
+  return { value: String(group.healthy), caption: `${plural(group.healthy, 'node')} up` };
 }
 
 const described = ({ view, group }: Moment): string =>
   `${group.healthy} of ${group.copies} segments are available. ${describeNodeStatuses([...view.instances, ...view.hosts])}`;
 
 /** The same six copies as everywhere, and a sign of power on all that can be switched off. */
-export const createSandboxRenderer = (measure: Measure): DrawMoment =>
+export const createSandboxRenderer = (measure: MeasureText): DrawMoment =>
   layered(measure, {
     layout: ({ view }, viewport) => ({
-      ...strungGroup(
+      ...layoutGroupDiagram(
         view,
         viewport,
-        viewport.narrow ? { cy: 330, r: 92, besideY: 150 } : { cy: 408, r: 136 },
+        viewport.narrow ? { cy: 330, r: 92, replicasY: 150 } : { cy: 408, r: 136 },
       ),
-      clientsY: clientY(viewport),
+      clientsY: singleClientY(viewport),
     }),
     ground: drawZoneBackground,
     actors: (pen, group, moment, viewport) => {
-      const [sectors, middle] = [currentSectors(moment), middleOf(moment)];
-      drawZoneNames(pen, moment.view.zones, zoneNamePlaces(viewport));
-      actorsOf(pen, group, viewport, { sectors, middle, power: true, types: true });
+      const [sectors, centerLabel] = [currentSectors(moment), middleOf(moment)];
+      drawZoneLabels(pen, moment.view.zones, zoneLabelsAroundHexagon(viewport));
+      drawGroupDiagram(pen, group, viewport, {
+        sectors,
+        centerLabel,
+        showPower: true,
+        singleClient: true,
+      });
     },
     front: (pen, strung, { view, group }, display) =>
-      drawStrung(pen, view, strung, hostsOf(group), display, 1.5),
-    places: (group, moment) => placesOf(group, currentSectors(moment)),
+      drawGroupFlights(pen, view, strung, groupHostIds(group), display, 1.5),
+    places: (group, moment) => groupDiagramBoxes(group, currentSectors(moment)),
     hitTargets: (group, moment, viewport) => {
-      const places = { ...zoneNamePlaces(viewport), ...placesOf(group, currentSectors(moment)) };
+      const places = {
+        ...zoneLabelsAroundHexagon(viewport),
+        ...groupDiagramBoxes(group, currentSectors(moment)),
+      };
       // All of it is there to be switched off: nobody has to turn to the picture first.
       return powerHitTargets(moment.view, places).map((target) => ({
         ...target,
-        comesLater: false,
+        isDeferred: false,
       }));
     },
     describe: described,

@@ -1,5 +1,5 @@
 import { PAGE_READ_STAGES, type PageReadLifecycle } from '../../../analysis/history/page-tale.ts';
-import type { Measure } from '../../../graphics/scene/drawing/display.ts';
+import type { MeasureText } from '../../../graphics/scene/drawing/display.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
@@ -210,5 +210,6 @@ function caption(moment: Moment): QuestionCaption | null {
 export const page: Question = {
   opening,
   caption,
-  picture: (measure: Measure) => createSegmentRenderer(measure, (moment) => seenIn(moment).focus),
+  picture: (measure: MeasureText) =>
+    createSegmentRenderer(measure, (moment) => seenIn(moment).focus),
 };

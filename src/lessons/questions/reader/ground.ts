@@ -1,7 +1,10 @@
 import type { Point, Rect } from '../../../graphics/scene/drawing/display.ts';
-import { type Route, Tracer } from '../../../graphics/scene/travel/route.ts';
+import { PathBuilder, type Route } from '../../../graphics/scene/travel/route.ts';
 import type { Hexagon } from '../../../graphics/scene/world/copies.ts';
-import { boxAround, type QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
+import {
+  centeredRect,
+  type QuestionViewport,
+} from '../../../graphics/scene/world/question-room.ts';
 
 /** Where the log lies, with those who stand on it above and the six copies below. */
 export interface ReplicaLagLayout {
@@ -55,26 +58,26 @@ const PHONE = {
   bar: [8, 32],
 } as const;
 
-export function layoutReplicaLag({ narrow, k, at }: QuestionViewport): ReplicaLagLayout {
+export function layoutReplicaLag({ narrow, scale, toScreen }: QuestionViewport): ReplicaLagLayout {
   const drawn = narrow ? PHONE : WIDE;
   const [x, y, r] = drawn.hexagon;
   const { writes, reads } = drawn.capsuleW;
   const [barW, barH] = drawn.bar;
-  const capsuleW = { writes: Math.max(72, writes * k), reads: Math.max(56, reads * k) };
+  const capsuleW = { writes: Math.max(72, writes * scale), reads: Math.max(56, reads * scale) };
   return {
-    hexagon: { ...at(x, y), r: r * k },
-    door: at(x, y - r - 2),
-    rulerY: at(0, drawn.rulerY).y,
-    capsuleY: at(0, drawn.capsuleY).y,
-    capsuleH: Math.max(32, drawn.capsuleH * k),
+    hexagon: { ...toScreen(x, y), r: r * scale },
+    door: toScreen(x, y - r - 2),
+    rulerY: toScreen(0, drawn.rulerY).y,
+    capsuleY: toScreen(0, drawn.capsuleY).y,
+    capsuleH: Math.max(32, drawn.capsuleH * scale),
     capsuleW,
     minGapPx: (capsuleW.writes + capsuleW.reads) / 2 + 12,
-    endX: at(drawn.endX, 0).x,
-    msPx: drawn.msPx * k,
-    reachPx: drawn.reachPx * k,
-    lettersPx: Math.max(13, Math.round(drawn.letters * k)),
-    figuresPx: Math.max(24, Math.round(drawn.figures * k)),
-    bar: { w: barW * k, h: barH * k },
+    endX: toScreen(drawn.endX, 0).x,
+    msPx: drawn.msPx * scale,
+    reachPx: drawn.reachPx * scale,
+    lettersPx: Math.max(13, Math.round(drawn.letters * scale)),
+    figuresPx: Math.max(24, Math.round(drawn.figures * scale)),
+    bar: { w: barW * scale, h: barH * scale },
   };
 }
 
@@ -84,7 +87,7 @@ export const pxPerUs = ({ msPx, reachPx }: ReplicaLagLayout, behindUs: number): 
 
 /** An instance above its place on the log. */
 export const capsuleAt = (layout: ReplicaLagLayout, x: number, does: 'writes' | 'reads'): Rect =>
-  boxAround({ x, y: layout.capsuleY }, layout.capsuleW[does], layout.capsuleH);
+  centeredRect({ x, y: layout.capsuleY }, layout.capsuleW[does], layout.capsuleH);
 
 /** From an instance down through the log to the copies. */
 export function routeToStorage(
@@ -92,9 +95,9 @@ export function routeToStorage(
   x: number,
 ): Route {
   const drop = door.y - rulerY;
-  return new Tracer()
-    .to(x, capsuleY + capsuleH / 2)
-    .to(x, rulerY)
-    .curve({ x, y: rulerY + drop * 0.75 }, { x: door.x, y: rulerY + drop * 0.2 }, door.x, door.y)
-    .route();
+  return new PathBuilder()
+    .lineTo(x, capsuleY + capsuleH / 2)
+    .lineTo(x, rulerY)
+    .curveTo({ x, y: rulerY + drop * 0.75 }, { x: door.x, y: rulerY + drop * 0.2 }, door.x, door.y)
+    .toRoute();
 }

@@ -1,10 +1,10 @@
-import type { Measure, Rect } from '../../../graphics/scene/drawing/display.ts';
+import type { MeasureText, Rect } from '../../../graphics/scene/drawing/display.ts';
 import { right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import type { LandingDisplayOptions } from '../../../graphics/scene/landing/simple-moment.ts';
 import { type DirectedRoute, drawFlight } from '../../../graphics/scene/landing/travellers.ts';
-import { sized } from '../../../graphics/scene/theme/fonts.ts';
-import { Tracer } from '../../../graphics/scene/travel/route.ts';
+import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
+import { PathBuilder } from '../../../graphics/scene/travel/route.ts';
 import {
   drawGroupHexagon,
   hexagonRect,
@@ -13,7 +13,7 @@ import {
 } from '../../../graphics/scene/world/copies.ts';
 import { drawInstance } from '../../../graphics/scene/world/instance.ts';
 import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
-import { instanceName } from '../../../graphics/scene/world/strung-group.ts';
+import { instanceLabel } from '../../../graphics/scene/world/strung-group.ts';
 import type { FlightView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import { currentWriter, isDownOrDestroyed } from '../../../status/components/machines.ts';
 import { plural } from '../../../text/format.ts';
@@ -55,11 +55,11 @@ function shownAt({ layout, pursuit }: Stand, nowUs: number): Shown {
   return { nowUs, usPx, readerX: layout.endX - Math.max(layout.minGapPx, behind * usPx) };
 }
 
-const instanceAppearance = (instance: InstanceView, writes: boolean) => ({
-  name: instanceName(instance, writes),
-  writes,
+const instanceAppearance = (instance: InstanceView, isWriter: boolean) => ({
+  name: instanceLabel(instance, isWriter),
+  isWriter,
   dead: isDownOrDestroyed(instance),
-  opens: instance.state === 'recovering',
+  isRecovering: instance.state === 'recovering',
 });
 
 function placesOf(stand: Stand, moment: Moment): Readonly<Record<string, Rect>> {
@@ -94,7 +94,7 @@ function drawStorageLink(
   pen.poly(does, 'edge', routeToStorage(layout, x).samples, stroke);
   const beside = lettersPx * (isWriter ? 0.7 : -0.7);
   pen.text(`${does}.word`, does, x + beside, (capsuleY + rulerY) / 2 + lettersPx * 0.35, {
-    face: sized('ui', lettersPx, 600),
+    face: createCanvasFont('ui', lettersPx, 600),
     fill: colors.muted,
     align: isWriter ? 'left' : 'right',
   });
@@ -105,15 +105,15 @@ function drawActors(pen: Pen, { layout, writer }: Stand, moment: Moment): void {
   if (writer) {
     if (!isDownOrDestroyed(writer)) drawStorageLink(pen, layout, layout.endX, 'writes');
     const box = capsuleAt(layout, layout.endX, 'writes');
-    pen.for(writer.id, 1, () => drawInstance(pen, box, instanceAppearance(writer, true)));
+    pen.withOwner(writer.id, 1, () => drawInstance(pen, box, instanceAppearance(writer, true)));
   }
   const { healthy } = moment.group;
-  const big = String(healthy);
+  const value = String(healthy);
   const middle =
-    layout.hexagon.r < WORDY_R ? { big } : { big, small: plural(healthy, 'copy', 'copies') };
+    layout.hexagon.r < WORDY_R ? { value } : { value, caption: plural(healthy, 'copy', 'copies') };
   drawGroupHexagon(pen, layout.hexagon, segmentSectorsOf(moment), middle);
   const { x, y, r } = layout.hexagon;
-  const how = { face: sized('ui', 13, 600), fill: pen.colors.muted };
+  const how = { face: createCanvasFont('ui', 13, 600), fill: pen.colors.muted };
   pen.text('storage', 'shared storage', x + r * 0.87 + 10, y + 5, how);
   pen.text('log', 'redo log', layout.endX + 14, layout.rulerY + 20, how);
 }
@@ -150,12 +150,12 @@ function drawDistance(pen: Pen, layout: ReplicaLagLayout, pursuit: Pursuit, show
   const y = (capsuleY + rulerY) / 2;
   const middle = (readerX + endX) / 2;
   const took = pen.text('behind', msText(behindUs(pursuit, nowUs)), middle, y + size * 0.35, {
-    face: sized('ui', size, 700),
+    face: createCanvasFont('ui', size, 700),
     fill: colors.redoText,
     align: 'center',
   });
   pen.text('behind.name', 'replica lag', middle, y - size * 0.6, {
-    face: sized('ui', 13, 600),
+    face: createCanvasFont('ui', 13, 600),
     fill: colors.redoText,
     align: 'center',
   });
@@ -189,16 +189,16 @@ function flightRouteOf(
   if (kind === 'stream') {
     const x = right(capsuleAt(layout, readerX, 'reads'));
     return {
-      route: new Tracer()
-        .to(capsuleAt(layout, endX, 'writes').x, y)
-        .to(x, y)
-        .route(),
-      back: false,
+      route: new PathBuilder()
+        .lineTo(capsuleAt(layout, endX, 'writes').x, y)
+        .lineTo(x, y)
+        .toRoute(),
+      isReversed: false,
     };
   }
   const who = DOWN.includes(kind) ? from : UP.includes(kind) ? to : null;
   const x = who === writer?.id ? endX : who === pursuit?.reader.id ? readerX : null;
-  return x === null ? null : { route: routeToStorage(layout, x), back: UP.includes(kind) };
+  return x === null ? null : { route: routeToStorage(layout, x), isReversed: UP.includes(kind) };
 }
 
 /** The one that reads, where it stands now. */
@@ -215,7 +215,7 @@ function drawReader(pen: Pen, stand: Stand, shown: Shown, pursuit: Pursuit): voi
       drawDistance(pen, layout, pursuit, shown);
     }
   }
-  pen.for(reader.id, 1, () => drawInstance(pen, box, instanceAppearance(reader, false)));
+  pen.withOwner(reader.id, 1, () => drawInstance(pen, box, instanceAppearance(reader, false)));
 }
 
 function drawFront(pen: Pen, stand: Stand, { view }: Moment, display: LandingDisplayOptions): void {
@@ -237,7 +237,7 @@ const drawBand = (pen: Pen, _: Stand, { widthPx, heightPx }: QuestionViewport): 
   pen.rect('band', 'band', { x: 0, y: 0, w: widthPx, h: heightPx }, 0, { fill: pen.colors.band });
 
 /** Whoever reads stands on the writer's log, and it passes beneath them. */
-export const readerPicture = (measure: Measure): DrawMoment =>
+export const readerPicture = (measure: MeasureText): DrawMoment =>
   layered<Stand>(measure, {
     layout: (moment, viewport) => ({
       layout: layoutReplicaLag(viewport),

@@ -1,9 +1,9 @@
 import { interpolateNumber, quantize } from 'd3-interpolate';
 import { pointRadial } from 'd3-shape';
 import type { Point } from '../../../graphics/scene/drawing/display.ts';
-import { sideOf } from '../../../graphics/scene/drawing/hexagon.ts';
+import { sectorSide } from '../../../graphics/scene/drawing/hexagon.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import { sized } from '../../../graphics/scene/theme/fonts.ts';
+import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
 import type { Hexagon } from '../../../graphics/scene/world/copies.ts';
 
 const STEPS = 32;
@@ -11,7 +11,7 @@ const HEAD_PX = 8;
 
 /** The direction of a slot's outer side, in radians clockwise from the top. */
 function angleOf(slot: string): number {
-  const [a, b] = sideOf(slot, 1);
+  const [a, b] = sectorSide(slot, 1);
   return Math.atan2(a.x + b.x, -(a.y + b.y));
 }
 
@@ -41,11 +41,11 @@ export function drawGossipArc(pen: Pen, { x, y, r }: Hexagon, from: string, to: 
     isAtSide ? middle * (2 / 3) : middle,
     outer + 16 + 14 * Math.abs(Math.sin(middle)),
   );
-  pen.for('gossip', 1, () => {
+  pen.withOwner('gossip', 1, () => {
     pen.poly('arc', 'edge', flat([at(start, edge), ...points, tip]), stroke);
     pen.poly('head', 'edge', flat([left, tip, right]), stroke);
     pen.text('name', 'gossip', label.x, label.y + 5, {
-      face: sized('ui', 15, 650),
+      face: createCanvasFont('ui', 15, 650),
       fill: colors.redoText,
       align: 'center',
     });

@@ -1,8 +1,8 @@
-import type { Measure, Rect } from '../../../graphics/scene/drawing/display.ts';
+import type { MeasureText, Rect } from '../../../graphics/scene/drawing/display.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import { drawThirds } from '../../../graphics/scene/landing/ground.ts';
+import { drawZones } from '../../../graphics/scene/landing/ground.ts';
 import type { LandingDisplayOptions } from '../../../graphics/scene/landing/simple-moment.ts';
-import { sized } from '../../../graphics/scene/theme/fonts.ts';
+import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
 import {
   drawGroupHexagon,
   hexagonRect,
@@ -43,17 +43,21 @@ function drawSpares(pen: Pen, { spares }: Sets): void {
   for (const { host, box } of spares) {
     const isDead = isDownOrDestroyed(host);
     const stroke = isDead ? colors.failStroke : colors.lineStrong;
-    pen.for(host.id, 1, () => {
+    pen.withOwner(host.id, 1, () => {
       const outline = { fill: colors.surface, stroke, width: 1.5, dash: isDead ? [5, 4] : [1, 5] };
       pen.rect('plate', 'frame', box, 8, outline);
       if (isDead) pen.hatch('down', box, 8, colors.fail, 0.4);
       pen.text('name', host.id, box.x + box.w / 2, box.y + box.h / 2 + 5, {
-        face: sized('ui', 15, 650),
+        face: createCanvasFont('ui', 15, 650),
         fill: isDead ? colors.failText : colors.muted,
         align: 'center',
       });
       if (isDead) return;
-      const how = { face: sized('ui', 13, 500), fill: colors.muted, align: 'center' } as const;
+      const how = {
+        face: createCanvasFont('ui', 13, 500),
+        fill: colors.muted,
+        align: 'center',
+      } as const;
       pen.text('kind', 'spare', box.x + box.w / 2, box.y + box.h + 16, how);
     });
   }
@@ -62,8 +66,8 @@ function drawSpares(pen: Pen, { spares }: Sets): void {
 function drawSets(pen: Pen, sets: Sets, moment: Moment, { narrow }: QuestionViewport): void {
   const { now, next, k } = sets;
   const left = 6 - deadIn(moment.view, moment.group).length;
-  const small = left === 6 ? 'segments' : 'left';
-  drawGroupHexagon(pen, now, segmentSectorsOf(moment), { big: String(left), small });
+  const caption = left === 6 ? 'segments' : 'left';
+  drawGroupHexagon(pen, now, segmentSectorsOf(moment), { value: String(left), caption });
   drawSpares(pen, sets);
   const last = lastRepair(moment);
   const [from, to] = [last?.gossipPeer, last?.host].map(
@@ -73,11 +77,11 @@ function drawSets(pen: Pen, sets: Sets, moment: Moment, { narrow }: QuestionView
   if (!next) return;
   const [first] = repairsOf(moment.group);
   drawGroupHexagon(pen, next, newSetSectors(moment), {
-    big: `${first?.next.percent ?? 0}%`,
-    small: 'copied',
+    value: `${first?.next.percent ?? 0}%`,
+    caption: 'copied',
   });
   if (narrow) return;
-  const face = sized('ui', Math.max(15, Math.round(20 * k)), 600);
+  const face = createCanvasFont('ui', Math.max(15, Math.round(20 * k)), 600);
   const y = now.y + now.r + 56 * k;
   const { text, muted } = pen.colors;
   const how = { face, fill: text, align: 'center' } as const;
@@ -121,22 +125,24 @@ function described(moment: Moment): string {
 function drawFilling(pen: Pen, { ribbon, k }: Sets, { shownUs }: LandingDisplayOptions): void {
   if (!ribbon) return;
   const count = Math.max(2, Math.round(ribbon.length / (110 * k)));
-  const moved = (shownUs % APART_US) / APART_US;
-  pen.for('fills', 1, () => drawPagesAlongRoute(pen, ribbon, { count, moved, scale: 2.7 * k }));
+  const phase = (shownUs % APART_US) / APART_US;
+  pen.withOwner('fills', 1, () =>
+    drawPagesAlongRoute(pen, ribbon, { count, phase, scale: 2.7 * k }),
+  );
 }
 
 /** Two sets of six, which differ in one; a copy that they share fills it. */
-export const repairPicture = (measure: Measure): DrawMoment =>
+export const repairPicture = (measure: MeasureText): DrawMoment =>
   layered(measure, {
     layout: setsOf,
     ground: (pen, { now, next }, { narrow, widthPx: w, heightPx: h }) => {
       if (next) pen.rect('area', 'band', { x: 0, y: 0, w, h }, 0, { fill: pen.colors.band });
-      else drawThirds(pen, { center: now, narrow, zones: [], short: true });
+      else drawZones(pen, { center: now, narrow, zones: [], short: true });
     },
     actors: (pen, sets, moment, viewport) => {
       const { ribbon, k } = sets;
       const width = (viewport.narrow ? 30 : 56) * k;
-      if (ribbon) pen.for('fills', 1, () => drawRibbon(pen, ribbon, width));
+      if (ribbon) pen.withOwner('fills', 1, () => drawRibbon(pen, ribbon, width));
       drawSets(pen, sets, moment, viewport);
     },
     front: (pen, sets, _, display) => drawFilling(pen, sets, display),

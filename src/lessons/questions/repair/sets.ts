@@ -1,9 +1,12 @@
 import type { Rect } from '../../../graphics/scene/drawing/display.ts';
-import { sideOf } from '../../../graphics/scene/drawing/hexagon.ts';
+import { sectorSide } from '../../../graphics/scene/drawing/hexagon.ts';
 import type { Route } from '../../../graphics/scene/travel/route.ts';
 import type { Hexagon } from '../../../graphics/scene/world/copies.ts';
-import { boxAround, type QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
-import { ribbonRoute, type Side } from '../../../graphics/scene/world/ribbon.ts';
+import {
+  centeredRect,
+  type QuestionViewport,
+} from '../../../graphics/scene/world/question-room.ts';
+import { type RibbonEndpoint, ribbonRoute } from '../../../graphics/scene/world/ribbon.ts';
 import type { HostView } from '../../../sim/aurora/view/view.ts';
 import type { Moment } from '../question.ts';
 import { repairsOf, sparesOf } from './repairs.ts';
@@ -20,10 +23,10 @@ export interface Sets {
 }
 
 /** The middle of a copy's outer side. */
-function sideAt({ x, y, r }: Hexagon, slot: string): Side {
-  const [a, b] = sideOf(slot, r);
+function sideAt({ x, y, r }: Hexagon, slot: string): RibbonEndpoint {
+  const [a, b] = sectorSide(slot, r);
   const [dx, dy] = [(a.x + b.x) / 2, (a.y + b.y) / 2];
-  return { x: x + dx, y: y + dy, facing: (Math.atan2(dx, -dy) * 180) / Math.PI };
+  return { x: x + dx, y: y + dy, angleDeg: (Math.atan2(dx, -dy) * 180) / Math.PI };
 }
 
 const SPARES = {
@@ -32,16 +35,23 @@ const SPARES = {
 } as const;
 
 /** One set in the middle, and around it who else could have a copy. */
-function oneSet({ view, group }: Moment, { narrow, k, at }: QuestionViewport): Sets {
-  const now = { ...at(narrow ? 195 : 720, narrow ? 238 : 318), r: (narrow ? 118 : 176) * k };
+function oneSet({ view, group }: Moment, { narrow, scale, toScreen }: QuestionViewport): Sets {
+  const now = {
+    ...toScreen(narrow ? 195 : 720, narrow ? 238 : 318),
+    r: (narrow ? 118 : 176) * scale,
+  };
   const spares = sparesOf(view, group).map((host) => {
     const [x, y] = SPARES[narrow ? 'narrow' : 'wide'][host.az];
     return {
       host,
-      box: boxAround(at(x, y), Math.max(48, narrow ? 0 : 76 * k), Math.max(36, 44 * k)),
+      box: centeredRect(
+        toScreen(x, y),
+        Math.max(48, narrow ? 0 : 76 * scale),
+        Math.max(36, 44 * scale),
+      ),
     };
   });
-  return { now, next: null, ribbon: null, spares, k };
+  return { now, next: null, ribbon: null, spares, k: scale };
 }
 
 /** Side by side, so that the place of the new copy looks to the set that fills it. */
@@ -49,16 +59,18 @@ export function setsOf(moment: Moment, viewport: QuestionViewport): Sets {
   const { group } = moment;
   const [first] = repairsOf(group);
   if (!first) return oneSet(moment, viewport);
-  const { narrow, k, at } = viewport;
+  const { narrow, scale, toScreen } = viewport;
   const side = 'abc'.includes(first.slot) ? -1 : 1;
   const above = 'cd'.includes(first.slot) ? 1 : -1;
   const hexagon = (by: 1 | -1): Hexagon => ({
-    ...(narrow ? at(195 + by * side * 86, 253 + by * above * 97) : at(720 + by * side * 348, 310)),
-    r: (narrow ? 92 : 172) * k,
+    ...(narrow
+      ? toScreen(195 + by * side * 86, 253 + by * above * 97)
+      : toScreen(720 + by * side * 348, 310)),
+    r: (narrow ? 92 : 172) * scale,
   });
   const [now, next] = [hexagon(1), hexagon(-1)];
   const from = group.segments.slice(0, 6).find(({ host }) => host === first.source);
-  const minPx = (narrow ? 56 : 90) * k;
+  const minPx = (narrow ? 56 : 90) * scale;
   const ribbon = from && ribbonRoute(sideAt(now, from.slot), sideAt(next, first.slot), minPx);
-  return { now, next, ribbon: ribbon ?? null, spares: [], k };
+  return { now, next, ribbon: ribbon ?? null, spares: [], k: scale };
 }

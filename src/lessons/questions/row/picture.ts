@@ -1,7 +1,7 @@
-import type { Measure, Rect } from '../../../graphics/scene/drawing/display.ts';
-import { outlinePath } from '../../../graphics/scene/drawing/hexagon.ts';
+import type { MeasureText, Rect } from '../../../graphics/scene/drawing/display.ts';
+import { hexagonPath } from '../../../graphics/scene/drawing/hexagon.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import { sized } from '../../../graphics/scene/theme/fonts.ts';
+import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
 import {
   drawGroupHexagon,
   type Hexagon,
@@ -10,7 +10,7 @@ import {
   segmentSectorRect,
   segmentSectorsOf,
 } from '../../../graphics/scene/world/copies.ts';
-import { drawPage, type PageLine } from '../../../graphics/scene/world/page-rows.ts';
+import { drawPageWithRows, type PageRowDisplay } from '../../../graphics/scene/world/page-rows.ts';
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
 import { placeOfPage } from '../copy/pages.ts';
@@ -28,11 +28,11 @@ interface Layout extends RowPlaces {
 
 const groupName = ({ id }: GroupView): string => `group:${id}`;
 
-function linesOf({ leaf, key }: FoundRow): readonly PageLine[] {
+function linesOf({ leaf, key }: FoundRow): readonly PageRowDisplay[] {
   return leaf.body.rows.map(({ key: rowKey, values, deleted }) => ({
     key: '',
     text: String(values[1] || '(empty)'),
-    was: null,
+    oldText: null,
     isNew: rowKey === key,
     isDeleted: deleted,
   }));
@@ -68,11 +68,11 @@ function drawCells(pen: Pen, { cells, row }: Layout, { view }: Moment): void {
     const style = isHit
       ? { fill: colors.redo, stroke: colors.redoStroke, width: 2 }
       : { fill: colors.surface, stroke, width: 1.25 };
-    pen.for(groupName(group), 1, () => {
-      pen.path('cell', 'sector', outlinePath(r), [x, y, 1], style);
+    pen.withOwner(groupName(group), 1, () => {
+      pen.path('cell', 'sector', hexagonPath(r), [x, y, 1], style);
       const size = Math.max(13, Math.round(r * 0.5));
       pen.text('number', String(group.id), x, y + size * 0.36, {
-        face: sized('ui', size, isHit ? 700 : 600),
+        face: createCanvasFont('ui', size, isHit ? 700 : 600),
         fill: isHit ? colors.onRedo : colors.muted,
         align: 'center',
       });
@@ -86,22 +86,22 @@ function drawRow(pen: Pen, layout: Layout, moment: Moment): void {
   if (row && cell) {
     beams(layout, cell, narrow).forEach((corners, i) => {
       const points = corners.flatMap(({ x, y }) => [x, y]);
-      pen.for(`beam-${i}`, 0.4, () =>
+      pen.withOwner(`beam-${i}`, 0.4, () =>
         pen.poly('beam', 'tail', points, { fill: pen.colors.redo }, true),
       );
     });
   }
   drawCells(pen, layout, moment);
   if (!row) {
-    const nothing = { title: 'page ?', lines: [], is: 'asked' } as const;
-    pen.for('page', 1, () => drawPage(pen, pageBox, nothing));
-    drawGroupHexagon(pen, large, UNKNOWN, { big: 'PG ?' });
+    const nothing = { title: 'page ?', lines: [], state: 'asked' } as const;
+    pen.withOwner('page', 1, () => drawPageWithRows(pen, pageBox, nothing));
+    drawGroupHexagon(pen, large, UNKNOWN, { value: 'PG ?' });
     return;
   }
   const { leaf, group } = row;
-  const page = { title: `page ${leaf.no}`, lines: linesOf(row), is: 'made' } as const;
-  pen.for(placeOfPage(leaf.no), 1, () => drawPage(pen, pageBox, page));
-  drawGroupHexagon(pen, large, sectorsAt(moment, row), { big: `PG ${group.id}` });
+  const page = { title: `page ${leaf.no}`, lines: linesOf(row), state: 'made' } as const;
+  pen.withOwner(placeOfPage(leaf.no), 1, () => drawPageWithRows(pen, pageBox, page));
+  drawGroupHexagon(pen, large, sectorsAt(moment, row), { value: `PG ${group.id}` });
 }
 
 const cellOf = ({ cells, row }: Layout, { view }: Moment): Hexagon | undefined =>
@@ -133,7 +133,7 @@ function described(moment: Moment): string {
 }
 
 /** The whole way from a row down to its machines in one picture. */
-export const rowPicture = (measure: Measure): DrawMoment =>
+export const rowPicture = (measure: MeasureText): DrawMoment =>
   layered<Layout>(measure, {
     layout: (moment, viewport) => ({
       ...rowPlaces(moment.view.groups, viewport),

@@ -1,7 +1,10 @@
 import type { Point, Rect } from '../../../graphics/scene/drawing/display.ts';
 import { bottom, right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Hexagon } from '../../../graphics/scene/world/copies.ts';
-import { boxAround, type QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
+import {
+  centeredRect,
+  type QuestionViewport,
+} from '../../../graphics/scene/world/question-room.ts';
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
 
 /** From a page to its group, and on to the machines of that group: from left to right, on phones downwards. */
@@ -26,7 +29,7 @@ const PHONE = {
 const APOTHEM = Math.sqrt(3) / 2;
 
 export function rowPlaces(groups: readonly GroupView[], viewport: QuestionViewport): RowPlaces {
-  const { narrow, k, at } = viewport;
+  const { narrow, scale, toScreen } = viewport;
   const { pageBox, cells, large } = narrow ? PHONE : WIDE;
   // Side by side they are as far apart as they are wide, one below another they interlock.
   const step = narrow ? 2 * APOTHEM : 1.5;
@@ -34,13 +37,15 @@ export function rowPlaces(groups: readonly GroupView[], viewport: QuestionViewpo
   const places = groups.map((_, i) => {
     const along = (i - (groups.length - 1) / 2) * step * r;
     const aside = ((i % 2) - 0.5) * APOTHEM * r;
-    const middle = narrow ? at(cells.x + along, cells.y) : at(cells.x + aside, cells.y + along);
-    return { ...middle, r: r * k * 0.93 };
+    const middle = narrow
+      ? toScreen(cells.x + along, cells.y)
+      : toScreen(cells.x + aside, cells.y + along);
+    return { ...middle, r: r * scale * 0.93 };
   });
   return {
-    pageBox: boxAround(at(pageBox.x, pageBox.y), pageBox.w * k, pageBox.h * k),
+    pageBox: centeredRect(toScreen(pageBox.x, pageBox.y), pageBox.w * scale, pageBox.h * scale),
     cells: places,
-    large: { ...at(large.x, large.y), r: large.r * k },
+    large: { ...toScreen(large.x, large.y), r: large.r * scale },
   };
 }
 

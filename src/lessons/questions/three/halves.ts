@@ -1,19 +1,25 @@
 import type { Rect } from '../../../graphics/scene/drawing/display.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import { sized } from '../../../graphics/scene/theme/fonts.ts';
+import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
 import {
   drawSegmentSector,
+  hexagonShapeFor,
   type SegmentSector,
-  shapeOf,
 } from '../../../graphics/scene/world/copies.ts';
-import { boxAround, type QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
-import { stringsOf } from '../../../graphics/scene/world/strings.ts';
-import { placesOf, type StrungGroup } from '../../../graphics/scene/world/strung-group.ts';
+import {
+  centeredRect,
+  type QuestionViewport,
+} from '../../../graphics/scene/world/question-room.ts';
+import { writerWireRoutes } from '../../../graphics/scene/world/strings.ts';
+import {
+  type GroupDiagramLayout,
+  groupDiagramBoxes,
+} from '../../../graphics/scene/world/strung-group.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { findInstanceView } from '../../../status/components/machines.ts';
 
 /** One half of a group that is torn in two, below the instance that reaches it. */
-export interface Half extends StrungGroup {
+export interface Half extends GroupDiagramLayout {
   /** −1: the left one. */
   readonly side: 1 | -1;
   readonly slots: string;
@@ -59,21 +65,25 @@ const NARROW = {
   bow: 0.34,
 };
 
-function halfOf(view: ClusterView, { narrow, k, at }: QuestionViewport, side: 1 | -1): Half {
+function halfOf(
+  view: ClusterView,
+  { narrow, scale, toScreen }: QuestionViewport,
+  side: 1 | -1,
+): Half {
   const { cx, cy, r, apart, w, h, top, clients, bow } = narrow ? NARROW : WIDE;
   const x = cx + side * apart;
-  const hexagon = { ...at(x, cy), r: r * k };
-  const middle = at(x + side * r * 0.45, top);
-  const box = boxAround(middle, Math.max(84, w * k), Math.max(28, h * k));
+  const hexagon = { ...toScreen(x, cy), r: r * scale };
+  const middle = toScreen(x + side * r * 0.45, top);
+  const box = centeredRect(middle, Math.max(84, w * scale), Math.max(28, h * scale));
   const [id, slots] = side < 0 ? (['W', 'abc'] as const) : (['R1', 'def'] as const);
   const instance = findInstanceView(view, id);
   return {
     hexagon,
     side,
     slots,
-    seats: instance ? [{ instance, box }] : [],
-    strings: stringsOf(hexagon, { x: middle.x, y: box.y + box.h }, k * bow),
-    clientsY: box.y - clients * k,
+    instances: instance ? [{ instance, box }] : [],
+    wires: writerWireRoutes(hexagon, { x: middle.x, y: box.y + box.h }, scale * bow),
+    clientsY: box.y - clients * scale,
   };
 }
 
@@ -85,7 +95,7 @@ export const halvesOf = (view: ClusterView, viewport: QuestionViewport): readonl
 
 /** Copies beside the tear keep clear of it. */
 function shapeBeside(slot: string, r: number) {
-  const shape = shapeOf(r);
+  const shape = hexagonShapeFor(r);
   const clear = 0.12 * r;
   if (slot === 'a' || slot === 'f') return { ...shape, pairGap: clear };
   return slot === 'c' || slot === 'd' ? { ...shape, gap: clear } : shape;
@@ -112,11 +122,11 @@ export function drawHalf(
   pen.poly('outline', 'seal', outlineOf(half), outline, true);
   for (const sector of sectors) {
     const shape = shapeBeside(sector.slot, r);
-    pen.for(sector.host, 1, () => drawSegmentSector(pen, hexagon, sector, false, shape));
+    pen.withOwner(sector.host, 1, () => drawSegmentSector(pen, hexagon, sector, false, shape));
   }
   const size = Math.round(r * 0.36);
   pen.text('count', String(count), x + side * r * 0.24, y + size * 0.36, {
-    face: sized('ui', size, 700),
+    face: createCanvasFont('ui', size, 700),
     fill: has ? colors.ackText : colors.text,
     align: 'center',
   });
@@ -128,7 +138,7 @@ export function placesOfHalves(
   sectors: readonly SegmentSector[],
 ): Readonly<Record<string, Rect>> {
   const places = halves.map((half) =>
-    placesOf(
+    groupDiagramBoxes(
       half,
       sectors.filter(({ slot }) => half.slots.includes(slot)),
     ),

@@ -1,7 +1,7 @@
 import type { Point } from '../../../graphics/scene/drawing/display.ts';
-import { tint } from '../../../graphics/scene/drawing/glyphs.ts';
+import { glyphColors } from '../../../graphics/scene/drawing/glyphs.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import { sized } from '../../../graphics/scene/theme/fonts.ts';
+import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
 
 const DOT_PX = 9;
 const CHECK = 'M-4.4 0.2 -1.2 3.6 4.6 -2.8';
@@ -25,13 +25,14 @@ export function drawClientReply(
   { side, sizePx }: { readonly side: 1 | -1; readonly sizePx: number },
 ): void {
   const [color, sign, label] = REPLY_STYLES[reply];
-  const { fill, stroke, text, on } = tint(pen.colors, color);
+  const { fill, stroke, text, foreground } = glyphColors(pen.colors, color);
   const isSuccess = color === 'ack';
   const inside = isSuccess ? fill : pen.colors.surface;
   pen.circle('client', 'port', x, y, DOT_PX, { fill: inside, stroke, width: 2.5 });
-  if (sign) pen.path('sign', 'mark', sign, [x, y, 1], { stroke: isSuccess ? on : text, width: 2 });
+  if (sign)
+    pen.path('sign', 'mark', sign, [x, y, 1], { stroke: isSuccess ? foreground : text, width: 2 });
   pen.text('heard', label, x + side * 18, y + sizePx * 0.36, {
-    face: sized('ui', sizePx, 650),
+    face: createCanvasFont('ui', sizePx, 650),
     fill: text,
     align: side < 0 ? 'right' : 'left',
   });

@@ -1,18 +1,18 @@
-import type { Measure, Rect } from '../../../graphics/scene/drawing/display.ts';
+import type { MeasureText, Rect } from '../../../graphics/scene/drawing/display.ts';
 import { polar } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import { drawThirds } from '../../../graphics/scene/landing/ground.ts';
+import { drawZones } from '../../../graphics/scene/landing/ground.ts';
 import { type SegmentSector, segmentSectorsOf } from '../../../graphics/scene/world/copies.ts';
 import { drawInstance } from '../../../graphics/scene/world/instance.ts';
 import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import {
-  actorsOf,
-  drawStrung,
-  hostsOf,
-  instanceName,
-  placesOf as placesOfGroup,
-  type StrungGroup,
-  strungGroup,
+  drawGroupDiagram,
+  drawGroupFlights,
+  type GroupDiagramLayout,
+  groupHostIds,
+  instanceLabel,
+  layoutGroupDiagram,
+  groupDiagramBoxes as placesOfGroup,
 } from '../../../graphics/scene/world/strung-group.ts';
 import { currentWriter, isDownOrDestroyed } from '../../../status/components/machines.ts';
 import { formatList, plural } from '../../../text/format.ts';
@@ -25,14 +25,14 @@ import { holdersOf, isTorn, neededIn, reachedBy } from './holders.ts';
 
 /** A group that hangs together, or its two halves. */
 interface Stage {
-  readonly intact: StrungGroup | null;
+  readonly intact: GroupDiagramLayout | null;
   readonly halves: readonly Half[];
 }
 
 const stageOf = (moment: Moment, viewport: QuestionViewport): Stage =>
   isTorn(moment)
     ? { intact: null, halves: halvesOf(moment.view, viewport) }
-    : { intact: strungGroup(moment.view, viewport), halves: [] };
+    : { intact: layoutGroupDiagram(moment.view, viewport), halves: [] };
 
 /** Who has the row, and who knows nothing of it. */
 function sectorsAt(moment: Moment): readonly SegmentSector[] {
@@ -51,17 +51,17 @@ function clientReplyAt(id: string, moment: Moment): ClientReplyKind | null {
 /** The client of whoever a group hangs from, and what it heard. */
 function drawClient(
   pen: Pen,
-  { seats: [lead], clientsY: y }: StrungGroup,
+  { instances: [lead], clientsY: y }: GroupDiagramLayout,
   moment: Moment,
-  { narrow, k }: QuestionViewport,
+  { narrow, scale }: QuestionViewport,
   { side, aside }: { readonly side: 1 | -1; readonly aside: number },
 ): void {
   const reply = lead && clientReplyAt(lead.instance.id, moment);
   if (!reply) return;
   const { instance, box } = lead;
   const x = box.x + box.w / 2 + aside;
-  const sizePx = narrow ? 13 : Math.max(15, Math.round(19 * k));
-  pen.for('client-0', 1, () => {
+  const sizePx = narrow ? 13 : Math.max(15, Math.round(19 * scale));
+  pen.withOwner('client-0', 1, () => {
     if (!isDownOrDestroyed(instance))
       pen.lines('way', 'edge', [x, y + 9, x, box.y], { stroke: pen.colors.wire, width: 1.25 });
     drawClientReply(pen, { x, y }, reply, { side, sizePx });
@@ -71,20 +71,22 @@ function drawClient(
 /** One half: the instance that reaches it, its strings, and its copies. */
 function drawSide(pen: Pen, half: Half, moment: Moment, viewport: QuestionViewport): void {
   const { colors } = pen;
-  const { seats, strings, side, slots } = half;
+  const { instances, wires, side, slots } = half;
   const sectors = sectorsAt(moment);
-  for (const { instance, box } of seats) {
+  for (const { instance, box } of instances) {
     const dead = isDownOrDestroyed(instance);
     sectors.forEach(({ slot, appearance, host }, i) => {
       if (dead || !slots.includes(slot)) return;
       const stroke = appearance === 'safe' ? colors.ackStroke : colors.lineStrong;
-      const samples = strings[i]?.samples ?? [];
-      pen.for(host, 1, () => pen.poly('string', 'edge', samples, { stroke, width: 1.5 }));
+      const samples = wires[i]?.samples ?? [];
+      pen.withOwner(host, 1, () => pen.poly('string', 'edge', samples, { stroke, width: 1.5 }));
     });
-    const writes = currentWriter(moment.view) === instance;
-    const name = instanceName(instance, writes);
-    const opens = instance.state === 'recovering';
-    pen.for(instance.id, 1, () => drawInstance(pen, box, { name, writes, dead, opens }));
+    const isWriter = currentWriter(moment.view) === instance;
+    const name = instanceLabel(instance, isWriter);
+    const isRecovering = instance.state === 'recovering';
+    pen.withOwner(instance.id, 1, () =>
+      drawInstance(pen, box, { name, isWriter, dead, isRecovering }),
+    );
   }
   // On phones what both clients heard stands between them.
   const beside = viewport.narrow
@@ -93,19 +95,19 @@ function drawSide(pen: Pen, half: Half, moment: Moment, viewport: QuestionViewpo
   drawClient(pen, half, moment, viewport, beside);
   const mine = sectors.filter(({ slot }) => slots.includes(slot));
   const { length } = holdersOf(moment).filter(({ slot }) => slots.includes(slot));
-  pen.for('group', 1, () => drawHalf(pen, half, mine, length));
+  pen.withOwner('group', 1, () => drawHalf(pen, half, mine, length));
 }
 
 /** The row that nobody knows any more falls between the halves. */
-function drawLost(pen: Pen, { at, narrow, k }: QuestionViewport): void {
+function drawLost(pen: Pen, { toScreen, narrow, scale }: QuestionViewport): void {
   const { colors } = pen;
   const [cx, top, bottom, r] = narrow ? [195, 232, 338, 10] : [720, 286, 452, 19];
-  const [from, to] = [at(cx - 3, top), at(cx + 5, bottom)];
+  const [from, to] = [toScreen(cx - 3, top), toScreen(cx + 5, bottom)];
   const points = [to.x, to.y, (from.x + to.x) / 2, (from.y + to.y) / 2, from.x, from.y];
   const tail = { kind: 'tail', id: 'lost.tail', role: 'tail', points } as const;
-  pen.items.push({ ...tail, stroke: colors.redo, width: 1.4 * r * k });
+  pen.items.push({ ...tail, stroke: colors.redo, width: 1.4 * r * scale });
   const turned = [114, 204, 294, 24].flatMap((degrees) => {
-    const { x, y } = polar(degrees, r * k, to);
+    const { x, y } = polar(degrees, r * scale, to);
     return [x, y];
   });
   pen.poly(
@@ -127,9 +129,17 @@ function drawActors(
   if (moment.lost !== null) drawLost(pen, viewport);
   if (!intact) return;
   const { length } = holdersOf(moment);
-  const sealed = length >= neededIn(moment.group);
-  const middle = { big: String(length), small: plural(length, 'copy', 'copies'), sealed };
-  actorsOf(pen, intact, viewport, { sectors: sectorsAt(moment), middle, types: true });
+  const hasQuorum = length >= neededIn(moment.group);
+  const centerLabel = {
+    value: String(length),
+    caption: plural(length, 'copy', 'copies'),
+    hasQuorum,
+  };
+  drawGroupDiagram(pen, intact, viewport, {
+    sectors: sectorsAt(moment),
+    centerLabel,
+    singleClient: true,
+  });
   drawClient(pen, intact, moment, viewport, { side: viewport.narrow ? -1 : 1, aside: 0 });
 }
 
@@ -145,17 +155,17 @@ function described(moment: Moment): string {
 }
 
 /** A group that is torn in two: those who have a row, and those who never heard of it. */
-export const threePicture = (measure: Measure): DrawMoment =>
+export const threePicture = (measure: MeasureText): DrawMoment =>
   layered(measure, {
     layout: stageOf,
-    ground: (pen, { intact }, { narrow, at }) => {
-      const center = intact?.hexagon ?? at(narrow ? 195 : 720, narrow ? 322 : 424);
-      drawThirds(pen, { center, narrow, zones: [], short: true });
+    ground: (pen, { intact }, { narrow, toScreen }) => {
+      const center = intact?.hexagon ?? toScreen(narrow ? 195 : 720, narrow ? 322 : 424);
+      drawZones(pen, { center, narrow, zones: [], short: true });
     },
     actors: drawActors,
     front: (pen, { intact, halves }, { view, group }, display) => {
       for (const each of intact ? [intact] : halves)
-        drawStrung(pen, view, each, hostsOf(group), display, 1.7);
+        drawGroupFlights(pen, view, each, groupHostIds(group), display, 1.7);
     },
     places: placesOf,
     hitTargets: (stage, moment) => powerHitTargets(moment.view, placesOf(stage, moment)),

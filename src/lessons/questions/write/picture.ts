@@ -1,10 +1,10 @@
-import type { Measure, Rect } from '../../../graphics/scene/drawing/display.ts';
+import type { MeasureText, Rect } from '../../../graphics/scene/drawing/display.ts';
 import { bottom, right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import type { LandingLayout } from '../../../graphics/scene/landing/layout.ts';
 import type { LandingMoment } from '../../../graphics/scene/landing/simple-moment.ts';
-import { sized } from '../../../graphics/scene/theme/fonts.ts';
-import { boxAround } from '../../../graphics/scene/world/question-room.ts';
+import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
+import { centeredRect } from '../../../graphics/scene/world/question-room.ts';
 import { drawPageOutline } from '../../../graphics/scene/world/sheet.ts';
 import { createSixNodeRenderer, toLandingMoment } from '../plates.ts';
 import type { DrawMoment, Moment } from '../question.ts';
@@ -42,14 +42,14 @@ function drawHome(pen: Pen, { write }: LandingMoment, layout: LandingLayout): vo
     ...[x + w * 0.18, y + h * at],
     ...[x + w * share, y + h * at],
   ];
-  pen.for('page', 1, () => {
+  pen.withOwner('page', 1, () => {
     drawPageOutline(pen, box);
     const rows = [...row(0.34, 0.56), ...row(0.82, 0.82)];
     pen.lines('rows', 'drama', rows, { stroke: colors.lineStrong, width: 2 });
     const changed = { x: x + w * 0.16, y: y + h * 0.5, w: w * 0.68, h: h * 0.15 };
     pen.rect('row', 'drama', changed, 1.5, { fill: write ? colors.redo : colors.lineStrong });
     if (layout.narrow) return;
-    const how = { face: sized('ui', 15, 600), fill: colors.pageText };
+    const how = { face: createCanvasFont('ui', 15, 600), fill: colors.pageText };
     pen.text('name', 'page', x + w + 8, y + h * 0.5 + 5, how);
   });
 }
@@ -62,12 +62,12 @@ function obstacles(layout: LandingLayout): readonly Rect[] {
   const pageBox = pageBoxOf(layout);
   return [
     { ...pageBox, w: pageBox.w + (layout.narrow ? 0 : PAGE_LABEL_PX) },
-    boxAround(layout.client, CLIENT_LINE.w, CLIENT_LINE.h),
+    centeredRect(layout.client, CLIENT_LINE.w, CLIENT_LINE.h),
   ];
 }
 
 /** One write among six machines, and the page that it leaves where it is. */
-export const writePicture = (measure: Measure): DrawMoment =>
+export const writePicture = (measure: MeasureText): DrawMoment =>
   createSixNodeRenderer(measure, {
     shown,
     draw: drawHome,

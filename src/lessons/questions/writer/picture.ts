@@ -1,21 +1,21 @@
-import type { Measure } from '../../../graphics/scene/drawing/display.ts';
+import type { MeasureText } from '../../../graphics/scene/drawing/display.ts';
 import { bottom, center } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import { sized } from '../../../graphics/scene/theme/fonts.ts';
+import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
 import {
-  type Middle,
+  type HexagonCenterLabel,
   type SegmentSector,
   segmentSectorsOf,
 } from '../../../graphics/scene/world/copies.ts';
 import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import {
-  actorsOf,
-  drawStrung,
+  drawGroupDiagram,
+  drawGroupFlights,
   drawZoneBackground,
-  hostsOf,
-  placesOf,
-  type StrungGroup,
-  strungGroup,
+  type GroupDiagramLayout,
+  groupDiagramBoxes,
+  groupHostIds,
+  layoutGroupDiagram,
 } from '../../../graphics/scene/world/strung-group.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import {
@@ -36,32 +36,39 @@ function sectorsAt(moment: Moment): readonly SegmentSector[] {
   return segmentSectorsOf(moment, ({ id }) => (responders.includes(id) ? 'safe' : 'rest'));
 }
 
-function middleOf(moment: Moment): Middle {
+function middleOf(moment: Moment): HexagonCenterLabel {
   const { view, lost } = moment;
   const recovery = findRecoveringInstance(view)?.recovery;
   if (recovery) {
     const replies = segmentsReportedToRecovery(moment).length;
     return recovery.vcl === null
-      ? { big: String(replies), small: plural(replies, 'reply', 'replies') }
-      : { big: String(recovery.vcl), small: 'VCL' };
+      ? { value: String(replies), caption: plural(replies, 'reply', 'replies') }
+      : { value: String(recovery.vcl), caption: 'VCL' };
   }
   const { healthy, copies } = moment.group;
   const isBeforeCrash = currentWriter(view)?.id === 'W' && !view.instances.some(isDownOrDestroyed);
   if (isBeforeCrash || healthy < copies)
-    return { big: String(healthy), small: plural(healthy, 'copy', 'copies') };
-  return { big: lost === null ? '0' : '1', small: 'lost' };
+    return { value: String(healthy), caption: plural(healthy, 'copy', 'copies') };
+  return { value: lost === null ? '0' : '1', caption: 'lost' };
 }
 
 /** Labels each read replica, and each present or former writer with its epoch. */
-function drawRoles(pen: Pen, { seats }: StrungGroup, { narrow }: QuestionViewport): void {
-  const how = { face: sized('ui', narrow ? 13 : 15, 600), fill: pen.colors.muted } as const;
+function drawRoles(
+  pen: Pen,
+  { instances }: GroupDiagramLayout,
+  { narrow }: QuestionViewport,
+): void {
+  const how = {
+    face: createCanvasFont('ui', narrow ? 13 : 15, 600),
+    fill: pen.colors.muted,
+  } as const;
   const centered = { ...how, align: 'center' } as const;
-  const [lead, ...others] = seats;
+  const [lead, ...others] = instances;
   const epochOf = ({ recovery, epoch }: InstanceView): string =>
     `epoch ${recovery?.epoch ?? epoch}`;
   if (lead) {
     const { instance, box } = lead;
-    pen.for(instance.id, 1, () =>
+    pen.withOwner(instance.id, 1, () =>
       pen.text('epoch', epochOf(instance), box.x - 8, center(box).y + 5, {
         ...how,
         align: 'right',
@@ -71,7 +78,7 @@ function drawRoles(pen: Pen, { seats }: StrungGroup, { narrow }: QuestionViewpor
   for (const { instance, box } of others) {
     const { x } = center(box);
     const role = narrow ? 'replica' : 'read replica';
-    pen.for(instance.id, 1, () => {
+    pen.withOwner(instance.id, 1, () => {
       if (!isDownOrDestroyed(instance)) pen.text('role', role, x, bottom(box) + 17, centered);
       else if (instance.id === 'W') pen.text('epoch', epochOf(instance), x, box.y - 8, centered);
     });
@@ -82,21 +89,25 @@ const described = ({ view }: Moment): string =>
   `A writer and its read replicas above the six storage nodes that they share. ${describeNodeStatuses(view.instances)}`;
 
 /** The replicas stand higher than usual, so that their labels clear the writer's. */
-const PHONE = { cy: 352, r: 92, besideY: 118 };
+const PHONE = { cy: 352, r: 92, replicasY: 118 };
 
 /** The group hangs from whoever writes: when that dies, its strings are cut, and another takes up the same six. */
-export const writerPicture = (measure: Measure): DrawMoment =>
+export const writerPicture = (measure: MeasureText): DrawMoment =>
   layered(measure, {
     layout: ({ view }, viewport) =>
-      strungGroup(view, viewport, viewport.narrow ? PHONE : undefined),
+      layoutGroupDiagram(view, viewport, viewport.narrow ? PHONE : undefined),
     ground: drawZoneBackground,
     actors: (pen, group, moment, viewport) => {
-      actorsOf(pen, group, viewport, { sectors: sectorsAt(moment), middle: middleOf(moment) });
+      drawGroupDiagram(pen, group, viewport, {
+        sectors: sectorsAt(moment),
+        centerLabel: middleOf(moment),
+      });
       drawRoles(pen, group, viewport);
     },
     front: (pen, strung, { view, group }, display) =>
-      drawStrung(pen, view, strung, hostsOf(group), display, 1.5),
-    places: (group, moment) => placesOf(group, sectorsAt(moment)),
-    hitTargets: (group, moment) => powerHitTargets(moment.view, placesOf(group, sectorsAt(moment))),
+      drawGroupFlights(pen, view, strung, groupHostIds(group), display, 1.5),
+    places: (group, moment) => groupDiagramBoxes(group, sectorsAt(moment)),
+    hitTargets: (group, moment) =>
+      powerHitTargets(moment.view, groupDiagramBoxes(group, sectorsAt(moment))),
     describe: described,
   });

@@ -1,8 +1,8 @@
 import type { Command } from '../../../app/commands/command.ts';
 import type { QuestionController } from '../../../app/questions/asking.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import { button, element, svg } from '../../../graphics/host/dom.ts';
-import { withTerms } from '../../../graphics/host/terms.ts';
+import { createButton, createElement, createSvg } from '../../../graphics/host/dom.ts';
+import { markGlossaryTerms } from '../../../graphics/host/terms.ts';
 import type { DisplayItem, Scene } from '../../../graphics/scene/drawing/display.ts';
 import { createQuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import { type QuestionName, stopBeside } from '../../../lessons/questions/names.ts';
@@ -32,7 +32,7 @@ function questionLink(
   title: string,
   open: (name: QuestionName) => void,
 ): HTMLAnchorElement {
-  const link = element('a', undefined, title);
+  const link = createElement('a', undefined, title);
   link.href = `#q=${name}`;
   link.addEventListener('click', (event) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
@@ -54,11 +54,11 @@ export class AnswersCard {
     { header, stage }: Surrounding,
   ) {
     this.#container = container;
-    const printing = button(
+    const printing = createButton(
       `${landingStyles['button']} ${landingStyles['line']}`,
       () => void commands.find(({ id }) => id === 'print')?.run(),
-      svg('0 0 24 24', PRINTER),
-      element('span', undefined, 'Print'),
+      createSvg('0 0 24 24', PRINTER),
+      createElement('span', undefined, 'Print'),
     );
     printing.ariaLabel = 'Print';
     header.firstElementChild?.after(printing);
@@ -71,7 +71,7 @@ export class AnswersCard {
     stage.append(this.#head(), ...this.#createAnswerList((name) => void asking.open(name)));
     const regions = { header, stage, playback: bar.root };
     for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });
-    this.root = element(
+    this.root = createElement(
       'div',
       `${landingStyles['simple']} ${questions['asking']} ${styles['answers']}`,
       ...Object.values(regions),
@@ -95,29 +95,34 @@ export class AnswersCard {
 
   /** Where the sheet came from, for whoever finds it. */
   #head(): HTMLElement {
-    const title = element('h2', undefined, this.says);
+    const title = createElement('h2', undefined, this.says);
     title.id = 'says';
     const address = `${location.host}${location.pathname}#q=1`;
-    const invites = element('p', undefined, 'Try it yourself', element('b', undefined, address));
+    const invites = createElement(
+      'p',
+      undefined,
+      'Try it yourself',
+      createElement('b', undefined, address),
+    );
     const code = qrCode(`${location.protocol}//${address}`);
-    return element('div', styles['head'], title, invites, code ?? '');
+    return createElement('div', styles['head'], title, invites, code ?? '');
   }
 
   #createAnswerList(open: (name: QuestionName) => void): readonly HTMLElement[] {
     const seen = new Set<CaptionTerm>();
     const rows = QUESTIONS.map(({ name, question, answer }) =>
-      element(
+      createElement(
         'li',
         undefined,
         glyphOf(name),
         questionLink(name, question, open),
-        element('h2', undefined, ...withTerms(answer, seen)),
+        createElement('h2', undefined, ...markGlossaryTerms(answer, seen)),
       ),
     );
-    const more = element('nav', undefined, ...referenceLinks());
+    const more = createElement('nav', undefined, ...referenceLinks());
     more.ariaLabel = 'Reference';
-    const fold = element('p', styles['fold'], 'Fold here to quiz yourself.');
-    return [element('ol', undefined, ...rows), more, fold];
+    const fold = createElement('p', styles['fold'], 'Fold here to quiz yourself.');
+    return [createElement('ol', undefined, ...rows), more, fold];
   }
 
   show(on: boolean): void {

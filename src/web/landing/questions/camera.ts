@@ -1,14 +1,18 @@
 import { easePolyOut, easeSinInOut } from 'd3-ease';
-import { themeNow } from '../../../graphics/host/theme-now.ts';
+import { currentTheme } from '../../../graphics/host/theme-now.ts';
 import { paintItems } from '../../../graphics/render/canvas-painter.ts';
 import {
   type CanvasBuffer,
   createCanvasBuffer,
   resizeCanvasBuffer,
 } from '../../../graphics/render/layers.ts';
-import { createSprites } from '../../../graphics/render/sprites.ts';
-import { shades } from '../../../graphics/scene/theme/shades.ts';
-import { between, type DiagramFrame, type Passage } from '../../../graphics/scene/world/between.ts';
+import { createSpriteCache } from '../../../graphics/render/sprites.ts';
+import { sceneColors } from '../../../graphics/scene/theme/shades.ts';
+import {
+  type DiagramFrame,
+  type TransitionLayer,
+  transitionLayers,
+} from '../../../graphics/scene/world/between.ts';
 
 const MOVE_MS = 760;
 /** What is new takes the first frames longer: the way begins when one comes as soon as this, or after a while. */
@@ -28,7 +32,7 @@ const eased = (share: number): number => easeSinInOut(frontLoaded(share));
 export class Camera {
   readonly #drawing: HTMLElement;
   readonly #covers: (on: boolean) => void;
-  readonly #sprites = createSprites();
+  readonly #sprites = createSpriteCache();
   /** Kept between two moves: memory that is new costs several frames. */
   #buffer: CanvasBuffer<HTMLCanvasElement> | null = null;
   #frame = 0;
@@ -62,7 +66,7 @@ export class Camera {
       Math.round(clientHeight * density),
     );
     const paint = (share: number): void =>
-      this.#paint(buffer, between(from, to(), eased(share)), density);
+      this.#paint(buffer, transitionLayers(from, to(), eased(share)), density);
     const untilMs = performance.now() + MAX_START_DELAY_MS;
     let lastMs: number | null = null;
     let beganMs: number | null = null;
@@ -85,17 +89,21 @@ export class Camera {
     this.#frame = requestAnimationFrame(next);
   }
 
-  #paint({ canvas, context }: CanvasBuffer, passages: readonly Passage[], density: number): void {
+  #paint(
+    { canvas, context }: CanvasBuffer,
+    passages: readonly TransitionLayer[],
+    density: number,
+  ): void {
     context.resetTransform();
-    context.fillStyle = shades(themeNow()).stage;
+    context.fillStyle = sceneColors(currentTheme()).stage;
     context.fillRect(0, 0, canvas.width, canvas.height);
-    for (const { items, k, x, y, strength } of passages) {
-      if (strength === 0) continue;
-      context.setTransform(density * k, 0, 0, density * k, density * x, density * y);
+    for (const { items, scale, x, y, opacity } of passages) {
+      if (opacity === 0) continue;
+      context.setTransform(density * scale, 0, 0, density * scale, density * x, density * y);
       const faded =
-        strength === 1
+        opacity === 1
           ? items
-          : items.map((item) => ({ ...item, alpha: (item.alpha ?? 1) * strength }));
+          : items.map((item) => ({ ...item, alpha: (item.alpha ?? 1) * opacity }));
       paintItems(context, faded, this.#sprites);
     }
   }

@@ -1,4 +1,4 @@
-import { svg } from '../../../graphics/host/dom.ts';
+import { createSvg } from '../../../graphics/host/dom.ts';
 import { GLYPHS } from '../../../lessons/questions/glyph-shapes.ts';
 import type { QuestionName } from '../../../lessons/questions/names.ts';
 import styles from './glyphs.module.css';
@@ -6,7 +6,7 @@ import styles from './glyphs.module.css';
 /** The small picture of a question. */
 export function glyphOf(name: QuestionName): SVGSVGElement {
   const { left, parts } = GLYPHS[name];
-  const drawn = svg('-40 -40 80 80', ...parts.map(([, path]) => path));
+  const drawn = createSvg('-40 -40 80 80', ...parts.map(([, path]) => path));
   drawn.classList.add(styles['glyph'] ?? '');
   // Where it stands above words it begins where they do.
   drawn.style.setProperty('--aside', `${(100 * (40 + left)) / 80}%`);

@@ -1,5 +1,5 @@
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import { button, element, iconSvg } from '../../../graphics/host/dom.ts';
+import { createButton, createElement, createIcon } from '../../../graphics/host/dom.ts';
 import { numberOf, type StopName, stopBeside } from '../../../lessons/questions/names.ts';
 import type { QuestionCaption } from '../../../lessons/questions/question.ts';
 import { QUESTIONS, titleOf } from '../../../lessons/questions/words.ts';
@@ -14,13 +14,13 @@ const SKIP = 'Skip to what happens next';
 
 /** The way back, time, and the way on. */
 export class QuestionBar {
-  readonly root = element('footer', styles['bar']);
+  readonly root = createElement('footer', styles['bar']);
   readonly #player: RunPlayer;
   readonly #back: HTMLButtonElement;
   readonly #on: HTMLButtonElement;
-  readonly #film = element('div', styles['film']);
-  readonly #slider = element('input', undefined);
-  readonly #clock = element('output', landingStyles['clock']);
+  readonly #film = createElement('div', styles['film']);
+  readonly #slider = createElement('input', undefined);
+  readonly #clock = createElement('output', landingStyles['clock']);
   #name: StopName | null = null;
   /** In a cluster of one's own the way on is to what happens next. */
   #skips = false;
@@ -31,12 +31,12 @@ export class QuestionBar {
   constructor(player: RunPlayer, acts: { go(by: 1 | -1): void; skip(): void }) {
     this.#player = player;
     const line = `${landingStyles['button']} ${landingStyles['line']}`;
-    this.#back = button(
+    this.#back = createButton(
       `${line} ${landingStyles['round']} ${styles['back']}`,
       () => acts.go(-1),
-      iconSvg('back'),
+      createIcon('back'),
     );
-    this.#on = button(line, () => {
+    this.#on = createButton(line, () => {
       if (this.#on.ariaDisabled === 'true') return;
       if (this.#skips) acts.skip();
       else acts.go(1);
@@ -75,7 +75,7 @@ export class QuestionBar {
     const here = (numberOf(name) ?? QUESTIONS.length + 1) - 1;
     const stretches = (this.#skips ? [here] : QUESTIONS.map((_, i) => i)).map((i) => {
       const isTime = i === here && hasTime;
-      const stretch = element(
+      const stretch = createElement(
         'span',
         isTime ? landingStyles['time'] : undefined,
         ...(isTime ? [this.#slider] : []),
@@ -89,7 +89,7 @@ export class QuestionBar {
     this.#back.hidden = before === null || this.#skips;
     const onward = this.#skips ? SKIP : next && titleOf(next);
     this.#on.hidden = onward === null;
-    this.#on.replaceChildren(onward ?? '', iconSvg('next'));
+    this.#on.replaceChildren(onward ?? '', createIcon('next'));
   }
 
   #showTime(): void {

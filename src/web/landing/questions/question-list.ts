@@ -1,5 +1,5 @@
-import { button, element, iconSvg, svg } from '../../../graphics/host/dom.ts';
-import { findNearestInDirection, isMove } from '../../../graphics/scene/drawing/neighbour.ts';
+import { createButton, createElement, createIcon, createSvg } from '../../../graphics/host/dom.ts';
+import { findNearestInDirection, isArrowKey } from '../../../graphics/scene/drawing/neighbour.ts';
 import type { QuestionName, StopName } from '../../../lessons/questions/names.ts';
 import { QUESTIONS, titleOf } from '../../../lessons/questions/words.ts';
 import landingStyles from '../simple.module.css';
@@ -19,7 +19,7 @@ const CROSS = 'M6 6l12 12M18 6L6 18';
 
 /** All questions in place of the stage: which were seen, and where somebody is. */
 export class QuestionList {
-  readonly root = element('dialog', styles['list']);
+  readonly root = createElement('dialog', styles['list']);
   readonly #acts: ListActs;
 
   constructor(acts: ListActs) {
@@ -30,17 +30,17 @@ export class QuestionList {
 
   /** Where the browser gives the focus back when it closes is where it was. */
   open(here: StopName, seen: readonly StopName[]): void {
-    const close = button(
+    const close = createButton(
       `${landingStyles['button']} ${styles['close']}`,
       () => this.root.close(),
-      svg('0 0 24 24', CROSS),
-      element('span', undefined, 'Close'),
+      createSvg('0 0 24 24', CROSS),
+      createElement('span', undefined, 'Close'),
     );
     close.ariaLabel = 'Close';
     const rows = QUESTIONS.map(({ name }) =>
-      element('li', undefined, this.#row(name, name === here, seen.includes(name))),
+      createElement('li', undefined, this.#row(name, name === here, seen.includes(name))),
     );
-    this.root.replaceChildren(close, element('ol', undefined, ...rows), this.#more(here));
+    this.root.replaceChildren(close, createElement('ol', undefined, ...rows), this.#more(here));
     this.root.showModal();
     this.root.querySelector<HTMLElement>('[aria-current]')?.focus();
   }
@@ -50,9 +50,9 @@ export class QuestionList {
     const glyph = glyphOf(name);
     glyph.classList.add(styles['glyph'] ?? '');
     row.prepend(glyph);
-    if (isHere) row.append(element('small', undefined, 'current'));
+    if (isHere) row.append(createElement('small', undefined, 'current'));
     else if (isSeen) {
-      const mark = element('small', undefined, iconSvg('done'));
+      const mark = createElement('small', undefined, createIcon('done'));
       mark.role = 'img';
       mark.ariaLabel = 'answered';
       row.append(mark);
@@ -70,20 +70,20 @@ export class QuestionList {
   }
 
   #closes(label: string, then: () => void): HTMLButtonElement {
-    return button(
+    return createButton(
       undefined,
       () => {
         this.root.close();
         then();
       },
-      element('span', undefined, label),
+      createElement('span', undefined, label),
     );
   }
 
   /** What else there is, quietly. */
   #more(here: StopName): HTMLElement {
     const stops = ['answers', 'own'] as const;
-    return element(
+    return createElement(
       'nav',
       undefined,
       ...stops.map((name) => this.#leadsTo(name, name === here)),
@@ -96,7 +96,7 @@ export class QuestionList {
   /** Arrow keys go to the nearest button or link that way. */
   #move(event: KeyboardEvent): void {
     const { key, target, altKey, ctrlKey, metaKey, shiftKey } = event;
-    if (!isMove(key) || altKey || ctrlKey || metaKey || shiftKey) return;
+    if (!isArrowKey(key) || altKey || ctrlKey || metaKey || shiftKey) return;
     if (!(target instanceof HTMLElement)) return;
     event.preventDefault();
     const rectOf = (each: Element) => {

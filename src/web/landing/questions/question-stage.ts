@@ -4,17 +4,21 @@ import type { QuestionController } from '../../../app/questions/asking.ts';
 import type { AppStore } from '../../../app/store/app-store.ts';
 import { openStoryList } from '../../../app/story/story-list.ts';
 import type { StoryShelf } from '../../../app/story/story-shelf.ts';
-import { element } from '../../../graphics/host/dom.ts';
+import { createElement } from '../../../graphics/host/dom.ts';
 import { PictureHost } from '../../../graphics/host/picture-host.ts';
 import type { DisplayItem, Scene } from '../../../graphics/scene/drawing/display.ts';
 import type { HitTarget } from '../../../graphics/scene/drawing/picture.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
-import { type DiagramFrame, entityIdAt, hasMoved } from '../../../graphics/scene/world/between.ts';
+import {
+  type DiagramFrame,
+  entityIdAt,
+  hasLayoutMoved,
+} from '../../../graphics/scene/world/between.ts';
 import { landingDiagramFrame } from '../../../graphics/scene/world/first-sight.ts';
 import {
-  clientY,
   createQuestionViewport,
   type QuestionViewport,
+  singleClientY,
 } from '../../../graphics/scene/world/question-room.ts';
 import { type StopName, stopBeside } from '../../../lessons/questions/names.ts';
 import type {
@@ -64,7 +68,7 @@ export class QuestionStage {
   readonly #sql: SqlLine;
   readonly #bar: QuestionBar;
   readonly #list: QuestionList;
-  readonly #fade = element('div', landingStyles['fade']);
+  readonly #fade = createElement('div', landingStyles['fade']);
   #isShown = false;
   #isInHall = false;
   /** The question after which the next one was brought. */
@@ -110,7 +114,7 @@ export class QuestionStage {
     stage.setAttribute('aria-labelledby', 'says');
     const regions = { header, stage, playback: this.#bar.root };
     for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });
-    this.root = element(
+    this.root = createElement(
       'div',
       `${landingStyles['simple']} ${styles['asking']}`,
       ...Object.values(regions),
@@ -118,13 +122,13 @@ export class QuestionStage {
     );
     container.append(this.root);
     this.#host = new PictureHost(stage, {
-      changed: () => this.#arrange(),
+      onInvalidate: () => this.#arrange(),
       // What has no power can be looked into.
-      press: ({ action, id }) =>
+      activate: ({ action, id }) =>
         void (action?.act ? questions.act(action.act) : questions.zoom(1, id)),
       openMenu,
     });
-    this.#camera = new Camera(this.#host.drawing, (on) => this.#host.cover(on));
+    this.#camera = new Camera(this.#host.drawing, (on) => this.#host.setCovered(on));
     this.#host.drawing.after(this.#fade);
     this.#sql = new SqlLine({ ...parts, player: playing.player });
     stage.append(this.#sql.root, this.#captionBox.root);
@@ -201,7 +205,7 @@ export class QuestionStage {
     this.root.toggleAttribute('data-sideways', captionPlacement === 'beside');
     this.#captionBox.root.style.insetBlockStart =
       captionPlacement === 'beside' ? '' : `${captionY}px`;
-    this.#sql.root.style.insetBlockEnd = `calc(100% - ${clientY(this.#viewport) - SQL_GAP_PX}px)`;
+    this.#sql.root.style.insetBlockEnd = `calc(100% - ${singleClientY(this.#viewport) - SQL_GAP_PX}px)`;
     this.#fade.hidden = captionPlacement === 'beside';
     this.#fade.style.blockSize = `${heightPx - captionY + 56}px`;
     this.paint();
@@ -248,11 +252,11 @@ export class QuestionStage {
 
   /** What stands elsewhere now than a moment ago goes there. */
   #seen(picture: WorldPicture): WorldPicture {
-    const { scene, places } = picture;
+    const { scene, places: boxes } = picture;
     const before = this.#lastFrame;
     const { ground, actors, front } = scene;
-    this.#lastFrame = { items: [...ground, ...actors, ...front], places };
-    if (before && !this.#parts.playing.reducedMotion() && hasMoved(before.places, places)) {
+    this.#lastFrame = { items: [...ground, ...actors, ...front], boxes };
+    if (before && !this.#parts.playing.reducedMotion() && hasLayoutMoved(before.boxes, boxes)) {
       this.#camera.move(before, () => this.#lastFrame ?? before);
     }
     return picture;

@@ -1,4 +1,4 @@
-import { element } from '../../../graphics/host/dom.ts';
+import { createElement } from '../../../graphics/host/dom.ts';
 
 const PAGES = [
   ['glossary.html', 'Glossary'],
@@ -8,5 +8,5 @@ const PAGES = [
 /** Links to the static pages beside the app. */
 export const referenceLinks = (): readonly HTMLAnchorElement[] =>
   PAGES.map(([href, label]) =>
-    Object.assign(element('a', undefined, element('span', undefined, label)), { href }),
+    Object.assign(createElement('a', undefined, createElement('span', undefined, label)), { href }),
   );

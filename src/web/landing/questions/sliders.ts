@@ -1,4 +1,4 @@
-import { element } from '../../../graphics/host/dom.ts';
+import { createElement } from '../../../graphics/host/dom.ts';
 import type { Field } from '../../../lessons/questions/question.ts';
 import styles from './questions.module.css';
 
@@ -6,7 +6,7 @@ export type FieldOf<Kind> = Extract<Field, { readonly kind: Kind }>;
 
 /** What can be set. The slider that somebody moves stays under their hand. */
 export class Sliders {
-  readonly root = element('div', styles['fields']);
+  readonly root = createElement('div', styles['fields']);
   readonly #choose: (slider: number, step: number) => void;
   #labels = '';
 
@@ -24,10 +24,10 @@ export class Sliders {
   }
 
   #slider(label: string, i: number): HTMLElement {
-    const input = element('input', undefined);
+    const input = createElement('input', undefined);
     Object.assign(input, { type: 'range', min: '0', step: '1' });
     input.addEventListener('input', () => this.#choose(i, input.valueAsNumber));
-    return element('label', undefined, label, element('b', undefined), input);
+    return createElement('label', undefined, label, createElement('b', undefined), input);
   }
 
   #set(i: number, { steps, at }: FieldOf<'slider'>): void {

@@ -2,7 +2,7 @@ import { submitSqlDraft } from '../../../app/answers/answering.ts';
 import { type SqlRunner, TAKEN_BACK } from '../../../app/answers/sql-runner.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { AppStore, SqlOutcome } from '../../../app/store/app-store.ts';
-import { element } from '../../../graphics/host/dom.ts';
+import { createElement } from '../../../graphics/host/dom.ts';
 import landingStyles from '../simple.module.css';
 import styles from './questions.module.css';
 
@@ -32,10 +32,10 @@ function summarizeOutcome(outcome: SqlOutcome | undefined): string {
 
 /** One line for SQL, where the client stands: its answer comes back there. */
 export class SqlLine {
-  readonly root = element('form', styles['sql']);
+  readonly root = createElement('form', styles['sql']);
   readonly #store: AppStore;
-  readonly #input = element('input', undefined);
-  readonly #result = element('output', undefined);
+  readonly #input = createElement('input', undefined);
+  readonly #result = createElement('output', undefined);
   readonly #run: HTMLButtonElement;
 
   constructor(parts: SqlParts) {
@@ -44,7 +44,7 @@ export class SqlLine {
     Object.assign(this.#input, { value: EXAMPLE, spellcheck: false, autocapitalize: 'none' });
     this.#input.ariaLabel = 'SQL';
     this.#result.ariaLive = 'polite';
-    this.#run = element('button', landingStyles['link'], 'Run');
+    this.#run = createElement('button', landingStyles['link'], 'Run');
     this.root.append(this.#input, this.#result, this.#run);
     this.root.addEventListener('submit', (event) => {
       event.preventDefault();

@@ -1,5 +1,5 @@
-import { button, element, svg } from '../../../graphics/host/dom.ts';
-import { withTerms } from '../../../graphics/host/terms.ts';
+import { createButton, createElement, createSvg } from '../../../graphics/host/dom.ts';
+import { markGlossaryTerms } from '../../../graphics/host/terms.ts';
 import { numberOf, type StopName } from '../../../lessons/questions/names.ts';
 import type { QuestionAction, QuestionCaption } from '../../../lessons/questions/question.ts';
 import { chapterAbout, titleOf } from '../../../lessons/questions/words.ts';
@@ -22,8 +22,13 @@ const LINES = 'M4 6h16M4 12h16M4 18h10';
 
 /** What figures rest on, over the picture until somebody presses elsewhere. */
 function assumptions(text: string): HTMLElement {
-  const link = element('summary', landingStyles['link'], 'Assumptions');
-  const made = element('details', styles['assumes'], link, element('p', undefined, text));
+  const link = createElement('summary', landingStyles['link'], 'Assumptions');
+  const made = createElement(
+    'details',
+    styles['assumes'],
+    link,
+    createElement('p', undefined, text),
+  );
   made.addEventListener('focusout', () => {
     made.open = false;
   });
@@ -32,13 +37,13 @@ function assumptions(text: string): HTMLElement {
 
 /** The question, one sentence, one line of why, and what to do. */
 export class QuestionCaptionBox {
-  readonly root = element('section', styles['telling']);
+  readonly root = createElement('section', styles['telling']);
   readonly #acts: CaptionBoxCallbacks;
-  readonly #number = element('b', undefined);
+  readonly #number = createElement('b', undefined);
   readonly #title = new Text();
-  readonly #headline = element('h2', styles['says']);
-  readonly #why = element('p', styles['why']);
-  readonly #does = element('form', styles['does']);
+  readonly #headline = createElement('h2', styles['says']);
+  readonly #why = createElement('p', styles['why']);
+  readonly #does = createElement('form', styles['does']);
   readonly #sliders: Sliders;
   readonly #rendered = new Map<HTMLElement, string>();
   #caption: QuestionCaption | null = null;
@@ -50,10 +55,10 @@ export class QuestionCaptionBox {
   constructor(acts: CaptionBoxCallbacks) {
     this.#acts = acts;
     this.#sliders = new Sliders(acts.choose);
-    const list = button(
+    const list = createButton(
       styles['asks'],
       acts.list,
-      svg('0 0 24 24', LINES),
+      createSvg('0 0 24 24', LINES),
       this.#number,
       this.#title,
     );
@@ -61,7 +66,7 @@ export class QuestionCaptionBox {
     this.#headline.id = 'says';
     this.#headline.tabIndex = -1;
     this.#headline.ariaLive = 'polite';
-    const lines = element('div', undefined, this.#headline, this.#why);
+    const lines = createElement('div', undefined, this.#headline, this.#why);
     this.#does.addEventListener('submit', (event) => {
       event.preventDefault();
       this.#press();
@@ -105,7 +110,7 @@ export class QuestionCaptionBox {
     ] as const) {
       // Each term is marked once, so the second line also depends on the terms of the first.
       const key = JSON.stringify([text, ...seen]);
-      const content = withTerms(text, seen);
+      const content = markGlossaryTerms(text, seen);
       if (this.#rendered.get(line) !== key) line.replaceChildren(...content);
       this.#rendered.set(line, key);
     }
@@ -122,12 +127,12 @@ export class QuestionCaptionBox {
     this.#keepInput(typed);
     // One button at a time is filled: once the answer is there, the way on.
     const className = `${landingStyles['button']} ${landingStyles[isAnswered ? 'line' : 'filled']} ${styles['deed']}`;
-    const does = action && button(className, () => this.#press(), action.label);
+    const does = action && createButton(className, () => this.#press(), action.label);
     if (does) does.dataset['is'] = 'deed';
     this.#does.replaceChildren(
       ...(this.#input ? [this.#input] : []),
       ...(does ? [does] : []),
-      ...(canUndo ? [button(landingStyles['link'], this.#acts.undo, 'Undo')] : []),
+      ...(canUndo ? [createButton(landingStyles['link'], this.#acts.undo, 'Undo')] : []),
       ...(assumes ? [assumptions(assumes)] : []),
       ...(more ? [moreAbout(() => this.#acts.readOn(more))] : []),
     );
@@ -150,11 +155,16 @@ export class QuestionCaptionBox {
 
 /** A phone has room for one word of it. */
 const moreAbout = (open: () => void): HTMLButtonElement =>
-  button(landingStyles['link'], open, 'More', element('span', styles['about'], ' about this'));
+  createButton(
+    landingStyles['link'],
+    open,
+    'More',
+    createElement('span', styles['about'], ' about this'),
+  );
 
 /** With an example, which goes with the first key. */
 function inputFor({ label, example }: FieldOf<'text'>): HTMLInputElement {
-  const input = element('input', styles['typed']);
+  const input = createElement('input', styles['typed']);
   Object.assign(input, { value: example, maxLength: 40, spellcheck: false, autocomplete: 'off' });
   input.ariaLabel = label;
   input.addEventListener('focus', () => input.select());

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { openTestQuestion } from '../../../app/questions/asking.testkit.ts';
-import { measure } from '../../../graphics/scene/measure.testkit.ts';
+import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { createQuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import type { StopName } from '../../../lessons/questions/names.ts';
 import { QUESTIONS } from '../../../lessons/questions/words.ts';
@@ -48,7 +48,7 @@ function expectTrue({ questions, player }: Asked, done: readonly string[]): void
     rateUs: player.rateUs(),
     reducedMotion: false,
   } as const;
-  const draw = questions.question?.picture(measure);
+  const draw = questions.question?.picture(estimateTextWidth);
   if (!draw) throw new Error('no question is open');
   for (const room of ROOMS) {
     const found = disagreements(told, own !== null, draw(moment, room, look), moment);

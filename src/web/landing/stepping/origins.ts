@@ -6,12 +6,12 @@ import type { LifecycleTracker } from '../../../app/reading/tales.ts';
 import type { HitTarget } from '../../../graphics/scene/drawing/picture.ts';
 import type { LandingLayout } from '../../../graphics/scene/landing/layout.ts';
 import { pageRect, rowRects } from '../../../graphics/scene/landing/page.ts';
-import { logRect } from '../../../graphics/scene/landing/plate.ts';
+import { cardLogRect } from '../../../graphics/scene/landing/plate.ts';
 import type { LandingMoment } from '../../../graphics/scene/landing/simple-moment.ts';
 import {
-  membersInSlots,
-  newest,
+  recentLsnsOf,
   segmentCardRect,
+  segmentsInSlotOrder,
 } from '../../../graphics/scene/landing/simple-scene.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
@@ -42,15 +42,15 @@ const newestOf = ({ scl, ahead }: SegmentView, records: readonly Lsn[]): Lsn | u
   );
 
 function logs(moment: LandingMoment, layout: LandingLayout): readonly Origin[] {
-  const segments = membersInSlots(moment);
-  const recentLsns = newest(segments);
+  const segments = segmentsInSlotOrder(moment);
+  const recentLsns = recentLsnsOf(segments);
   return segments.flatMap((holder) => {
     const card = segmentCardRect(moment, layout, holder.id);
     const lsn = newestOf(holder, recentLsns);
     if (!card || lsn === undefined) return [];
     const { host } = holder;
     const name = `Show where ${host} got its latest redo record`;
-    return { id: `log-${host}`, name, entity: null, ...logRect(card), lsn, holder };
+    return { id: `log-${host}`, name, entity: null, ...cardLogRect(card), lsn, holder };
   });
 }
 

@@ -1,6 +1,6 @@
 import type { PageReadLifecycle } from '../../../analysis/history/page-tale.ts';
 import type { WriteLifecycle } from '../../../analysis/history/write-tale.ts';
-import { tallyOf } from '../../../graphics/scene/landing/tally.ts';
+import { tallyAcks } from '../../../graphics/scene/landing/tally.ts';
 import {
   currentWriter,
   findInstanceView,
@@ -17,7 +17,7 @@ function statementName({ text }: WriteLifecycle): string {
 }
 
 function quorumCaption({ view, moment, quorumStatus }: Read): Caption {
-  const { acked } = tallyOf(moment);
+  const { acked } = tallyAcks(moment);
   const pending = quorumStatus.reachable - acked;
   const last = plural(pending, 'ack arrives', `${spellNumber(pending)} acks arrive`);
   const later = pending > 0 ? ` The last ${last} later.` : '';
@@ -104,10 +104,10 @@ function pageCaption(page: PageReadLifecycle, { view, group }: Read): Caption {
 
 /** The caption of the current step; null if a failure has stopped the write, which then needs explaining first. */
 export function stepCaption(read: Read): (Caption & { readonly isLast: boolean }) | null {
-  const { page, write, stepping, waits, group } = read.moment;
+  const { page, write, stepping, isStalled, group } = read.moment;
   if (page) return { ...pageCaption(page, read), isLast: isOver(page) };
   const writer = currentWriter(read.view);
-  const canProceed = group.writesOk && !waits && writer !== undefined && isActiveWriter(writer);
+  const canProceed = group.writesOk && !isStalled && writer !== undefined && isActiveWriter(writer);
   if (!stepping || !write || !canProceed) return null;
   return { ...writeCaption(write, read), isLast: isOver(write) };
 }

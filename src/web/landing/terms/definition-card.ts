@@ -1,4 +1,4 @@
-import { element } from '../../../graphics/host/dom.ts';
+import { createElement } from '../../../graphics/host/dom.ts';
 import {
   anchorOf,
   GLOSSARY,
@@ -21,13 +21,13 @@ export const DEFINITION_ID = 'term-definition';
 
 function link(text: string, href: string, opensNewTab: boolean): HTMLAnchorElement {
   const target = opensNewTab ? { target: '_blank', rel: 'noopener noreferrer' } : {};
-  return Object.assign(element('a', undefined, text), { href, ...target });
+  return Object.assign(createElement('a', undefined, text), { href, ...target });
 }
 
 function footer(key: TermKey, { appUrl, opensNewTab }: TermLinks): HTMLElement {
   const { source, showMe }: GlossaryEntry = GLOSSARY[key];
   const cited = source.url ? link(source.label, source.url, true) : source.label;
-  const row = element('p', styles['footer'], element('span', styles['source'], cited));
+  const row = createElement('p', styles['footer'], createElement('span', styles['source'], cited));
   if (appUrl === null) return row;
   const glossaryUrl = new URL(`glossary.html#${anchorOf(key)}`, appUrl).href;
   row.append(
@@ -40,9 +40,15 @@ function footer(key: TermKey, { appUrl, opensNewTab }: TermLinks): HTMLElement {
 /** A term's glossary entry as a popover that has not been shown yet. */
 export function definitionCard(key: TermKey, links: TermLinks): HTMLElement {
   const { term, definition: says }: GlossaryEntry = GLOSSARY[key];
-  const definition = element('p', undefined, element('strong', undefined, term), ' ', says);
+  const definition = createElement(
+    'p',
+    undefined,
+    createElement('strong', undefined, term),
+    ' ',
+    says,
+  );
   Object.assign(definition, { id: DEFINITION_ID, role: 'tooltip' });
-  return Object.assign(element('div', styles['card'], definition, footer(key, links)), {
+  return Object.assign(createElement('div', styles['card'], definition, footer(key, links)), {
     popover: 'manual',
     role: 'dialog',
     ariaLabel: `Definition: ${term}`,

@@ -1,6 +1,6 @@
 import type { Motion, ThemeSetting, Verbosity } from '../../../app/store/app-store.ts';
 import {
-  PALETTES,
+  PALETTE_NAMES,
   type PaletteName,
   paletteTitles,
 } from '../../../graphics/scene/theme/palettes.ts';
@@ -20,7 +20,7 @@ const PALETTE_DESCRIPTIONS: Readonly<Record<PaletteName, string>> = {
   tol: 'Paul Tol’s bright scheme',
   monochrome: 'grayscale, using only shapes and patterns',
 };
-const PALETTE_OPTIONS = PALETTES.map(
+const PALETTE_OPTIONS = PALETTE_NAMES.map(
   (palette) => [palette, `${paletteTitles[palette]}: ${PALETTE_DESCRIPTIONS[palette]}`] as const,
 );
 const LABELS = [

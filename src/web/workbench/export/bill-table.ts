@@ -1,6 +1,9 @@
 import { billing } from '../../../app/reading/known-bill.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import { BILL_LINES, billFinding } from '../../../graphics/scene/metrics/bill-words.ts';
+import {
+  BILL_LINE_ITEMS,
+  describeCostComparison,
+} from '../../../graphics/scene/metrics/bill-words.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { ExportedTable } from './table-text.ts';
 
@@ -28,13 +31,13 @@ export function billTable(
   return {
     name: 'costs',
     columns: columnsWith(prices),
-    rows: BILL_LINES.map(([part, name, unit]) => {
+    rows: BILL_LINE_ITEMS.map(([part, name, unit]) => {
       const { amount, standard, optimized } = bill.lines[part];
       const figures = [amount, standard, optimized].map(toHundredths);
       return [name, unit, used[part] ?? null, ...figures];
     }),
     link,
-    range: `${billFinding(bill.total)}. Usage measured from ${stretch}; ${prices}.`,
+    range: `${describeCostComparison(bill.total)}. Usage measured from ${stretch}; ${prices}.`,
     scenario: scenario.title,
     seed,
   };

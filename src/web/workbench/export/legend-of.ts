@@ -1,9 +1,9 @@
 import type { ViewTab } from '../../../app/store/views.ts';
 import type { PaintStyle } from '../../../graphics/scene/drawing/display.ts';
 import type { LegendRow } from '../../../graphics/scene/drawing/plate.ts';
-import { mixed } from '../../../graphics/scene/theme/colour.ts';
+import { mixColors } from '../../../graphics/scene/theme/colour.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
-import { shades } from '../../../graphics/scene/theme/shades.ts';
+import { sceneColors } from '../../../graphics/scene/theme/shades.ts';
 import { glyphShape } from '../kit/glyphs/glyph.tsx';
 import { DRAWN, MARKS, NOTES } from '../stage/legend-rows.ts';
 
@@ -11,12 +11,12 @@ type Looks = Readonly<Record<string, PaintStyle>>;
 
 /** The looks of the page's marks where there is no style sheet. */
 function looksOf(theme: Theme): Looks {
-  const p = shades(theme);
+  const p = sceneColors(theme);
   return {
     redo: { fill: p.redo, stroke: p.redoStroke, width: 1.5 },
     stream: { stroke: p.redoStroke, width: 2, dash: [2, 1.5] },
     ack: { stroke: p.ackStroke, width: 2.25 },
-    durable: { fill: mixed(p.bg, p.ack, 0.3), stroke: p.ackStroke, width: 2 },
+    durable: { fill: mixColors(p.bg, p.ack, 0.3), stroke: p.ackStroke, width: 2 },
     'page-request': { fill: p.page, stroke: p.pageStroke, width: 1.75 },
     page: { stroke: p.pageStroke, width: 1.75 },
     gossip: { fill: p.gossip, stroke: p.gossipStroke, width: 1.75 },
@@ -34,7 +34,7 @@ function marks(theme: Theme, glyphs?: readonly string[]): readonly LegendRow[] {
     ([glyph, name, description]) => {
       const shape = glyphShape(glyph);
       const style = shape && looks[shape.look];
-      return { mark: shape && style ? { d: shape.d, ...style } : null, name, description };
+      return { symbol: shape && style ? { d: shape.d, ...style } : null, name, description };
     },
   );
 }
@@ -48,12 +48,12 @@ export function legendOf(
   if (only) return marks(theme, only);
   const rows = view === 'cluster' ? marks(theme) : drawn(view);
   const note = NOTES[view];
-  return note === undefined ? rows : [...rows, { mark: null, name: '', description: note }];
+  return note === undefined ? rows : [...rows, { symbol: null, name: '', description: note }];
 }
 
 const drawn = (view: ViewTab): readonly LegendRow[] =>
   (DRAWN[view] ?? []).map(({ name, description, draw }) => ({
-    mark: null,
+    symbol: null,
     draw,
     name,
     description,

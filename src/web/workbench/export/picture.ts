@@ -1,5 +1,5 @@
-import { createRuler } from '../../../graphics/render/measure.ts';
-import { paintPng } from '../../../graphics/render/png.ts';
+import { createTextMeasurer } from '../../../graphics/render/measure.ts';
+import { renderPng } from '../../../graphics/render/png.ts';
 import { renderFigureSvg } from '../../../graphics/render/svg-painter.ts';
 import { buildExportFigure, type ExportFigure } from '../../../graphics/scene/drawing/plate.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
@@ -42,7 +42,7 @@ export function pictureNow(
     scene,
     annotations,
     { theme, transparent },
-    createRuler().measure,
+    createTextMeasurer().measure,
   );
   const description = `${caption} ${facts.join(', ')}.`;
   return {
@@ -51,7 +51,7 @@ export function pictureNow(
     height: card.height,
     svg: () => renderFigureSvg(card, { title, description, source: link }),
     png: (scale) =>
-      paintPng(card, scale, {
+      renderPng(card, scale, {
         Title: title,
         Description: description,
         Source: link,

@@ -1,8 +1,8 @@
 import { type RefObject, useEffect, useRef } from 'react';
-import type { Camera, Transform } from '../../../graphics/render/camera.ts';
+import type { Camera, CameraTransform } from '../../../graphics/render/camera.ts';
 import type { PictureSize } from '../../../graphics/scene/drawing/picture.ts';
 
-export const STILL: Transform = { k: 1, x: 0, y: 0 };
+export const STILL: CameraTransform = { k: 1, x: 0, y: 0 };
 
 interface Zooming {
   /** Of the picture; in other room the camera begins anew. */
@@ -11,7 +11,7 @@ interface Zooming {
   readonly maxZoom?: number | null;
   /** Where the camera is to be had, once it is there. */
   readonly handle?: RefObject<Camera | null> | undefined;
-  moved(transform: Transform): void;
+  moved(transform: CameraTransform): void;
 }
 
 /** Zoom and pan over an element. */

@@ -1,4 +1,4 @@
-import { type Theme, themeOf } from '../../../graphics/scene/theme/palettes.ts';
+import { composeTheme, type Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { useApp } from './page.ts';
 import { useMedia } from './use-media.ts';
 
@@ -6,5 +6,5 @@ import { useMedia } from './use-media.ts';
 export function useTheme(): Theme {
   const { theme, palette } = useApp((state) => state.settings);
   const system = useMedia('(prefers-color-scheme: dark)') ? 'dark' : 'light';
-  return themeOf(theme === 'system' ? system : theme, palette);
+  return composeTheme(theme === 'system' ? system : theme, palette);
 }

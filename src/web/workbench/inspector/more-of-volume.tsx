@@ -1,4 +1,4 @@
-import { meteredGroup } from '../../../graphics/scene/machines/quorum-readings.ts';
+import { focusedGroup } from '../../../graphics/scene/machines/quorum-readings.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { useApp, useSummary } from '../hooks/page.ts';
 import { Pairs } from './facts/fact-list.tsx';
@@ -10,7 +10,7 @@ import { QuorumMeter } from './quorum/quorum-meter.tsx';
 export function MoreOfVolume({ view }: { readonly view: ClusterView }) {
   const focus = useApp((state) => state.focusGroup);
   const { invariantCount, violations } = useSummary((summary) => summary.checker);
-  const group = meteredGroup(view, focus);
+  const group = focusedGroup(view, focus);
   return (
     <div className={styles['unfolded']}>
       <Pairs facts={moreVolumeFacts(view)} />

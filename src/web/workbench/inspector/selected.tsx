@@ -1,7 +1,7 @@
 import { X } from 'lucide-react';
 import { type PropsWithChildren, useEffect, useRef, useState } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
-import { durationText } from '../../../graphics/scene/drawing/amount-words.ts';
+import { formatShortDuration } from '../../../graphics/scene/drawing/amount-words.ts';
 import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { findHostView } from '../../../status/components/machines.ts';
 import { segmentOf, segmentsOf } from '../actions/segments.ts';
@@ -98,7 +98,7 @@ function About({ view, selection, facts }: AboutProps) {
   const segment = selectedSegment(view, selection, focus);
   const diskUs = segment ? lastWriteUs(player, segment.host) : null;
   const disk =
-    diskUs === null ? [] : [{ label: 'Last disk write time', value: durationText(diskUs) }];
+    diskUs === null ? [] : [{ label: 'Last disk write time', value: formatShortDuration(diskUs) }];
   const isOneOfMany = selection.kind === 'node' && segmentsOnHost(view, selection.id).length > 1;
   return (
     <>

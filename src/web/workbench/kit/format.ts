@@ -1,4 +1,4 @@
-import { durationText } from '../../../graphics/scene/drawing/amount-words.ts';
+import { formatShortDuration } from '../../../graphics/scene/drawing/amount-words.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 
 /** LSNs are names, not amounts: digits without separators. */
@@ -8,7 +8,7 @@ export const lsnText = (lsn: number): string => (lsn > 0 ? String(lsn) : '–');
 const CALLED: Readonly<Record<Micros, string>> = { 500: '½ ms', 60000000: '1 minute' };
 
 /** So much simulated time. */
-export const rateText = (rateUs: Micros): string => CALLED[rateUs] ?? durationText(rateUs);
+export const rateText = (rateUs: Micros): string => CALLED[rateUs] ?? formatShortDuration(rateUs);
 
 /** What the clock is doing, in words. */
 export const paceText = (rateUs: Micros): string => `${rateText(rateUs)} per second`;

@@ -11,12 +11,12 @@ import type {
 } from '../../../graphics/scene/drawing/picture.ts';
 import {
   type ClusterLayout,
+  clusterTopologyOf,
   type LayoutOptions,
   layoutCluster,
-  topologyOf,
 } from '../../../graphics/scene/layout/layout.ts';
-import { createSceneBuilder } from '../../../graphics/scene/stage/cluster-scene.ts';
-import { messageAt } from '../../../graphics/scene/stage/message-at.ts';
+import { createClusterSceneBuilder } from '../../../graphics/scene/stage/cluster-scene.ts';
+import { hitTestMessage } from '../../../graphics/scene/stage/message-at.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { DisplayOptionsReader, type UserDisplayOptions } from './look-reader.ts';
 
@@ -50,23 +50,23 @@ export class ClusterPicture {
 
   constructor(container: HTMLElement, player: RunPlayer) {
     container.prepend(this.frame);
-    const changed = (): void => {
-      this.#builder.forget();
+    const onInvalidate = (): void => {
+      this.#builder.clearCache();
       this.onResize();
       this.#paint();
     };
-    this.host = new PictureHost(this.frame, { changed, press: NOTHING, openMenu: NOTHING });
+    this.host = new PictureHost(this.frame, { onInvalidate, activate: NOTHING, openMenu: NOTHING });
     this.host.drawing.ariaHidden = 'true';
     this.#player = player;
     this.#looks = new DisplayOptionsReader(player);
-    this.#builder = createSceneBuilder(this.host.viewport.measure);
+    this.#builder = createClusterSceneBuilder(this.host.viewport.measure);
     this.#stop = player.subscribe(() => this.#changed());
   }
 
   /** Where everything stands at this moment in some room; null where there is none. */
   layoutIn({ widthPx, heightPx }: PictureSize, options: LayoutOptions): ClusterLayout | null {
     if (widthPx < 1 || heightPx < 1) return null;
-    return layoutCluster(topologyOf(this.#player.view()), { widthPx, heightPx }, options);
+    return layoutCluster(clusterTopologyOf(this.#player.view()), { widthPx, heightPx }, options);
   }
 
   place(layout: ClusterLayout | null): void {
@@ -110,9 +110,9 @@ export class ClusterPicture {
     const display = this.#looks.now({ ...this.#userOptions, theme }, view, performance.now());
     this.#fadeBack();
     const frame = this.#builder.frame(view, this.#player.shownUs(), layout, display);
-    const at = (px: number, py: number) => messageAt(frame.scene, view, px, py);
+    const hitTest = (px: number, py: number) => hitTestMessage(frame.scene, view, px, py);
     // Its buttons are a grid of their own, which knows what each press would do.
-    this.#picture = { ...frame, hitTargets: [], at };
+    this.#picture = { ...frame, hitTargets: [], hitTest };
     return this.#picture;
   }
 
@@ -122,12 +122,12 @@ export class ClusterPicture {
     const isNew = undid !== null && undid !== this.#undid;
     this.#undid = undid;
     const { surface } = this.host;
-    if (isNew && surface && !this.#userOptions.reducedMotion) this.#fade.begin(surface);
+    if (isNew && surface && !this.#userOptions.reducedMotion) this.#fade.start(surface);
   }
 
   /** The message that is drawn at a place. */
   at(px: number, py: number): HitTarget | null {
-    return this.#picture?.at?.(px, py) ?? null;
+    return this.#picture?.hitTest?.(px, py) ?? null;
   }
 
   /** The same moment in a theme and a layout; nothing is painted. */
@@ -136,7 +136,7 @@ export class ClusterPicture {
     const view = this.#player.view();
     const userOptions = { ...this.#userOptions, theme, hover: null };
     const display = this.#looks.now(userOptions, view, performance.now());
-    const once = createSceneBuilder(this.host.viewport.measure);
+    const once = createClusterSceneBuilder(this.host.viewport.measure);
     return once.frame(view, this.#player.shownUs(), layout, display).scene;
   }
 

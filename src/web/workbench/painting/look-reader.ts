@@ -1,9 +1,9 @@
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import { changedBy } from '../../../graphics/scene/drawing/changed.ts';
+import { changeKeysOf } from '../../../graphics/scene/drawing/changed.ts';
 import {
+  chooseDetailLevel,
+  type DetailLevel,
   type DisplayOptions,
-  type Lod,
-  levelOfDetail,
 } from '../../../graphics/scene/drawing/look.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { readAtHand, sameRead } from './read-at-hand.ts';
@@ -37,7 +37,7 @@ const USUAL_HOP_US = 400;
 /** How to look at one moment after the other. */
 export class DisplayOptionsReader {
   readonly #player: PlayedRun;
-  #lod: Lod = 0;
+  #lod: DetailLevel = 0;
   #read: DisplayOptions['followedRead'] = null;
   #lit: { readonly count: number; readonly names: ReadonlySet<string> } = {
     count: -1,
@@ -63,16 +63,16 @@ export class DisplayOptionsReader {
       ...userOptions,
       followedRead: this.#read,
       changed: this.#changed(),
-      breathUs: rateUs * BREATH,
+      highlightUs: rateUs * BREATH,
       lod: this.#lod,
-      dashPx: this.#dashPx,
+      dashOffsetPx: this.#dashPx,
     };
   }
 
-  #levelFor({ flights }: ClusterView, rateUs: number, reducedMotion: boolean): Lod {
+  #levelFor({ flights }: ClusterView, rateUs: number, reducedMotion: boolean): DetailLevel {
     const total = flights.reduce((sum, { sentUs, dueUs }) => sum + dueUs - sentUs, 0);
     const hopUs = flights.length > 0 ? total / flights.length : USUAL_HOP_US;
-    return levelOfDetail(flights.length, (hopUs / rateUs) * 1_000, reducedMotion, this.#lod);
+    return chooseDetailLevel(flights.length, (hopUs / rateUs) * 1_000, reducedMotion, this.#lod);
   }
 
   /** What the last event changed. */
@@ -80,7 +80,7 @@ export class DisplayOptionsReader {
     const count = this.#player.count();
     if (count !== this.#lit.count) {
       const notes = this.#player.eventAt(count)?.notes ?? [];
-      this.#lit = { count, names: changedBy(notes) };
+      this.#lit = { count, names: changeKeysOf(notes) };
     }
     return this.#lit.names;
   }

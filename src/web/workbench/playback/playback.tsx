@@ -1,5 +1,5 @@
 import { ChevronDown, ChevronsRight, Pause, Play, RotateCcw } from 'lucide-react';
-import { durationText } from '../../../graphics/scene/drawing/amount-words.ts';
+import { formatShortDuration } from '../../../graphics/scene/drawing/amount-words.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { useApp, useCommand, useSummary } from '../hooks/page.ts';
 import { useArrangement } from '../hooks/use-arrangement.ts';
@@ -126,7 +126,7 @@ function Speed() {
           <span>
             {isNarrow ? `${rateText(rateUs)}/s` : label}
             {skipped ? (
-              <small>» skipped {durationText(skipped.toUs - skipped.fromUs)}</small>
+              <small>» skipped {formatShortDuration(skipped.toUs - skipped.fromUs)}</small>
             ) : isSlow ? (
               <small>{Math.round(slowBy)}× slower than set</small>
             ) : null}

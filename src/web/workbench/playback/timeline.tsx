@@ -1,7 +1,7 @@
 import { type PointerEvent, useEffect, useMemo, useRef, useState } from 'react';
 import type { TimelineData } from '../../../analysis/history/track/track-history.ts';
 import { forkOf } from '../../../app/reading/track.ts';
-import { palette } from '../../../graphics/scene/theme/palettes.ts';
+import { resolveThemeColors } from '../../../graphics/scene/theme/palettes.ts';
 import {
   formatClockTime,
   formatSpokenClockTime,
@@ -173,7 +173,7 @@ function Paint({ of, picture }: PaintProps) {
     if (canvas.current.width !== width) canvas.current.width = width;
     if (canvas.current.height !== height) canvas.current.height = height;
     context.setTransform(ratio, 0, 0, ratio, 0, 0);
-    paintTrack(context, size, picture, palette(theme));
+    paintTrack(context, size, picture, resolveThemeColors(theme));
   }, [size, theme, picture]);
   return <canvas ref={canvas} className={styles['paint']} />;
 }

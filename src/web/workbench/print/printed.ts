@@ -1,8 +1,8 @@
 import { EventNarrator } from '../../../app/feeds/telling.ts';
 import type { EventListRow } from '../../../app/store/app-store.ts';
-import { paintSvg } from '../../../graphics/render/svg-painter.ts';
+import { renderSceneSvg } from '../../../graphics/render/svg-painter.ts';
 import type { LegendRow } from '../../../graphics/scene/drawing/plate.ts';
-import { themeOf } from '../../../graphics/scene/theme/palettes.ts';
+import { composeTheme } from '../../../graphics/scene/theme/palettes.ts';
 import { narrateEvent } from '../../../sim/aurora/narration/narrate.ts';
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import { legendOf } from '../export/legend-of.ts';
@@ -38,7 +38,7 @@ export interface PrintContent {
 export function printedNow(page: PageParts): PrintContent {
   const { player, store, links, showing } = page;
   const { tab, title, caption, facts } = currentExportCaption(page);
-  const theme = themeOf('light', store.getState().settings.palette);
+  const theme = composeTheme('light', store.getState().settings.palette);
   const scene = showing.snapshot({ theme, size: PRINT_PICTURE_SIZE });
   const view = player.view();
   const { groups } = view;
@@ -48,7 +48,7 @@ export function printedNow(page: PageParts): PrintContent {
     caption,
     facts,
     link: links.linkHere(),
-    picture: scene && paintSvg(scene),
+    picture: scene && renderSceneSvg(scene),
     view,
     groups: worstFirst.slice(0, MAX_GROUPS),
     otherGroups: Math.max(0, groups.length - MAX_GROUPS),

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef } from 'react';
-import { paintSvg } from '../../../graphics/render/svg-painter.ts';
-import { legendPicture } from '../../../graphics/scene/drawing/legend.ts';
+import { renderSceneSvg } from '../../../graphics/render/svg-painter.ts';
+import { buildLegendSymbolScene } from '../../../graphics/scene/drawing/legend.ts';
 import type { LegendRow } from '../../../graphics/scene/drawing/plate.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
@@ -134,24 +134,24 @@ function Legend({ rows }: { readonly rows: readonly LegendRow[] }) {
 const noWidth = (): number => 0;
 
 function Mark({ row, index }: { readonly row: LegendRow; readonly index: number }) {
-  const { mark, draw } = row;
+  const { symbol, draw } = row;
   if (draw) {
-    const picture = legendPicture({ ...row, draw }, 'light', noWidth);
+    const picture = buildLegendSymbolScene({ ...row, draw }, 'light', noWidth);
     return (
       <div className={styles['drawn']} aria-hidden="true">
-        <Drawing svg={paintSvg(picture, { prefix: `mark${index}-` })} />
+        <Drawing svg={renderSceneSvg(picture, { prefix: `mark${index}-` })} />
       </div>
     );
   }
-  if (!mark) return null;
+  if (!symbol) return null;
   return (
     <svg viewBox="0 0 16 16" aria-hidden="true">
       <path
-        d={mark.d}
-        fill={mark.fill ?? 'none'}
-        stroke={mark.stroke}
-        strokeWidth={mark.width}
-        strokeDasharray={mark.dash?.join(' ')}
+        d={symbol.d}
+        fill={symbol.fill ?? 'none'}
+        stroke={symbol.stroke}
+        strokeWidth={symbol.width}
+        strokeDasharray={symbol.dash?.join(' ')}
       />
     </svg>
   );

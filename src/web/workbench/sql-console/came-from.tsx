@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { HistoryEntry, SqlOutcome } from '../../../app/store/app-store.ts';
-import { durationText } from '../../../graphics/scene/drawing/amount-words.ts';
+import { formatShortDuration } from '../../../graphics/scene/drawing/amount-words.ts';
 import { groupOfPage } from '../../../lessons/questions/newest-page.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../../sim/aurora/volume/topology.ts';
@@ -40,7 +40,7 @@ export function CameFrom({ endpoint, result }: CameFromProps) {
       <p className={styles['by']}>
         {last && last.columns.length > 0 ? (
           <>
-            {last.sentence} in {durationText(response.afterUs)}
+            {last.sentence} in {formatShortDuration(response.afterUs)}
             <TermText text={sourceText(endpoint, result)} />
           </>
         ) : (
@@ -63,7 +63,7 @@ export function CameFrom({ endpoint, result }: CameFromProps) {
 const Committed = ({ result: { response } }: Pick<CameFromProps, 'result'>) =>
   response.txn === null ? null : (
     <>
-      Committed in {durationText(response.afterUs)}, as{' '}
+      Committed in {formatShortDuration(response.afterUs)}, as{' '}
       <To kind="transaction" id={response.txn}>
         transaction {response.txn}
       </To>

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { HistoryEntry, ReplicaWait } from '../../../app/store/sql-sessions.ts';
-import { durationText } from '../../../graphics/scene/drawing/amount-words.ts';
+import { formatShortDuration } from '../../../graphics/scene/drawing/amount-words.ts';
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';
 import type { ReadConsistency } from '../../../sim/database/statements/statement.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
@@ -82,7 +82,9 @@ function Wait({ wait, fullUs }: { readonly wait: ReplicaWait; readonly fullUs: M
         {kind.replaceAll('-', ' ').toUpperCase()}{' '}
         {isRead ? `(${wait.level} consistency)` : 'on the writer'}
       </span>{' '}
-      <b>{waitedUs === 0 ? 'no wait' : `${isRead ? 'waited ' : ''}${durationText(waitedUs)}`}</b>
+      <b>
+        {waitedUs === 0 ? 'no wait' : `${isRead ? 'waited ' : ''}${formatShortDuration(waitedUs)}`}
+      </b>
       <span className={styles['track']} aria-hidden="true">
         <span style={{ inlineSize: `${(100 * waitedUs) / fullUs}%` }} />
       </span>

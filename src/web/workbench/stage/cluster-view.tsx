@@ -1,7 +1,7 @@
 import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Camera } from '../../../graphics/render/camera.ts';
 import type { PictureSize } from '../../../graphics/scene/drawing/picture.ts';
-import { type ClusterLayout, topologyOf } from '../../../graphics/scene/layout/layout.ts';
+import { type ClusterLayout, clusterTopologyOf } from '../../../graphics/scene/layout/layout.ts';
 import { useApp, usePage, useSummary } from '../hooks/page.ts';
 import { useShowing } from '../hooks/showing.ts';
 import { STILL, useCamera } from '../hooks/use-camera.ts';
@@ -87,7 +87,7 @@ function usePicture(element: RefObject<HTMLElement | null>) {
 
 /** Where everything stands in some room, for this cluster; the same function as long as nothing about that changes. */
 function useClusterLayout(picture: ClusterPicture | null) {
-  const coarse = useMedia('(pointer: coarse)');
+  const coarsePointer = useMedia('(pointer: coarse)');
   const focusGroup = useApp((state) => state.focusGroup);
   // Zones and nodes are in sight anyway.
   const selected = useApp(({ selection }) =>
@@ -95,12 +95,12 @@ function useClusterLayout(picture: ClusterPicture | null) {
   );
   // A view is new at every event; what decides about places hardly ever changes.
   const view = useSummary((summary) => summary.view);
-  const fleet = view && JSON.stringify(topologyOf(view));
+  const fleet = view && JSON.stringify(clusterTopologyOf(view));
   return useMemo(() => {
-    const options = { coarse, focusGroup, selected };
+    const options = { coarsePointer, focusGroup, selected };
     return (viewport: PictureSize) =>
       fleet && picture ? picture.layoutIn(viewport, options) : null;
-  }, [picture, fleet, coarse, focusGroup, selected]);
+  }, [picture, fleet, coarsePointer, focusGroup, selected]);
 }
 
 /** Zoom and pan; the buttons move with the picture. */
@@ -142,7 +142,7 @@ function useZoom(
       const target = findHitTarget(id);
       if (!target) return false;
       if (transform.k > 1) camera.current?.fit();
-      else camera.current?.show(target);
+      else camera.current?.zoomTo(target);
       return true;
     },
   });

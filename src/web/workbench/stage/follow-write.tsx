@@ -1,6 +1,6 @@
 import { Check, X } from 'lucide-react';
 import { type FollowStage, type StageKind, TITLES } from '../../../app/accounts/following.ts';
-import { durationText } from '../../../graphics/scene/drawing/amount-words.ts';
+import { formatShortDuration } from '../../../graphics/scene/drawing/amount-words.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { TxnId } from '../../../sim/database/ids.ts';
 import { usePage } from '../hooks/page.ts';
@@ -98,4 +98,4 @@ function Stage({ stage: { kind, title, done, doneAt, points }, present, startUs 
 const sinceText = (timeUs: number, startUs: number | null): string =>
   startUs === null || timeUs === startUs
     ? formatClockTime(timeUs)
-    : `+${durationText(timeUs - startUs)}`;
+    : `+${formatShortDuration(timeUs - startUs)}`;

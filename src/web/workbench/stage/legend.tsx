@@ -1,10 +1,10 @@
 import { X } from 'lucide-react';
 import { useMemo } from 'react';
-import { paintSvg } from '../../../graphics/render/svg-painter.ts';
+import { renderSceneSvg } from '../../../graphics/render/svg-painter.ts';
 import {
-  LEGEND_PX,
+  buildLegendSymbolScene,
+  LEGEND_SYMBOL_SIZE,
   type LegendEntry,
-  legendPicture,
 } from '../../../graphics/scene/drawing/legend.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { useApp, usePage } from '../hooks/page.ts';
@@ -64,7 +64,7 @@ function Drawn({ entries, theme }: DrawnProps) {
     const measure = () => 0;
     return entries.map(
       (entry) =>
-        `data:image/svg+xml,${encodeURIComponent(paintSvg(legendPicture(entry, theme, measure)))}`,
+        `data:image/svg+xml,${encodeURIComponent(renderSceneSvg(buildLegendSymbolScene(entry, theme, measure)))}`,
     );
   }, [entries, theme]);
   return (
@@ -72,7 +72,7 @@ function Drawn({ entries, theme }: DrawnProps) {
       {entries.map(({ name, description }, i) => (
         <div key={name}>
           <dt>
-            <img src={pictures[i]} alt="" {...LEGEND_PX} />
+            <img src={pictures[i]} alt="" {...LEGEND_SYMBOL_SIZE} />
             {name}
           </dt>
           <dd>{description}</dd>

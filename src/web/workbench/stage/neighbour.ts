@@ -1,5 +1,5 @@
 import {
-  isMove,
+  isArrowKey,
   findNearestInDirection as nearest,
 } from '../../../graphics/scene/drawing/neighbour.ts';
 import type { GridHitTarget } from '../../../graphics/scene/layout/layout.ts';
@@ -15,7 +15,7 @@ export function nextHitTargetForKey(
   ctrl: boolean,
 ): GridHitTarget | undefined {
   const isAlike = ({ entity }: GridHitTarget): boolean => entity.kind === from.entity.kind;
-  if (isMove(key)) {
+  if (isArrowKey(key)) {
     const isSideways = key === 'ArrowLeft' || key === 'ArrowRight';
     const among = isSideways ? targets.filter(isAlike) : targets;
     return nearest(among, from, key, (target) => target);

@@ -1,9 +1,9 @@
 import { type FocusEvent, type KeyboardEvent, memo, useMemo, useRef, useState } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
-import type { Transform } from '../../../graphics/render/camera.ts';
+import type { CameraTransform } from '../../../graphics/render/camera.ts';
 import type { Rect } from '../../../graphics/scene/drawing/display.ts';
 import type { ClusterLayout, GridHitTarget } from '../../../graphics/scene/layout/layout.ts';
-import { meteredGroup } from '../../../graphics/scene/machines/quorum-readings.ts';
+import { focusedGroup } from '../../../graphics/scene/machines/quorum-readings.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { type Action, powerAction } from '../actions/power-action.ts';
 import { foreseeable } from '../foresight/foreseeable.ts';
@@ -23,7 +23,7 @@ interface OverlayGridProps {
   readonly hitTargets: readonly GridHitTarget[];
   readonly hexagon: ClusterLayout['hexagon'];
   /** Where the camera looks. */
-  readonly transform: Transform;
+  readonly transform: CameraTransform;
 }
 
 /**
@@ -92,7 +92,7 @@ interface GroupAtHandProps {
 
 /** Points out the group that the hexagon shows: what can be pressed there leads to another one, if to any. */
 function GroupAtHand({ view, hexagon: { x, y, r } }: GroupAtHandProps) {
-  const group = useApp(({ focusGroup }) => meteredGroup(view, focusGroup));
+  const group = useApp(({ focusGroup }) => focusedGroup(view, focusGroup));
   const pointed = useApp((state) => state.pointed.some((at) => isMeant(at, `group:${group?.id}`)));
   if (!pointed) return null;
   const box = { x: x - r, y: y - r, w: 2 * r, h: 2 * r };
@@ -190,7 +190,7 @@ const Cell = memo(function Cell({ hitTarget, name, tabStop, place }: CellProps) 
           onPointerLeave(event);
         }}
       />
-      {hitTarget.power ? <PowerButton hitTarget={hitTarget} place={place} /> : null}
+      {hitTarget.powerButton ? <PowerButton hitTarget={hitTarget} place={place} /> : null}
     </div>
   );
 });
@@ -206,13 +206,13 @@ function PowerButton({ hitTarget, place }: Pick<CellProps, 'hitTarget' | 'place'
   const perform = usePerform();
   const action = usePower(() => hitTarget.id);
   const previewHandlers = useForesight(action && foreseeable(action), place);
-  if (!hitTarget.power || !action) return null;
+  if (!hitTarget.powerButton || !action) return null;
   return (
     <button
       type="button"
       tabIndex={-1}
       className={styles['power']}
-      style={placeOf(hitTarget.power)}
+      style={placeOf(hitTarget.powerButton)}
       aria-label={action.label}
       title={action.blocked}
       aria-disabled={action.blocked !== undefined}

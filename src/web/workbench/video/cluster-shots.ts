@@ -1,10 +1,10 @@
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import {
   type ClusterLayout,
+  clusterTopologyOf,
   layoutCluster,
-  topologyOf,
 } from '../../../graphics/scene/layout/layout.ts';
-import { createSceneBuilder } from '../../../graphics/scene/stage/cluster-scene.ts';
+import { createClusterSceneBuilder } from '../../../graphics/scene/stage/cluster-scene.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { lastWrittenGroupId } from '../../../status/components/groups.ts';
 import { DisplayOptionsReader, type UserDisplayOptions } from '../painting/look-reader.ts';
@@ -38,7 +38,7 @@ export function clusterShots(
     eventAt,
   });
   const latestCaption = createLatestCaptionReader(player);
-  const { frame } = createSceneBuilder(measure);
+  const { frame } = createClusterSceneBuilder(measure);
   const layoutOf = layouts(viewport);
   return (shownUs, timeS) => {
     const view = player.view();
@@ -60,10 +60,13 @@ export function clusterShots(
 function layouts(viewport: ClusterLayout['viewport']) {
   let last: { readonly key: string; readonly layout: ClusterLayout } | null = null;
   return (view: ClusterView, focusGroup: UserDisplayOptions['focusGroup']): ClusterLayout => {
-    const topology = topologyOf(view);
+    const topology = clusterTopologyOf(view);
     const key = JSON.stringify([topology, focusGroup]);
     if (last?.key !== key) {
-      last = { key, layout: layoutCluster(topology, viewport, { coarse: false, focusGroup }) };
+      last = {
+        key,
+        layout: layoutCluster(topology, viewport, { coarsePointer: false, focusGroup }),
+      };
     }
     return last.layout;
   };

@@ -1,12 +1,12 @@
 import { nextTask } from '../../../app/clock/next-task.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import type { Surface } from '../../../graphics/render/surface.ts';
+import type { CanvasSurface } from '../../../graphics/render/surface.ts';
 import type { DisplayItem } from '../../../graphics/scene/drawing/display.ts';
 import { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import { wrapped } from '../../../graphics/scene/drawing/plate.ts';
-import { faces } from '../../../graphics/scene/theme/fonts.ts';
+import { wrapText } from '../../../graphics/scene/drawing/plate.ts';
+import { canvasFonts } from '../../../graphics/scene/theme/fonts.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
-import { shades } from '../../../graphics/scene/theme/shades.ts';
+import { sceneColors } from '../../../graphics/scene/theme/shades.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { endOfInstant, type Micros } from '../../../sim/engine/time.ts';
 import type { Size } from '../hooks/use-element-size.ts';
@@ -50,9 +50,9 @@ export class Film {
   readonly #plan: FilmPlan;
   readonly #shoot: Shoot;
   readonly #captions = new Captions();
-  readonly #surface: Surface;
+  readonly #surface: CanvasSurface;
 
-  constructor(player: RunPlayer, plan: FilmPlan, surface: Surface) {
+  constructor(player: RunPlayer, plan: FilmPlan, surface: CanvasSurface) {
     this.#player = player;
     this.#plan = plan;
     this.#surface = surface;
@@ -99,17 +99,18 @@ export class Film {
   #drawCaption({ captionY }: Shot, sentence: string, shownUs: number): readonly DisplayItem[] {
     const { theme, form } = this.#plan;
     const { width, height } = form;
-    const pen = new Pen(shades(theme), this.#surface.measure);
+    const pen = new Pen(sceneColors(theme), this.#surface.measure);
     const { text, muted, stage } = pen.colors;
     const captionBounds = { x: 0, y: captionY, w: width, h: height - captionY };
     pen.rect('words', 'frame', captionBounds, 0, { fill: stage });
     const [middle, maxWidth, clockY] = [width / 2, width - 48, height - 20];
     const { measure } = this.#surface;
-    const face = measure(sentence, faces.countLarge.font) <= maxWidth ? 'countLarge' : 'count';
-    const { font, size } = faces[face];
-    const lines = wrapped(sentence, font, maxWidth, measure);
+    const face =
+      measure(sentence, canvasFonts.countLarge.font) <= maxWidth ? 'countLarge' : 'count';
+    const { font, size } = canvasFonts[face];
+    const lines = wrapText(sentence, font, maxWidth, measure);
     // In the middle between the picture and the clock.
-    const top = (captionY + clockY - faces.reading.size - lines.length * size * LINE) / 2;
+    const top = (captionY + clockY - canvasFonts.reading.size - lines.length * size * LINE) / 2;
     for (const [i, line] of lines.entries()) {
       const how = { face, fill: text, align: 'center' } as const;
       pen.text(`line ${i}`, line, middle, top + (i + 0.8) * size * LINE, how);

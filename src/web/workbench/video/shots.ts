@@ -1,11 +1,11 @@
-import type { Dirty, Measure, Scene } from '../../../graphics/scene/drawing/display.ts';
+import type { DirtyLayers, MeasureText, Scene } from '../../../graphics/scene/drawing/display.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import type { Size } from '../hooks/use-element-size.ts';
 
 /** One moment as it is filmed. */
 export interface Shot {
   readonly scene: Scene;
-  readonly dirty: Dirty;
+  readonly dirty: DirtyLayers;
   /** What is said of it, and where there is room for that. */
   readonly sentence: string;
   readonly captionY: number;
@@ -20,5 +20,5 @@ export interface ShotSetting {
   readonly theme: Theme;
   /** Simulated time that passes in a second of the video. */
   readonly rateUs: number;
-  readonly measure: Measure;
+  readonly measure: MeasureText;
 }

@@ -31,7 +31,7 @@ export function createLandingFrameBuilder(
     return {
       ...frame(read.moment, layout, display),
       sentence: headline,
-      captionY: layout.sentenceY,
+      captionY: layout.captionY,
     };
   };
 }

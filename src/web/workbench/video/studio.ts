@@ -1,6 +1,6 @@
 import { nextTask } from '../../../app/clock/next-task.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import { createSurface } from '../../../graphics/render/surface.ts';
+import { createCanvasSurface } from '../../../graphics/render/surface.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { WrittenStretch } from './asked.ts';
 import type { Cue } from './captions.ts';
@@ -25,7 +25,7 @@ const PROGRESS_INTERVAL_MS = 250;
 export class Studio {
   /** Holds the frame at hand, for whoever wants to see it. */
   readonly screen = document.createElement('div');
-  readonly #surface = createSurface(this.screen);
+  readonly #surface = createCanvasSurface(this.screen);
   /** The stretch that was asked for last. */
   lastRangeInput: WrittenStretch | null = null;
   readonly #listeners = new Set<() => void>();

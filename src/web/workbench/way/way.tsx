@@ -1,6 +1,6 @@
 import type { MouseEvent, ReactNode } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
-import { durationText } from '../../../graphics/scene/drawing/amount-words.ts';
+import { formatShortDuration } from '../../../graphics/scene/drawing/amount-words.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { Position } from '../../../sim/engine/time.ts';
 import { usePage } from '../hooks/page.ts';
@@ -55,7 +55,7 @@ export function Time({ at, sinceUs }: TimeProps) {
       title={`Go to ${clock}`}
       onClick={() => player.seek(at)}
     >
-      {sinceUs === null ? clock : `+${durationText(at.timeUs - sinceUs)}`}
+      {sinceUs === null ? clock : `+${formatShortDuration(at.timeUs - sinceUs)}`}
     </button>
   );
 }

@@ -2,7 +2,11 @@
 
 import type { DisplayItem } from '../../../../graphics/scene/drawing/display.ts';
 import { center } from '../../../../graphics/scene/drawing/geometry.ts';
-import { illegibleIn, itemsIn, sceneTexts } from '../../../../graphics/scene/texts.testkit.ts';
+import {
+  findIllegibleTexts,
+  sceneItems,
+  sceneTexts,
+} from '../../../../graphics/scene/texts.testkit.ts';
 import type {
   Moment,
   QuestionCaption,
@@ -134,7 +138,7 @@ export function disagreements(
   { scene, places }: WorldPicture,
   moment: Moment,
 ): readonly string[] {
-  const items = itemsIn(scene);
+  const items = sceneItems(scene);
   const drawn = {
     moment,
     items,
@@ -152,6 +156,6 @@ export function disagreements(
     ...missing.map((id) => `does not draw ${id}`),
     ...wronglyHatched(drawn, places).map((id) => `shows the wrong state for ${id}`),
     ...misplacedZones(drawn, places),
-    ...illegibleIn(scene).map((text) => `illegible: ${text}`),
+    ...findIllegibleTexts(scene).map((text) => `illegible: ${text}`),
   ];
 }

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
-import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts';
+import { formatShortDuration } from '../../../../graphics/scene/drawing/amount-words.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { download, downloadText, fileName } from '../../export/download.ts';
 import type { PageParts } from '../../hooks/page.ts';
@@ -34,7 +34,7 @@ export function MakeVideo({ page, studio, plan }: MakeProps) {
         <div className={styles['acts']}>
           {format ? (
             <Button kind="primary" onClick={() => void makeVideo(page, studio, plan, format)}>
-              Create video ({durationText(lengthS(plan) * 1e6)})
+              Create video ({formatShortDuration(lengthS(plan) * 1e6)})
             </Button>
           ) : null}
           <Button onClick={() => void saveSubtitles(page, studio, plan)}>Save subtitles</Button>

@@ -1,6 +1,10 @@
 import { useEffect, useState } from 'react';
 import { VIEWS } from '../../../../app/store/views.ts';
-import { isDark, type Theme, themeOf } from '../../../../graphics/scene/theme/palettes.ts';
+import {
+  composeTheme,
+  isDarkTheme,
+  type Theme,
+} from '../../../../graphics/scene/theme/palettes.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount, formatList } from '../../../../text/format.ts';
 import { download, downloadText, fileName } from '../../export/download.ts';
@@ -31,7 +35,7 @@ export function SharePicture() {
   const [all, setAll] = useState(false);
   const [scale, setScale] = useState<Scale>(2);
   const [background, setBackground] = useState({ light: false, transparent: false });
-  const theme = background.light ? themeOf('light', palette) : shown;
+  const theme = background.light ? composeTheme('light', palette) : shown;
   const options = { theme, transparent: background.transparent };
   const picture = all ? null : pictureNow(page, { ...options, link: page.links.linkHere() });
   const sizes = SCALES.map((each) => [each, sizeText(picture, each)] as const);
@@ -43,7 +47,7 @@ export function SharePicture() {
           <Choice label="Size" options={sizes} selected={scale} choose={setScale} />
           <Several
             label="Background"
-            options={isDark(shown) ? GROUNDS : [TRANSPARENT]}
+            options={isDarkTheme(shown) ? GROUNDS : [TRANSPARENT]}
             selected={background}
             none="as on screen"
             choose={setBackground}

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { RATES } from '../../../../app/player/playback.ts';
-import { isDark, themeOf } from '../../../../graphics/scene/theme/palettes.ts';
+import { composeTheme, isDarkTheme } from '../../../../graphics/scene/theme/palettes.ts';
 import { type PageParts, useApp, usePage } from '../../hooks/page.ts';
 import { useTheme } from '../../hooks/use-theme.ts';
 import { rateText } from '../../kit/format.ts';
@@ -78,7 +78,7 @@ function Choices({ page, studio, first }: ChoicesProps) {
   useEffect(() => {
     studio.lastRangeInput = rangeInput;
   }, [studio, rangeInput]);
-  const theme = include.light ? themeOf('light', palette) : shown;
+  const theme = include.light ? composeTheme('light', palette) : shown;
   const plan: FilmPlan | null =
     stretch.ok && form
       ? {
@@ -103,7 +103,9 @@ function Choices({ page, studio, first }: ChoicesProps) {
       <Choice label="Size" options={SIZES} selected={form} choose={setForm} />
       <Several
         label="Include"
-        options={isDark(shown) ? [CAPTIONS_OPTION, ['light', 'light theme']] : [CAPTIONS_OPTION]}
+        options={
+          isDarkTheme(shown) ? [CAPTIONS_OPTION, ['light', 'light theme']] : [CAPTIONS_OPTION]
+        }
         selected={include}
         none="only the picture"
         choose={setInclude}

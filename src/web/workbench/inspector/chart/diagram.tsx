@@ -1,11 +1,11 @@
 import { type FocusEvent, type KeyboardEvent, useMemo, useRef, useState } from 'react';
 import {
-  arrowPath,
   type ChartDetail,
   type ChartLayout,
   layoutChart,
-  STATE_HEAD_PX,
-  STATE_LINE_PX,
+  roundedArrowPath,
+  STATE_HEADER_HEIGHT_PX,
+  STATE_LINE_HEIGHT_PX,
   type StateBox,
   type TakenTransition,
 } from '../../../../graphics/scene/chart/layout.ts';
@@ -28,7 +28,7 @@ export function ChartDiagram({ chart, detail, label, minWidthPx = 0, taken }: Ch
   const tree = useRef<HTMLDivElement>(null);
   const { boxes, widthPx, heightPx } = layout;
   const stop =
-    boxes.find(({ path }) => path === looked) ?? boxes.find(({ lit }) => lit) ?? boxes[0];
+    boxes.find(({ path }) => path === looked) ?? boxes.find(({ isActive }) => isActive) ?? boxes[0];
   const onKeyDown = (event: KeyboardEvent): void => {
     const at = boxes.findIndex(({ path }) => path === stop?.path);
     const next = nextBox(boxes, at, event.key);
@@ -57,7 +57,7 @@ export function ChartDiagram({ chart, detail, label, minWidthPx = 0, taken }: Ch
             role="treeitem"
             aria-level={box.depth}
             aria-selected={box.path === stop?.path}
-            aria-current={box.lit}
+            aria-current={box.isActive}
             aria-label={stateSentence(chart, box.path)}
             tabIndex={box.path === stop?.path ? 0 : -1}
             data-path={box.path}
@@ -104,12 +104,12 @@ const placed = ({ x, y, w, h }: StateBox) => ({
   blockSize: h,
 });
 
-function Head({ box: { name, folded, initial } }: { readonly box: StateBox }) {
+function Head({ box: { name, hiddenCount, initial } }: { readonly box: StateBox }) {
   return (
-    <span className={styles['head']} style={{ blockSize: STATE_HEAD_PX }}>
+    <span className={styles['head']} style={{ blockSize: STATE_HEADER_HEIGHT_PX }}>
       <i className={styles['dot']} data-initial={initial || undefined} />
       <span className={styles['name']}>{name}</span>
-      {folded > 0 ? <small className={styles['folded']}>{folded} inside</small> : null}
+      {hiddenCount > 0 ? <small className={styles['folded']}>{hiddenCount} inside</small> : null}
     </span>
   );
 }
@@ -152,11 +152,11 @@ function Arrows({ layout: { arrows, widthPx, heightPx }, looked, taken }: Arrows
           <g
             key={`${arrow.from} ${arrow.to}`}
             className={styles['arrow']}
-            data-lit={arrow.lit || undefined}
+            data-lit={arrow.isActive || undefined}
             data-looked={arrow.from === looked || undefined}
             data-taken={isTaken || undefined}
           >
-            <path className={styles['line']} d={arrowPath(arrow)} />
+            <path className={styles['line']} d={roundedArrowPath(arrow)} />
             <path className={styles['tip']} d={`M${endX},${endY}l${back},-4v8z`} />
           </g>
         );
@@ -168,23 +168,27 @@ function Arrows({ layout: { arrows, widthPx, heightPx }, looked, taken }: Arrows
 function TransitionLabels({ layout: { labels, boxes } }: { readonly layout: ChartLayout }) {
   return (
     <div aria-hidden="true" className={styles['words']}>
-      {labels.map(({ from, to, lines, x, y, side, lit, w }) => (
+      {labels.map(({ from, to, lines, x, y, side, isActive, w }) => (
         <span
           key={`${from} ${to}`}
-          data-lit={lit || undefined}
+          data-lit={isActive || undefined}
           data-side={side}
-          style={{ insetInlineStart: x, insetBlockStart: y - STATE_LINE_PX / 2, inlineSize: w + 1 }}
+          style={{
+            insetInlineStart: x,
+            insetBlockStart: y - STATE_LINE_HEIGHT_PX / 2,
+            inlineSize: w + 1,
+          }}
         >
           {lines.map((line) => (
             <span key={line}>{line}</span>
           ))}
         </span>
       ))}
-      {boxes.flatMap(({ path, stays }) =>
-        stays.map(({ text, x, y }) => (
+      {boxes.flatMap(({ path, internalEvents }) =>
+        internalEvents.map(({ text, x, y }) => (
           <small
             key={`${path} ${text}`}
-            style={{ insetInlineStart: x, insetBlockStart: y - STATE_LINE_PX / 2 }}
+            style={{ insetInlineStart: x, insetBlockStart: y - STATE_LINE_HEIGHT_PX / 2 }}
           >
             {text}
           </small>

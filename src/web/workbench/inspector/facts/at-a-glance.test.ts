@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
-import { everyState } from '../../../../graphics/scene/states.testkit.ts';
+import { allStatesView } from '../../../../graphics/scene/states.testkit.ts';
 import { actionsFor } from '../../actions/actions.ts';
 import { atAGlance } from './at-a-glance.ts';
 import { volumeFacts } from './facts-of-volume.ts';
 
-const view = everyState();
+const view = allStatesView();
 const THINGS: readonly (readonly [kind: EntityRef['kind'], id: string])[] = [
   ['node', 'B2'],
   ['segment', '0/f'],

@@ -1,5 +1,5 @@
 import type { EntityRef } from '../../../../app/store/app-store.ts';
-import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts';
+import { formatShortDuration } from '../../../../graphics/scene/drawing/amount-words.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView, InstanceView, SegmentView } from '../../../../sim/aurora/view/view.ts';
 import { findHostView, findInstanceView, isUp } from '../../../../status/components/machines.ts';
@@ -93,7 +93,7 @@ function ofInstance(view: ClusterView, instance: InstanceView | undefined): Glan
   };
   return role === 'replica'
     ? [
-        { label: 'Replica lag', term: 'replica lag', value: durationText(lagUs) },
+        { label: 'Replica lag', term: 'replica lag', value: formatShortDuration(lagUs) },
         { label: 'Read point LSN', term: 'read point', value: lsnText(readPoint) },
         pages,
       ]
@@ -141,7 +141,10 @@ function ofClient({ clients, timeUs, endpoint }: ClusterView, id: string): Glanc
       label: 'Connected to',
       value: client.endpoint === endpoint.writer ? 'the writer' : client.endpoint,
     },
-    { label: 'Current wait', value: sinceUs === null ? 'none' : durationText(timeUs - sinceUs) },
+    {
+      label: 'Current wait',
+      value: sinceUs === null ? 'none' : formatShortDuration(timeUs - sinceUs),
+    },
     { label: 'Queued requests', value: formatNumber(queued) },
   ];
 }

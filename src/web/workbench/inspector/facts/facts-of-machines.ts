@@ -1,4 +1,4 @@
-import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts';
+import { formatShortDuration } from '../../../../graphics/scene/drawing/amount-words.ts';
 import type { ClusterView, InstanceView, SegmentView } from '../../../../sim/aurora/view/view.ts';
 import { INITIAL_WRITER_ID } from '../../../../sim/aurora/volume/topology.ts';
 import type { RecoveryPhase } from '../../../../sim/aurora/volume/view-change.ts';
@@ -209,7 +209,7 @@ function replicaFacts(instance: InstanceView): readonly Fact[] {
     { label: 'Read point LSN', term: 'read point', value: lsnText(instance.readPoint) },
     { label: 'Oldest read view LSN', value: lsnText(instance.oldestReadView) },
     { label: 'Highest LSN received', value: lsnText(instance.highestReceived) },
-    { label: 'Replica lag', term: 'replica lag', value: durationText(instance.lagUs) },
+    { label: 'Replica lag', term: 'replica lag', value: formatShortDuration(instance.lagUs) },
     ...statusFacts(instance.status),
     { label: 'Records applied to cache', value: formatNumber(instance.applied) },
     { label: 'Records skipped (page not cached)', value: formatNumber(instance.skipped) },
@@ -223,7 +223,7 @@ function statusFacts(status: InstanceView['status']): readonly Fact[] {
   if (status === null) return [];
   return [
     { label: 'Last VDL received', term: 'VDL', value: lsnText(status.durableLsn) },
-    { label: 'Replay latency', value: durationText(status.replayUs) },
+    { label: 'Replay latency', value: formatShortDuration(status.replayUs) },
     {
       label: 'Redo stream rate',
       term: 'log stream',

@@ -1,5 +1,5 @@
 import { slowestReplica } from '../../../../app/reading/cluster-words.ts';
-import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts';
+import { formatShortDuration } from '../../../../graphics/scene/drawing/amount-words.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { findRecoveringInstance } from '../../../../status/components/machines.ts';
 import { formatNumber } from '../../../../text/format.ts';
@@ -16,12 +16,12 @@ function waitOrLag(view: ClusterView): Fact {
     waitingSinceUs === null ? 0 : view.timeUs - waitingSinceUs,
   );
   const longest = Math.max(0, ...waits);
-  if (longest > LONG_US) return { label: 'Max client wait', value: durationText(longest) };
+  if (longest > LONG_US) return { label: 'Max client wait', value: formatShortDuration(longest) };
   const slowest = slowestReplica(view);
   return {
     label: 'Max replica lag',
     term: 'replica lag',
-    value: slowest ? durationText(slowest.lagUs) : '–',
+    value: slowest ? formatShortDuration(slowest.lagUs) : '–',
   };
 }
 

@@ -1,23 +1,23 @@
 import { describe, expect, it } from 'vitest';
 import {
-  NEWEST,
-  restingView,
-  SHAPE,
-  segment,
+  DEFAULT_CLUSTER_SHAPE,
+  idleClusterView,
+  LATEST_LSN,
+  makeSegmentView,
 } from '../../../../graphics/scene/fixtures.testkit.ts';
 import type { ClusterView, SegmentView } from '../../../../sim/aurora/view/view.ts';
 import { segmentLogWindow } from './copy-log.ts';
 import { logMarks, logSentence } from './log-marks.ts';
 
-const view = restingView();
+const view = idleClusterView();
 const durableTo = (vdl: number): ClusterView => ({ ...view, volume: { ...view.volume, vdl } });
 const annulled: ClusterView = {
   ...view,
-  volume: { ...view.volume, ranges: [{ epoch: 4, above: NEWEST, upTo: 2_041 }] },
+  volume: { ...view.volume, ranges: [{ epoch: 4, above: LATEST_LSN, upTo: 2_041 }] },
 };
 
-const whole = segment(0, 'a', SHAPE);
-const late = segment(0, 'b', SHAPE, 3);
+const whole = makeSegmentView(0, 'a', DEFAULT_CLUSTER_SHAPE);
+const late = makeSegmentView(0, 'b', DEFAULT_CLUSTER_SHAPE, 3);
 const CASES: readonly (readonly [
   name: string,
   view: ClusterView,
@@ -36,7 +36,7 @@ const CASES: readonly (readonly [
   [
     'far behind',
     view,
-    { ...segment(0, 'c', SHAPE, 12), recent: [], scl: 1_030 },
+    { ...makeSegmentView(0, 'c', DEFAULT_CLUSTER_SHAPE, 12), recent: [], scl: 1_030 },
     'SCL 1030, durable to 1042, later records missing',
   ],
   ['after a recovery', annulled, whole, 'SCL 1042, durable to 1042, LSNs 1043–2041 truncated'],

@@ -1,7 +1,7 @@
-import { hexagonMark } from '../../../../graphics/scene/drawing/hexagon.ts';
+import { hexagonLogoPaths } from '../../../../graphics/scene/drawing/hexagon.ts';
 import styles from './mark.module.css';
 
-const { lit, unlit, viewBox } = hexagonMark(['a', 'b', 'c', 'd']);
+const { lit, unlit, viewBox } = hexagonLogoPaths(['a', 'b', 'c', 'd']);
 
 /** Six copies in three zones, four of them lit: the write quorum. */
 export function Logo() {

@@ -1,4 +1,4 @@
-import { icons } from '../../../../graphics/scene/drawing/icons.ts';
+import { ICON_PATHS } from '../../../../graphics/scene/drawing/icons.ts';
 import type { ComponentStatus } from '../../../../status/components/condition.ts';
 import styles from './standing.module.css';
 
@@ -7,7 +7,7 @@ export const StatusBadge = ({ of: { icon, tone, label } }: { readonly of: Compon
   <span className={styles['standing']} data-tone={tone}>
     {icon ? (
       <svg viewBox="0 0 24 24" aria-hidden="true">
-        <path d={icons[icon]} />
+        <path d={ICON_PATHS[icon]} />
       </svg>
     ) : null}
     {label}

@@ -1,5 +1,9 @@
-import { type Pair, pairAt, pairsUpTo } from '../../../../graphics/scene/compare/pairs.ts';
-import { lengthText } from '../../../../graphics/scene/metrics/axis-words.ts';
+import {
+  type CommitPair,
+  commitPairAt,
+  commitPairsUpTo,
+} from '../../../../graphics/scene/compare/pairs.ts';
+import { formatLatency } from '../../../../graphics/scene/metrics/axis-words.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { useApp, useSummary, useView } from '../../hooks/page.ts';
@@ -21,9 +25,9 @@ export function CompareTable() {
   const selected = useApp((state) => txnOf(state.selection));
   if (!view) return null;
   const commits = both();
-  const pairs = pairsUpTo(commits, nowUs).slice(-MAX_ROWS).reverse();
-  const shown = (pair: Pair) => shownWait(pair, commits, view, nowUs);
-  const first = pairAt(commits, nowUs, selected);
+  const pairs = commitPairsUpTo(commits, nowUs).slice(-MAX_ROWS).reverse();
+  const shown = (pair: CommitPair) => shownWait(pair, commits, view, nowUs);
+  const first = commitPairAt(commits, nowUs, selected);
   const now = first && shown(first);
   return (
     <div className={styles['table']}>
@@ -54,8 +58,8 @@ export function CompareTable() {
               `Transaction\u00a0${txn}`,
               mysqlTxn ?? '–',
               formatClockTime(atUs),
-              lengthText(aurora.waitedUs),
-              mysql ? lengthText(mysql.waitedUs) : '–',
+              formatLatency(aurora.waitedUs),
+              mysql ? formatLatency(mysql.waitedUs) : '–',
               aurora.hops,
               mysql?.hops ?? '–',
               text.replaceAll(' ', '\u00a0'),

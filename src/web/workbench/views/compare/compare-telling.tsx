@@ -1,5 +1,5 @@
-import type { Both } from '../../../../graphics/scene/compare/pairs.ts';
-import type { Comparison } from '../../../../graphics/scene/compare/picture.ts';
+import type { CommitHistories } from '../../../../graphics/scene/compare/pairs.ts';
+import type { ComparisonPicture } from '../../../../graphics/scene/compare/picture.ts';
 import { toggleSlowAction } from '../../../../scenario/acts/power.ts';
 import { PAPER_LOAD_DEMO } from '../../../../scenario/comparison/paper-load.ts';
 import { usePage } from '../../hooks/page.ts';
@@ -12,25 +12,28 @@ import { Board, SinceFault } from './numbers.tsx';
 import { Published } from './published.tsx';
 
 interface WriteChoiceProps {
-  both(): Both;
+  both(): CommitHistories;
   /** The transaction that stays in the picture; null lets it go with the newest. */
   readonly picked: number | null;
   pick(txn: number | null): void;
 }
 
 /** What the comparison says first, both systems in figures, and what can be done to both. */
-export function ComparePanel(props: WriteChoiceProps & { readonly comparison: Comparison }) {
+export function ComparePanel(props: WriteChoiceProps & { readonly comparison: ComparisonPicture }) {
   const { comparison, both } = props;
   const { player } = usePage();
   const help = useHelp();
   const intervene = useIntervene();
-  const { shown } = comparison.moment;
+  const { transaction } = comparison.moment;
   const { act, on } = toggleSlowAction(player.view(), SLOWED);
   const slow = act && {
     label: on ? 'Restore disk speed' : 'Slow down a disk',
     run: () => intervene(act),
   };
-  const hops = { aurora: shown?.aurora.hops ?? null, mysql: shown?.mysql?.hops ?? null };
+  const hops = {
+    aurora: transaction?.aurora.hops ?? null,
+    mysql: transaction?.mysql?.hops ?? null,
+  };
   return (
     <>
       <PublishCaption text={comparison.description} action={help ?? slow} />

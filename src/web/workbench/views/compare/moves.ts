@@ -1,11 +1,18 @@
-import type { BarCursor, Shown, Side } from '../../../../graphics/scene/compare/moment.ts';
-import type { Bar } from '../../../../graphics/scene/compare/waterfall.ts';
+import type {
+  ComparedSystem,
+  ComparedTransaction,
+  WaterfallCursor,
+} from '../../../../graphics/scene/compare/moment.ts';
+import type { WaterfallBar } from '../../../../graphics/scene/compare/waterfall.ts';
 
-const barsOf = (shown: Shown | null, side: Side): readonly Bar[] => shown?.[side]?.bars ?? [];
+const barsOf = (shown: ComparedTransaction | null, side: ComparedSystem): readonly WaterfallBar[] =>
+  shown?.[side]?.bars ?? [];
 
 /** The bar that is read; null for none. */
-export const barOf = (shown: Shown | null, cursor: BarCursor | null): Bar | null =>
-  (cursor && barsOf(shown, cursor.side)[cursor.bar]) ?? null;
+export const barOf = (
+  shown: ComparedTransaction | null,
+  cursor: WaterfallCursor | null,
+): WaterfallBar | null => (cursor && barsOf(shown, cursor.side)[cursor.bar]) ?? null;
 
 const STEPS: Readonly<Record<string, (bar: number, count: number) => number>> = {
   ArrowRight: (bar) => bar + 1,
@@ -14,14 +21,14 @@ const STEPS: Readonly<Record<string, (bar: number, count: number) => number>> = 
   End: (_, count) => count - 1,
 };
 /** Aurora's bars stand above MySQL's. */
-const SIDES: Readonly<Record<string, Side>> = { ArrowUp: 'aurora', ArrowDown: 'mysql' };
+const SIDES: Readonly<Record<string, ComparedSystem>> = { ArrowUp: 'aurora', ArrowDown: 'mysql' };
 
 /** Where a key leads from a bar; null for a key that leads nowhere. */
 export function barAfter(
   key: string,
-  cursor: BarCursor | null,
-  shown: Shown | null,
-): BarCursor | null {
+  cursor: WaterfallCursor | null,
+  shown: ComparedTransaction | null,
+): WaterfallCursor | null {
   const side = SIDES[key] ?? cursor?.side ?? 'aurora';
   const step = STEPS[key];
   const { length } = barsOf(shown, side);

@@ -1,8 +1,12 @@
 import type { ReactNode } from 'react';
-import type { Side } from '../../../../graphics/scene/compare/moment.ts';
-import type { Both } from '../../../../graphics/scene/compare/pairs.ts';
-import { type Shift, scoresAt, shiftsAt } from '../../../../graphics/scene/compare/scores.ts';
-import { bytesText, lengthText } from '../../../../graphics/scene/metrics/axis-words.ts';
+import type { ComparedSystem } from '../../../../graphics/scene/compare/moment.ts';
+import type { CommitHistories } from '../../../../graphics/scene/compare/pairs.ts';
+import {
+  commitStatsAt,
+  latencyChangesAt,
+  type MedianLatencyChange,
+} from '../../../../graphics/scene/compare/scores.ts';
+import { formatByteSize, formatLatency } from '../../../../graphics/scene/metrics/axis-words.ts';
 import { describeActWithTime, isFault } from '../../../../scenario/acts/acts.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { usePage, useSummary } from '../../hooks/page.ts';
@@ -15,7 +19,7 @@ export const some = (value: number | null, text: (value: number) => string): str
 interface SidesProps {
   readonly name: string;
   /** What is counted, and its figure on either side. */
-  readonly rows: readonly (readonly [what: string, textOf: (side: Side) => string])[];
+  readonly rows: readonly (readonly [what: string, textOf: (side: ComparedSystem) => string])[];
   /** What stands above the names of the rows. */
   readonly children?: ReactNode;
 }
@@ -45,14 +49,14 @@ export function Sides({ name, rows, children }: SidesProps) {
 }
 
 interface BoardProps extends Pick<SidesProps, 'children'> {
-  both(): Both;
+  both(): CommitHistories;
   /** Messages in a row before the commit shown was answered; null while none is shown. */
-  readonly hops: Readonly<Record<Side, number | null>>;
+  readonly hops: Readonly<Record<ComparedSystem, number | null>>;
 }
 
 /** Both systems over the run so far, what decides first. */
 export function Board({ both, hops, children }: BoardProps) {
-  const scores = scoresAt(
+  const scores = commitStatsAt(
     both(),
     useSummary((summary) => summary.shownUs),
   );
@@ -62,11 +66,11 @@ export function Board({ both, hops, children }: BoardProps) {
         name="Both systems over the run so far, simulated"
         rows={[
           ['Sequential hops', (side) => some(hops[side], String)],
-          ['Median latency', (side) => some(scores[side].p50Us, lengthText)],
-          ['p99 latency', (side) => some(scores[side].p99Us, lengthText)],
-          ['Bytes per commit', (side) => some(scores[side].bytes, bytesText)],
+          ['Median latency', (side) => some(scores[side].p50Us, formatLatency)],
+          ['p99 latency', (side) => some(scores[side].p99Us, formatLatency)],
+          ['Bytes per commit', (side) => some(scores[side].bytes, formatByteSize)],
           [
-            scores.aurora.isPart ? 'Recent commits' : 'Commits',
+            scores.aurora.isPartial ? 'Recent commits' : 'Commits',
             (side) => formatNumber(scores[side].commits),
           ],
         ]}
@@ -87,7 +91,7 @@ export function SinceFault({ both }: Pick<BoardProps, 'both'>) {
     .interventions.findLast(({ act, at }) => at.timeUs <= nowUs && isFault(act));
   if (!last) return null;
   const { timeUs } = last.at;
-  const { aurora, mysql } = shiftsAt(both(), timeUs, nowUs);
+  const { aurora, mysql } = latencyChangesAt(both(), timeUs, nowUs);
   const done = describeActWithTime(last.act, timeUs, player.writerAt(last.at));
   return (
     <Note>
@@ -97,5 +101,5 @@ export function SinceFault({ both }: Pick<BoardProps, 'both'>) {
   );
 }
 
-const shiftText = ({ beforeUs, sinceUs }: Shift): string =>
-  `${some(beforeUs, lengthText)} → ${sinceUs === null ? 'no commits yet' : lengthText(sinceUs)}`;
+const shiftText = ({ beforeUs, afterUs }: MedianLatencyChange): string =>
+  `${some(beforeUs, formatLatency)} → ${afterUs === null ? 'no commits yet' : formatLatency(afterUs)}`;

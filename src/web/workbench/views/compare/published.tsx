@@ -1,7 +1,7 @@
-import type { Side } from '../../../../graphics/scene/compare/moment.ts';
-import type { Both } from '../../../../graphics/scene/compare/pairs.ts';
-import { scoresAt } from '../../../../graphics/scene/compare/scores.ts';
-import { figure, lengthText } from '../../../../graphics/scene/metrics/axis-words.ts';
+import type { ComparedSystem } from '../../../../graphics/scene/compare/moment.ts';
+import type { CommitHistories } from '../../../../graphics/scene/compare/pairs.ts';
+import { commitStatsAt } from '../../../../graphics/scene/compare/scores.ts';
+import { formatLatency, formatThreeDigits } from '../../../../graphics/scene/metrics/axis-words.ts';
 import { PUBLISHED_IO_RESULTS } from '../../../../scenario/comparison/compare.ts';
 import {
   ioComparisonCaveats,
@@ -17,10 +17,10 @@ import { Buttons, Note } from '../frame/panel.tsx';
 import { Sides, some } from './numbers.tsx';
 
 /** The paper's own measurement beside the simulated one, what is calibrated, and why they differ. */
-export function Published({ both }: { both(): Both }) {
+export function Published({ both }: { both(): CommitHistories }) {
   const { player } = usePage();
   const cost = useCommand('bill');
-  const scores = scoresAt(
+  const scores = commitStatsAt(
     both(),
     useSummary((summary) => summary.shownUs),
   );
@@ -30,8 +30,11 @@ export function Published({ both }: { both(): Both }) {
   const shows = isLoaded ? findPresetRun('many-pages') : PAPER_LOAD_DEMO;
   const { putIn, left } = ioComparisonCaveats(config.engine);
   const isCalibrated = engineHasRule(config.engine, 'one sender');
-  const iosText = (side: Side, ios: number | null): string =>
-    some(ios, (value) => `${figure(value)}${side === 'aurora' && isCalibrated ? '*' : ''}`);
+  const iosText = (side: ComparedSystem, ios: number | null): string =>
+    some(
+      ios,
+      (value) => `${formatThreeDigits(value)}${side === 'aurora' && isCalibrated ? '*' : ''}`,
+    );
   return (
     <>
       <Sides
@@ -43,7 +46,7 @@ export function Published({ both }: { both(): Both }) {
           ],
           ['I/Os per commit, simulated', (side) => iosText(side, scores[side].ios)],
           ['Disk writes per commit, all copies', (side) => iosText(side, scores[side].storedIos)],
-          ['Last recovery time, simulated', (side) => some(scores[side].recoveryUs, lengthText)],
+          ['Last recovery time, simulated', (side) => some(scores[side].recoveryUs, formatLatency)],
         ]}
       />
       <Note>

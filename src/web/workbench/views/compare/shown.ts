@@ -1,11 +1,15 @@
 import { useRef } from 'react';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import {
-  type ComparedMoment,
-  type Shown,
-  stoppedIn,
+  type ComparedTransaction,
+  type ComparisonMoment,
+  findStoppedSystems,
 } from '../../../../graphics/scene/compare/moment.ts';
-import { type Both, type Pair, pairAt } from '../../../../graphics/scene/compare/pairs.ts';
+import {
+  type CommitHistories,
+  type CommitPair,
+  commitPairAt,
+} from '../../../../graphics/scene/compare/pairs.ts';
 import {
   auroraWaterfall,
   mirroredWaterfall,
@@ -21,11 +25,11 @@ export const txnOf = (selection: EntityRef | null): number | null =>
 
 /** One transaction's wait on both systems. */
 export function shownWait(
-  pair: Pair,
-  { aurora }: Both,
+  pair: CommitPair,
+  { aurora }: CommitHistories,
   { groups }: ClusterView,
   nowUs: number,
-): Shown {
+): ComparedTransaction {
   const { aurora: commit, mysql } = pair;
   const segments = groups.find(({ id }) => id === commit.group)?.segments ?? [];
   return {
@@ -38,7 +42,7 @@ export function shownWait(
 }
 
 /** Why there is no transaction to compare. */
-function nothingIn({ scenario }: Run, { aurora }: Both): string {
+function nothingIn({ scenario }: Run, { aurora }: CommitHistories): string {
   if (scenario.config.source === 'records') return 'This scenario has no transactions to compare.';
   return aurora.isComplete
     ? 'No transaction has committed on both systems yet.'
@@ -52,18 +56,24 @@ const HELD_MS = 1_500;
 export function useMoment(
   { mirrored, both }: ComparedRuns,
   requestedTxn: number | null,
-): () => ComparedMoment {
+): () => ComparisonMoment {
   const { player, frames } = usePage();
-  const held = useRef<{ readonly pair: Pair; readonly run: unknown; readonly sinceMs: number }>(
-    null,
-  );
-  const pairNow = (commits: Both, nowUs: number, txn: number | null): Pair | null => {
+  const held = useRef<{
+    readonly pair: CommitPair;
+    readonly run: unknown;
+    readonly sinceMs: number;
+  }>(null);
+  const pairNow = (
+    commits: CommitHistories,
+    nowUs: number,
+    txn: number | null,
+  ): CommitPair | null => {
     const last = held.current;
     const playing = player.state() === 'playing';
     const now = frames.now();
     const isHeld = last?.run === player.run() && now - last.sinceMs < HELD_MS;
     if (playing && requestedTxn === null && isHeld) return last.pair;
-    const pair = pairAt(commits, nowUs, txn);
+    const pair = commitPairAt(commits, nowUs, txn);
     held.current = pair && { pair, run: player.run(), sinceMs: now };
     return pair;
   };
@@ -71,7 +81,7 @@ export function useMoment(
     const view = player.view();
     const commits = both();
     const nowUs = player.shownUs();
-    const stopped = stoppedIn(view, mirrored.isCaughtUp ? mirrored.view() : null);
+    const stopped = findStoppedSystems(view, mirrored.isCaughtUp ? mirrored.view() : null);
     // What MySQL answered last says nothing of a MySQL that has stopped.
     const newest = commits.aurora.all.findLast(({ returned }) => returned.timeUs <= nowUs);
     const pair = pairNow(
@@ -82,8 +92,8 @@ export function useMoment(
     return {
       stopped,
       isBehind: !mirrored.isCaughtUp && player.state() !== 'playing',
-      shown: pair && shownWait(pair, commits, view, nowUs),
-      nothing: nothingIn(player.run(), commits),
+      transaction: pair && shownWait(pair, commits, view, nowUs),
+      emptyText: nothingIn(player.run(), commits),
     };
   };
 }

@@ -2,7 +2,7 @@ import { useLayoutEffect, useReducer, useState } from 'react';
 import { AuroraCommitHistory } from '../../../../analysis/history/commits/aurora-commits.ts';
 import { RunReader } from '../../../../app/reading/run-reader.ts';
 import { MirroredRun } from '../../../../app/run/mirrored-run.ts';
-import type { Both } from '../../../../graphics/scene/compare/pairs.ts';
+import type { CommitHistories } from '../../../../graphics/scene/compare/pairs.ts';
 import { type PageParts, usePage } from '../../hooks/page.ts';
 
 /** One for each page: what was computed stays when another view is looked at. */
@@ -20,7 +20,7 @@ function mirrorOf({ player, frames }: PageParts): MirroredRun {
 export interface ComparedRuns {
   readonly mirrored: MirroredRun;
   /** What either has committed, up to the furthest moment computed. */
-  both(): Both;
+  both(): CommitHistories;
 }
 
 /** The run on both systems. Shows anew what was computed while the run itself stood. */

@@ -1,8 +1,8 @@
 import type { StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
 import { SEGMENTS_PER_HOST } from '../../../../analysis/history/fleet/fleet-at-scale.ts';
 import { VOLUME_SIZE_PRESETS } from '../../../../analysis/history/fleet/fleet-scales.ts';
-import type { FleetSketch } from '../../../../graphics/scene/fleet/fleet-sketch.ts';
-import { MATRIX_GROUPS } from '../../../../graphics/scene/fleet/matrix.ts';
+import type { FleetPicture } from '../../../../graphics/scene/fleet/fleet-sketch.ts';
+import { MAX_MATRIX_GROUPS } from '../../../../graphics/scene/fleet/matrix.ts';
 import { killOrRestartZoneAction } from '../../../../scenario/acts/power.ts';
 import {
   VOLUME_SIZE_LIMITS,
@@ -27,16 +27,20 @@ import type { Target } from './use-target.ts';
 import { WhatIf } from './what-if.tsx';
 
 interface FleetPanelProps extends FleetFields {
-  readonly sketch: FleetSketch;
+  readonly sketch: FleetPicture;
   readonly target: Target;
 }
 
 /** How far harm or healing has come, how many groups have how many copies, and the tools of the fleet. */
-export function FleetPanel({ sketch: { description, plan }, target, ...fields }: FleetPanelProps) {
+export function FleetPanel({
+  sketch: { description, layout },
+  target,
+  ...fields
+}: FleetPanelProps) {
   const { player } = usePage();
   const help = useHelp();
   const intervene = useIntervene();
-  const { fleet } = plan;
+  const { fleet } = layout;
   const view = player.view();
   const { act, on } = killOrRestartZoneAction(view, 'C');
   const zone = act && {
@@ -56,7 +60,7 @@ export function FleetPanel({ sketch: { description, plan }, target, ...fields }:
         {scale ? <Note>Extrapolated from this run, not simulated in full.</Note> : null}
         <Figures facts={tallyFacts(fleet)} />
         <SeekBox {...fields} />
-        <Tools isMatrix={plan.options.form === 'matrix'} size={fleet.groupCount} />
+        <Tools isMatrix={layout.options.form === 'matrix'} size={fleet.groupCount} />
         <Fold name="What if">
           <WhatIf
             {...{ fleet, shown: target.shown, onPoint: target.point, onChoose: target.toggle }}
@@ -101,9 +105,9 @@ function Tools({ isMatrix, size }: { readonly isMatrix: boolean; readonly size: 
   const perform = usePerform();
   const { setFleet, toast } = store.getState();
   const grow = offered(player.view(), 'grow', 'control');
-  const tooMany = size > MATRIX_GROUPS;
+  const tooMany = size > MAX_MATRIX_GROUPS;
   const turn = (): void => {
-    const why = `The placement matrix shows at most ${MATRIX_GROUPS} protection groups; this volume has ${formatNumber(size)}.`;
+    const why = `The placement matrix shows at most ${MAX_MATRIX_GROUPS} protection groups; this volume has ${formatNumber(size)}.`;
     if (tooMany) toast(why, { tone: 'problem' });
     else setFleet({ form: isMatrix ? 'comb' : 'matrix' });
   };

@@ -3,18 +3,18 @@ import type { StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
 import { extrapolationProblem } from '../../../../analysis/history/fleet/fleet-at-scale.ts';
 import type { EntityRef, FleetForm, FleetScale } from '../../../../app/store/app-store.ts';
 import type { Camera } from '../../../../graphics/render/camera.ts';
-import { cellOf } from '../../../../graphics/scene/fleet/comb.ts';
+import { cellOfGroup } from '../../../../graphics/scene/fleet/comb.ts';
 import {
-  cursorOf,
+  buildFleetPicture,
   entityAtCursor,
-  type FleetSketch,
-  fleetSketch,
+  type FleetPicture,
+  parseFleetCursor,
 } from '../../../../graphics/scene/fleet/fleet-sketch.ts';
 import { describeGroup, describeSegment } from '../../../../graphics/scene/fleet/fleet-words.ts';
-import { MATRIX_GROUPS } from '../../../../graphics/scene/fleet/matrix.ts';
+import { MAX_MATRIX_GROUPS } from '../../../../graphics/scene/fleet/matrix.ts';
 import {
   type FleetCursor,
-  type FleetPlan,
+  type FleetLayout,
   fleetHexGrid,
   maxFleetZoom,
 } from '../../../../graphics/scene/fleet/plan.ts';
@@ -30,8 +30,8 @@ import { useTarget } from './use-target.ts';
 
 const HINT = 'Arrow keys move between protection groups, or between segments with Shift';
 
-const describeCursor = (fleet: StorageFleet, { group, place }: FleetCursor): string => {
-  const segment = place === null ? null : fleet.segmentAt(group, place);
+const describeCursor = (fleet: StorageFleet, { group, slotIndex }: FleetCursor): string => {
+  const segment = slotIndex === null ? null : fleet.segmentAt(group, slotIndex);
   return segment ? describeSegment(fleet, group, segment) : describeGroup(fleet, group);
 };
 
@@ -43,11 +43,11 @@ export function FleetView() {
   const scale = isFixed ? 'live' : options.scale;
   const liveSize = useSummary(({ view }) => view?.groups.length ?? 0);
   const size = scale === 'live' ? liveSize : scale;
-  const form = size > MATRIX_GROUPS ? 'comb' : options.form;
+  const form = size > MAX_MATRIX_GROUPS ? 'comb' : options.form;
   const [cursor, setCursor] = useState<FleetCursor | null>(null);
   const [under, setUnder] = useState<FleetCursor | null>(null);
   const camera = useRef<Camera | null>(null);
-  const drawn = useRef<FleetSketch | null>(null);
+  const drawn = useRef<FleetPicture | null>(null);
   const fleetNow = useFleet(scale);
   const target = useTarget();
   const selected = useApp((state) => state.selection);
@@ -71,24 +71,25 @@ export function FleetView() {
     const { group } = found;
     target.choose(group === null ? hostTarget(found.host) : null);
     if (group === null) return true;
-    setCursor({ group, place: null });
-    if (drawn.current && form === 'comb') camera.current?.show(areaOf(drawn.current.plan, group));
+    setCursor({ group, slotIndex: null });
+    if (drawn.current && form === 'comb')
+      camera.current?.zoomTo(areaOf(drawn.current.layout, group));
     return true;
   };
   useCloser(camera, drawn, form);
-  const onKey = (event: KeyboardEvent, { plan }: FleetSketch): boolean => {
-    const moved = movedCursor(event, plan, cursor);
+  const onKey = (event: KeyboardEvent, { layout }: FleetPicture): boolean => {
+    const moved = movedCursor(event, layout, cursor);
     if (moved || event.key === 'Escape') {
       setCursor(moved);
       target.choose(null);
     }
     const enters = event.key === 'Enter' && cursor !== null;
-    const entity = enters ? entityAtCursor(plan.fleet, cursor) : null;
+    const entity = enters ? entityAtCursor(layout.fleet, cursor) : null;
     if (entity) store.getState().select(entity);
     return moved !== null || enters;
   };
   return (
-    <ViewPicture<FleetSketch>
+    <ViewPicture<FleetPicture>
       label={
         form === 'comb'
           ? 'Fleet: one hexagon per protection group'
@@ -101,12 +102,12 @@ export function FleetView() {
         camera,
       }}
       stamp={fleetNow}
-      onPoint={(hitTarget) => setUnder(hitTarget ? cursorOf(hitTarget.id) : null)}
+      onPoint={(hitTarget) => setUnder(hitTarget ? parseFleetCursor(hitTarget.id) : null)}
       maxZoom={(viewport) => (form === 'matrix' ? 1 : maxFleetZoom(size, viewport))}
       draw={(viewport, transform) => {
         const hosts = shown?.hosts ?? hostsAt(fleetNow(), under ?? cursor);
         const display = { theme: viewport.theme, form, camera: transform, cursor, hosts, selected };
-        drawn.current = fleetSketch(fleetNow(), display, viewport, viewport.measure);
+        drawn.current = buildFleetPicture(fleetNow(), display, viewport, viewport.measure);
         return drawn.current;
       }}
     >
@@ -119,14 +120,15 @@ const NONE: ReadonlySet<string> = new Set();
 
 /** The node that carries a sector, if it is one that is meant. */
 function hostsAt(fleet: StorageFleet, at: FleetCursor | null): ReadonlySet<string> {
-  const segment = at === null || at.place === null ? null : fleet.segmentAt(at.group, at.place);
+  const segment =
+    at === null || at.slotIndex === null ? null : fleet.segmentAt(at.group, at.slotIndex);
   return segment ? new Set([segment.host.id]) : NONE;
 }
 
 /** Looks closer through the camera, which the honeycomb has. */
 function useCloser(
   camera: RefObject<Camera | null>,
-  drawn: RefObject<FleetSketch | null>,
+  drawn: RefObject<FleetPicture | null>,
   form: FleetForm,
 ): void {
   useZoomable({
@@ -137,7 +139,7 @@ function useCloser(
       const group = groupOf(kind, id);
       if (group === null || !drawn.current || form !== 'comb') return false;
       if (isZoomedIn(camera.current)) camera.current?.fit();
-      else camera.current?.show(areaOf(drawn.current.plan, group));
+      else camera.current?.zoomTo(areaOf(drawn.current.layout, group));
       return true;
     },
   });
@@ -152,15 +154,15 @@ function groupOf(kind: EntityRef['kind'], id: string): number | null {
 /** The group that is selected, or a copy of which is, if it is among so many. */
 function cursorAt(selected: EntityRef | null, groups: number): FleetCursor | null {
   const group = selected && groupOf(selected.kind, selected.id);
-  return group === null || group >= groups ? null : { group, place: null };
+  return group === null || group >= groups ? null : { group, slotIndex: null };
 }
 
 const isZoomedIn = (camera: Camera | null): boolean => (camera?.transform.k ?? 1) > 1;
 
 /** A group and those around it, before any camera. */
-function areaOf({ fleet, size }: FleetPlan, group: number) {
+function areaOf({ fleet, size }: FleetLayout, group: number) {
   const grid = fleetHexGrid(fleet.groupCount, size);
-  const { x, y } = cellOf(grid, group);
+  const { x, y } = cellOfGroup(grid, group);
   const r = grid.r * 1.7;
   return { x: x - r, y: y - r, w: 2 * r, h: 2 * r };
 }

@@ -1,6 +1,6 @@
 import type { KeyboardEvent } from 'react';
-import { groupAt, type HexGrid } from '../../../../graphics/scene/fleet/comb.ts';
-import type { FleetCursor, FleetPlan } from '../../../../graphics/scene/fleet/plan.ts';
+import { groupAtCell, type HexGrid } from '../../../../graphics/scene/fleet/comb.ts';
+import type { FleetCursor, FleetLayout } from '../../../../graphics/scene/fleet/plan.ts';
 
 /** Rows down and columns across. */
 const STEPS: Readonly<Record<string, readonly [number, number]>> = {
@@ -12,14 +12,14 @@ const STEPS: Readonly<Record<string, readonly [number, number]>> = {
 
 /** The next group that way, across the free middle and the end of a row; the same where there is none. */
 function beside(grid: HexGrid, group: number, [down, across]: readonly [number, number]): number {
-  const { columns, rows, seats } = grid;
+  const { columns, rows, placement } = grid;
   const step = down * columns + across;
   for (
-    let cell = (seats?.cellOfGroup[group] ?? group) + step;
+    let cell = (placement?.cellOfGroup[group] ?? group) + step;
     cell >= 0 && cell < rows * columns;
     cell += step
   ) {
-    const found = groupAt(grid, Math.floor(cell / columns), cell % columns);
+    const found = groupAtCell(grid, Math.floor(cell / columns), cell % columns);
     if (found >= 0) return found;
   }
   return group;
@@ -38,18 +38,19 @@ const STOPS = 7;
 /** Where a key takes the cursor; null when it means nothing. The first key shows where one is. */
 export function movedCursor(
   { key, shiftKey }: Pick<KeyboardEvent, 'key' | 'shiftKey'>,
-  { grid, fleet: { groupCount } }: FleetPlan,
+  { grid, fleet: { groupCount } }: FleetLayout,
   cursor: FleetCursor | null,
 ): FleetCursor | null {
-  const { group, place } = cursor ?? { group: 0, place: null };
-  if (shiftKey) return turned({ group, place }, TURNS[key]);
-  if (key === 'Home' || key === 'End') return { group: key === 'Home' ? 0 : groupCount - 1, place };
+  const { group, slotIndex } = cursor ?? { group: 0, slotIndex: null };
+  if (shiftKey) return turned({ group, slotIndex }, TURNS[key]);
+  if (key === 'Home' || key === 'End')
+    return { group: key === 'Home' ? 0 : groupCount - 1, slotIndex };
   const step = STEPS[key];
-  return step ? { group: cursor ? beside(grid, group, step) : group, place } : null;
+  return step ? { group: cursor ? beside(grid, group, step) : group, slotIndex } : null;
 }
 
-function turned({ group, place }: FleetCursor, turn: number | undefined): FleetCursor | null {
+function turned({ group, slotIndex }: FleetCursor, turn: number | undefined): FleetCursor | null {
   if (turn === undefined) return null;
-  const stop = ((place ?? -1) + 1 + turn + STOPS) % STOPS;
-  return { group, place: stop === 0 ? null : stop - 1 };
+  const stop = ((slotIndex ?? -1) + 1 + turn + STOPS) % STOPS;
+  return { group, slotIndex: stop === 0 ? null : stop - 1 };
 }

@@ -1,4 +1,4 @@
-import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts';
+import { formatShortDuration } from '../../../../graphics/scene/drawing/amount-words.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { Note } from '../frame/panel.tsx';
 
@@ -16,7 +16,7 @@ function activeRepairs({ groups, timeUs }: ClusterView): readonly SegmentRepair[
       const { segment, host, percent, source, doneAtUs } = replacement;
       const peer = segments.find((each) => each.id === source)?.host;
       const rest =
-        doneAtUs === null ? '' : `, ${durationText(Math.max(0, doneAtUs - timeUs))} left`;
+        doneAtUs === null ? '' : `, ${formatShortDuration(Math.max(0, doneAtUs - timeUs))} left`;
       return [
         {
           id: segment,

@@ -58,7 +58,7 @@ function unavailableReason({ hosts }: StorageFleet, target: LossTarget): string 
 export function describeLossTarget(fleet: StorageFleet, target: LossTarget): string {
   return describeNodeLoss(target.name, {
     ...lossOf(fleet, target),
-    away: unavailableReason(fleet, target),
+    downReason: unavailableReason(fleet, target),
   });
 }
 

@@ -25,8 +25,8 @@ it('finds one number that differs, in any layer', () => {
 });
 
 it('leaves alone what stands beside a scrolling part, until that changes', () => {
-  const scrolls = rect(50, 0, 100, 100);
+  const scrollArea = rect(50, 0, 100, 100);
   const frontOf = (now: Parameters<typeof sceneOf>[0]) =>
-    differences(STILL, { ...sceneOf(now), scrolls }).front;
+    differences(STILL, { ...sceneOf(now), scrollArea }).front;
   expect([frontOf({ actorsX: 1 }), frontOf({ actorsX: 1, frontX: 1 })]).toEqual([false, true]);
 });

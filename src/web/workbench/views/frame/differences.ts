@@ -1,11 +1,13 @@
-import type { Dirty, Scene } from '../../../../graphics/scene/drawing/display.ts';
-import { sameItems } from '../../../../graphics/scene/drawing/same-items.ts';
+import type { DirtyLayers, Scene } from '../../../../graphics/scene/drawing/display.ts';
+import { areItemListsEqual } from '../../../../graphics/scene/drawing/same-items.ts';
 
 /** What has to be painted of a scene that follows another. */
-export function differences(before: Scene, now: Scene): Dirty {
-  const front = !sameItems(before.front, now.front);
-  if (now.scrolls) return { ground: true, actors: true, front };
+export function differences(before: Scene, now: Scene): DirtyLayers {
+  const front = !areItemListsEqual(before.front, now.front);
+  if (now.scrollArea) return { ground: true, actors: true, front };
   // Actors alone would be painted behind the screen and copied, which pays only where they then stay.
-  const below = !(sameItems(before.actors, now.actors) && sameItems(before.ground, now.ground));
+  const below = !(
+    areItemListsEqual(before.actors, now.actors) && areItemListsEqual(before.ground, now.ground)
+  );
   return { ground: below, actors: below, front };
 }

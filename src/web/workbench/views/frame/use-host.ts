@@ -1,6 +1,6 @@
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import { PictureHost } from '../../../../graphics/host/picture-host.ts';
-import type { Camera, Transform } from '../../../../graphics/render/camera.ts';
+import type { Camera, CameraTransform } from '../../../../graphics/render/camera.ts';
 import {
   type HitTarget,
   hitTargetAt,
@@ -19,7 +19,7 @@ export interface Drawing<P extends Picture> {
   /** What the picture is, for those who do not see it. */
   readonly label: string;
   /** The present moment, seen through the camera where there is one. */
-  draw(viewport: Viewport, transform: Transform): P;
+  draw(viewport: Viewport, transform: CameraTransform): P;
   /** The same for paper and files, where that shows more than the screen. */
   print?(viewport: Viewport): Picture;
   /** Whether what it draws has come to the present moment; without it, it always has. */
@@ -38,7 +38,7 @@ export interface Drawing<P extends Picture> {
 export interface Hosted<P extends Picture> {
   host: PictureHost<HitTarget> | null;
   picture: P | null;
-  transform: Transform;
+  transform: CameraTransform;
   /** Hears of a picture that is new for another reason than that the run has moved. */
   redrawn(): void;
 }
@@ -63,9 +63,9 @@ export function useHost<P extends Picture>(
     if (!frame.current) return;
     const host: PictureHost<HitTarget> = new PictureHost(frame.current, {
       // The room is another object whenever anything about it has changed.
-      changed: () => setSize(host.viewport),
+      onInvalidate: () => setSize(host.viewport),
       openMenu: (subject) => store.getState().openMenu(subject),
-      press: (hitTarget) => {
+      activate: (hitTarget) => {
         if (hitTarget.action?.act) intervene(hitTarget.action.act);
         else if (!latest.current.onPress?.(hitTarget) && hitTarget.entity)
           store.getState().select(hitTarget.entity);
@@ -121,12 +121,12 @@ function paint<P extends Picture>(hosted: Hosted<P>, { draw, label }: Drawing<P>
     hosted.picture = picture;
     // Marks are too many for a button each: arrow keys read them. What acts on the run has one.
     const hitTargets = picture.hitTargets.filter(({ action }) => action);
-    const at = (px: number, py: number) => hitTargetAt(picture, px, py);
+    const hitTest = (px: number, py: number) => hitTargetAt(picture, px, py);
     return {
       scene: picture.scene,
       description: picture.description || label,
       hitTargets,
-      at,
+      hitTest,
       ...(dirty && { dirty }),
     };
   });

@@ -1,6 +1,6 @@
 import type { RedoRecordHistory } from '../../../../analysis/history/log-history.ts';
-import { columnsOf } from '../../../../graphics/scene/log/columns.ts';
-import { describeLogCell, logRows } from '../../../../graphics/scene/log/rows.ts';
+import { buildLogColumns } from '../../../../graphics/scene/log/columns.ts';
+import { describeLogCell, logTableRows } from '../../../../graphics/scene/log/rows.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { useApp, useView } from '../../hooks/page.ts';
 import { DataTable } from '../frame/data-table.tsx';
@@ -22,8 +22,8 @@ export function LogTable() {
   const group = useApp((state) => state.focusGroup);
   const log = useLog();
   if (!view) return null;
-  const rows = logRows(view, group);
-  const entries = columnsOf(log().entries, group, view)
+  const rows = logTableRows(view, group);
+  const entries = buildLogColumns(log().entries, group, view)
     .flatMap((column) => (column.kind === 'record' ? [column.entry] : []))
     .slice(-MAX_ROWS)
     .reverse();
@@ -42,7 +42,7 @@ export function LogTable() {
           'Mini-transaction',
           'Transaction',
           'Durable',
-          ...rows.map(({ name, more }) => `${name} ${more}`.trim()),
+          ...rows.map(({ name, detail }) => `${name} ${detail}`.trim()),
         ]}
         rows={entries.map((entry) => [
           entry.lsn,

@@ -1,6 +1,6 @@
 import { min } from 'd3-array';
 import type { LogPicture } from '../../../../graphics/scene/log/log-picture.ts';
-import type { LogPlan } from '../../../../graphics/scene/log/plan.ts';
+import type { LogLayout } from '../../../../graphics/scene/log/plan.ts';
 import { runningReplicas } from '../../../../status/components/machines.ts';
 import { useHelp } from '../../hooks/use-help.ts';
 import { useIntervene } from '../../hooks/use-perform.ts';
@@ -17,10 +17,14 @@ import { PublishCaption } from '../frame/says.ts';
 const MAX_LISTED_REPLICAS = 2;
 
 /** What the log says first, and its points in figures. */
-export function LogViewPanel({ picture: { description, plan } }: { readonly picture: LogPicture }) {
+export function LogViewPanel({
+  picture: { description, layout },
+}: {
+  readonly picture: LogPicture;
+}) {
   const help = useHelp();
   const intervene = useIntervene();
-  const { view } = plan;
+  const { view } = layout;
   const readers = runningReplicas(view).map(({ id, readPoint }) =>
     point(`${id} read point`, readPoint),
   );
@@ -29,7 +33,7 @@ export function LogViewPanel({ picture: { description, plan } }: { readonly pict
     ? [{ label: 'Truncated LSNs', value: `${range.above + 1}–${range.upTo}` }]
     : [];
   // A gap is what there is to see here, and one lost message makes it.
-  const victim = plan.rulers.at(-2)?.segmentOf(plan.groups[0]?.id ?? 0);
+  const victim = layout.tracks.at(-2)?.segmentOf(layout.groups[0]?.id ?? 0);
   const lose = victim && {
     label: `Drop a message to ${victim.host}`,
     run: () => intervene({ op: 'drop-next', target: victim.id }),
@@ -49,7 +53,7 @@ export function LogViewPanel({ picture: { description, plan } }: { readonly pict
         />
         <GroupChoice />
         <Fold name="More">
-          <MorePoints plan={plan} readers={readers.slice(MAX_LISTED_REPLICAS)} />
+          <MorePoints plan={layout} readers={readers.slice(MAX_LISTED_REPLICAS)} />
           <Closer />
         </Fold>
       </ViewPanel>
@@ -63,7 +67,7 @@ function MorePoints({
   plan,
   readers,
 }: {
-  readonly plan: LogPlan;
+  readonly plan: LogLayout;
   readonly readers: readonly Fact[];
 }) {
   const { groups, view } = plan;

@@ -1,11 +1,11 @@
 import { type KeyboardEvent, useRef, useState } from 'react';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
-import { type LogPicture, logPicture } from '../../../../graphics/scene/log/log-picture.ts';
+import { type LogPicture, renderLogPicture } from '../../../../graphics/scene/log/log-picture.ts';
 import { describeLogCursor } from '../../../../graphics/scene/log/log-words.ts';
 import {
   type LogDisplayOptions,
-  type LogPlan,
+  type LogLayout,
   MAX_COLUMN_PX,
   MIN_COLUMN_PX,
 } from '../../../../graphics/scene/log/plan.ts';
@@ -37,20 +37,20 @@ export function LogView() {
   const [cursor, setCursor] = useState<Cursor | null>(null);
   const [reading, setReading] = useState<string | null>(null);
 
-  const moveTo = (plan: LogPlan, requested: Cursor): void => {
-    const { columns, rulers, from, to } = plan;
+  const moveTo = (plan: LogLayout, requested: Cursor): void => {
+    const { columns, tracks, from, to } = plan;
     const column = clamp(requested.column, 0, columns.length - 1);
-    const row = clamp(requested.row, 0, rulers.length - 1);
+    const row = clamp(requested.row, 0, tracks.length - 1);
     setCursor({ row, column });
     setReading(describeLogCursor(plan, row, column));
     if (column < from) setBack(Math.max(0, columns.length - column - (to - from)));
     if (column >= to) setBack(columns.length - column - 1);
   };
-  const onKey = ({ key }: KeyboardEvent, { plan }: LogPicture): boolean => {
-    const here = cursor ?? { row: 0, column: plan.to - 1 };
-    const to = MOVES[key]?.(here, plan);
-    if (to) moveTo(plan, cursor ? to : here);
-    const column = plan.columns[here.column];
+  const onKey = ({ key }: KeyboardEvent, { layout }: LogPicture): boolean => {
+    const here = cursor ?? { row: 0, column: layout.to - 1 };
+    const to = MOVES[key]?.(here, layout);
+    if (to) moveTo(layout, cursor ? to : here);
+    const column = layout.columns[here.column];
     if (key === 'Enter' && column?.kind === 'record')
       store.getState().select({ kind: 'record', id: String(column.entry.lsn) });
     if (key === 'Escape') {
@@ -70,13 +70,20 @@ export function LogView() {
       stamp={() => player.count()}
       onKey={onKey}
       onZoom={widen}
-      onPan={(dxPx, { plan: { columns, from, to } }) =>
+      onPan={(dxPx, { layout: { columns, from, to } }) =>
         setBack((now) => clamp(now - dxPx / shownPx.current, 0, columns.length - (to - from)))
       }
       draw={(viewport) => {
-        const display = { group, selected, hovered, columnPx, back: Math.round(back), cursor };
-        const picture = logPicture(player.view(), log().entries, display, viewport);
-        shownPx.current = picture.plan.columnPx;
+        const display = {
+          group,
+          selected,
+          hovered,
+          columnPx,
+          scrollColumns: Math.round(back),
+          cursor,
+        };
+        const picture = renderLogPicture(player.view(), log().entries, display, viewport);
+        shownPx.current = picture.layout.columnPx;
         return picture;
       }}
     >
@@ -85,7 +92,7 @@ export function LogView() {
   );
 }
 
-const MOVES: Readonly<Record<string, (from: Cursor, plan: LogPlan) => Cursor>> = {
+const MOVES: Readonly<Record<string, (from: Cursor, plan: LogLayout) => Cursor>> = {
   ArrowLeft: ({ row, column }) => ({ row, column: column - 1 }),
   ArrowRight: ({ row, column }) => ({ row, column: column + 1 }),
   ArrowUp: ({ row, column }) => ({ row: row - 1, column }),

@@ -1,9 +1,9 @@
 import type { CostEstimate } from '../../../../app/reading/known-bill.ts';
-import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts';
+import { formatShortDuration } from '../../../../graphics/scene/drawing/amount-words.ts';
 import {
-  BILL_LINES,
-  billFinding,
-  centsText,
+  BILL_LINE_ITEMS,
+  describeCostComparison,
+  formatExactDollars,
 } from '../../../../graphics/scene/metrics/bill-words.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatNumber } from '../../../../text/format.ts';
@@ -21,7 +21,7 @@ export function BillBar({ estimate }: { readonly estimate: CostEstimate }) {
       open={open}
       onToggle={({ currentTarget }) => store.getState().setBill(currentTarget.open)}
     >
-      <summary>{billFinding(estimate.bill.total)}</summary>
+      <summary>{describeCostComparison(estimate.bill.total)}</summary>
       {open ? (
         <>
           <BillTable {...estimate} />
@@ -47,8 +47,8 @@ function BillTable({ usage, countedUs, bill }: CostEstimate) {
   return (
     <table>
       <caption>
-        Usage in {durationText(countedUs)} of simulated time{since}, counted as AWS bills it and
-        projected to a 730-hour month.
+        Usage in {formatShortDuration(countedUs)} of simulated time{since}, counted as AWS bills it
+        and projected to a 730-hour month.
       </caption>
       <thead>
         <tr>
@@ -61,7 +61,7 @@ function BillTable({ usage, countedUs, bill }: CostEstimate) {
         </tr>
       </thead>
       <tbody>
-        {BILL_LINES.map(([part, name, unit]) => {
+        {BILL_LINE_ITEMS.map(([part, name, unit]) => {
           const { amount, standard, optimized } = bill.lines[part];
           const counted = sofar[part];
           return (
@@ -72,8 +72,8 @@ function BillTable({ usage, countedUs, bill }: CostEstimate) {
                 {amountText(amount)}
                 {unit === 'GB' ? ' GB' : ''}
               </td>
-              <td>{centsText(standard)}</td>
-              <td>{centsText(optimized)}</td>
+              <td>{formatExactDollars(standard)}</td>
+              <td>{formatExactDollars(optimized)}</td>
             </tr>
           );
         })}
@@ -81,8 +81,8 @@ function BillTable({ usage, countedUs, bill }: CostEstimate) {
           <th scope="row">Total</th>
           <td />
           <td />
-          <td>{centsText(bill.total.standard)}</td>
-          <td>{centsText(bill.total.optimized)}</td>
+          <td>{formatExactDollars(bill.total.standard)}</td>
+          <td>{formatExactDollars(bill.total.optimized)}</td>
         </tr>
       </tbody>
     </table>

@@ -1,11 +1,18 @@
 import type { CommitAck } from '../../../../analysis/history/commits/commits.ts';
 import type { LsnProgressSample } from '../../../../analysis/history/metrics/frontier-history.ts';
 import type { RunMetrics } from '../../../../analysis/history/metrics/metrics-history.ts';
-import { bytesText, figure, msOf } from '../../../../graphics/scene/metrics/axis-words.ts';
-import { plotsOf } from '../../../../graphics/scene/metrics/plots.ts';
-import { commitsIn } from '../../../../graphics/scene/metrics/range.ts';
-import { SEED_HEADS, seedRows } from '../../../../graphics/scene/metrics/seeds.ts';
-import { costsOf, messageCount } from '../../../../graphics/scene/metrics/traffic.ts';
+import {
+  formatByteSize,
+  formatThreeDigits,
+  usToMs,
+} from '../../../../graphics/scene/metrics/axis-words.ts';
+import { buildMetricsPlots } from '../../../../graphics/scene/metrics/plots.ts';
+import { commitsInRange } from '../../../../graphics/scene/metrics/range.ts';
+import { SEED_TABLE_HEADERS, seedTableRows } from '../../../../graphics/scene/metrics/seeds.ts';
+import {
+  averageTrafficPerCommit,
+  messageCount,
+} from '../../../../graphics/scene/metrics/traffic.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { DataTable } from '../frame/data-table.tsx';
@@ -23,33 +30,33 @@ export function MetricsTable() {
   const { shown: seeds } = useSeeds();
   const estimate = useBill();
   const { nowUs } = present;
-  const shown = commitsIn(metrics.commits, { ...range, toUs: nowUs }).slice(-MAX_ROWS);
+  const shown = commitsInRange(metrics.commits, { ...range, toUs: nowUs }).slice(-MAX_ROWS);
   const replicas = [...(metrics.lsnProgress.at(-1)?.readPoints.keys() ?? [])].toSorted();
-  const found = plotsOf(metrics, range, present).map(({ finding }) => finding);
-  const rows = costsOf(metrics.commits, shown).map((cost) => {
+  const found = buildMetricsPlots(metrics, range, present).map(({ summary }) => summary);
+  const rows = averageTrafficPerCommit(metrics.commits, shown).map((cost) => {
     const { returned, txn, waitedUs, acks, queuedUs, quorumUs } = cost.commit;
     const { timeUs } = returned;
     const frontier = last(metrics.lsnProgress, timeUs);
     return [
       `Transaction\u00a0${txn}`,
       formatClockTime(timeUs),
-      figure(msOf(waitedUs)),
-      quorumUs === null ? '–' : figure(msOf(quorumUs - queuedUs)),
+      formatThreeDigits(usToMs(waitedUs)),
+      quorumUs === null ? '–' : formatThreeDigits(usToMs(quorumUs - queuedUs)),
       ...ACK_NUMBERS.map((_, i) => ackText(acks[i], queuedUs)),
       ...points(frontier),
       ...replicas.map((id) => frontier?.readPoints.get(id) ?? '–'),
       ...replicas.map((id) => lagText(metrics, id, timeUs)),
       last(metrics.segmentHealth, timeUs)?.healthy ?? '–',
-      figure(messageCount(cost)),
-      bytesText(cost.bytes),
+      formatThreeDigits(messageCount(cost)),
+      formatByteSize(cost.bytes),
     ];
   });
   const others = seeds ? (
     <DataTable
       name="Other seeds"
       caption={`This run repeated with ${formatCount(seeds.count, 'seed')}, times in milliseconds (simulated).`}
-      heads={SEED_HEADS}
-      rows={seedRows(seeds)}
+      heads={SEED_TABLE_HEADERS}
+      rows={seedTableRows(seeds)}
     />
   ) : null;
   return (
@@ -80,7 +87,7 @@ export function MetricsTable() {
 }
 
 const ackText = (ack: CommitAck | undefined, queuedUs: number): string =>
-  ack ? `${figure(msOf(ack.atUs - queuedUs))}\u00a0${ack.member}` : '–';
+  ack ? `${formatThreeDigits(usToMs(ack.atUs - queuedUs))}\u00a0${ack.member}` : '–';
 
 /** What held at a moment. */
 const last = <S extends { readonly at: { readonly timeUs: number } }>(
@@ -93,5 +100,5 @@ const points = (sample: LsnProgressSample | undefined): readonly (string | numbe
 
 function lagText({ lags }: RunMetrics, id: string, timeUs: number): string {
   const sample = lags.findLast(({ at, replica }) => replica === id && at.timeUs <= timeUs);
-  return sample ? figure(msOf(sample.lagUs)) : '–';
+  return sample ? formatThreeDigits(usToMs(sample.lagUs)) : '–';
 }

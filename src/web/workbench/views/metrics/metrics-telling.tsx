@@ -1,16 +1,16 @@
 import { MAX_SEEDS } from '../../../../analysis/experiments/seeds/seed-runs.ts';
 import type { CostEstimate } from '../../../../app/reading/known-bill.ts';
 import type { ViewAction } from '../../../../app/store/look.ts';
-import { durationText } from '../../../../graphics/scene/drawing/amount-words.ts';
-import { dollarsText } from '../../../../graphics/scene/metrics/bill-words.ts';
+import { formatShortDuration } from '../../../../graphics/scene/drawing/amount-words.ts';
+import { formatRoundedDollars } from '../../../../graphics/scene/metrics/bill-words.ts';
 import type {
-  Charted,
+  MetricsChartData,
   MetricsDisplayOptions,
 } from '../../../../graphics/scene/metrics/metrics-picture.ts';
 import {
-  type RangeLength,
-  SPANS,
+  RANGE_LENGTHS_US,
   type TimeRange,
+  type TimeRangeLength,
 } from '../../../../graphics/scene/metrics/range.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../../text/format.ts';
@@ -23,15 +23,15 @@ import styles from './metrics.module.css';
 import { SeedRunsStatus } from './seeds-told.tsx';
 import { useSeeds } from './use-seeds.ts';
 
-interface MetricsPanelProps extends Charted {
+interface MetricsPanelProps extends MetricsChartData {
   readonly caption: string;
   readonly estimate: CostEstimate;
   /** Nothing from before is known any more; 0 while all is. */
   readonly retainedFromUs: number;
-  readonly span: RangeLength;
-  readonly open: MetricsDisplayOptions['open'];
-  setSpan(span: RangeLength): void;
-  setOpen(open: MetricsDisplayOptions['open']): void;
+  readonly span: TimeRangeLength;
+  readonly open: MetricsDisplayOptions['expanded'];
+  setSpan(span: TimeRangeLength): void;
+  setOpen(open: MetricsDisplayOptions['expanded']): void;
 }
 
 /** What the large chart finds, and the figure of each chart, which opens it. */
@@ -42,7 +42,7 @@ export function MetricsPanel(props: MetricsPanelProps) {
   const seeds = useSeedRunsAction(range);
   const isBillOpen = useApp((state) => state.bill);
   const setBill = useApp((state) => state.setBill);
-  const found = (plots.find(({ id }) => id === open) ?? plots[0])?.seeds;
+  const found = (plots.find(({ id }) => id === open) ?? plots[0])?.seedSummary;
   const { standard, optimized } = estimate.bill.total;
   return (
     <>
@@ -51,18 +51,18 @@ export function MetricsPanel(props: MetricsPanelProps) {
         <Title>
           <SpanChoice {...props} />
         </Title>
-        {plots.map(({ id, figure }) => (
+        {plots.map(({ id, keyMetric }) => (
           <Figure
             key={id}
-            label={figure.label}
-            value={figure.value}
+            label={keyMetric.label}
+            value={keyMetric.value}
             isOpen={id === open}
             onOpen={() => setOpen(id)}
           />
         ))}
         <Figure
           label="Cost per month"
-          value={dollarsText(Math.min(standard, optimized))}
+          value={formatRoundedDollars(Math.min(standard, optimized))}
           isOpen={isBillOpen}
           onOpen={() => setBill(!isBillOpen)}
         />
@@ -117,8 +117,8 @@ function SpanChoice({ span, setSpan }: Pick<MetricsPanelProps, 'span' | 'setSpan
       }
     >
       <option value="auto">Latest commits</option>
-      {SPANS.map((each) => (
-        <option key={each} value={each}>{`Last ${durationText(each)}`}</option>
+      {RANGE_LENGTHS_US.map((each) => (
+        <option key={each} value={each}>{`Last ${formatShortDuration(each)}`}</option>
       ))}
       <option value="all">Whole run</option>
     </select>

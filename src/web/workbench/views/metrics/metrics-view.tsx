@@ -1,18 +1,18 @@
 import { type KeyboardEvent, useMemo, useState } from 'react';
 import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
-import { billFinding } from '../../../../graphics/scene/metrics/bill-words.ts';
-import { type ChartReading, indexAt } from '../../../../graphics/scene/metrics/chart.ts';
+import { describeCostComparison } from '../../../../graphics/scene/metrics/bill-words.ts';
+import { type ChartReadout, pointIndexAtTime } from '../../../../graphics/scene/metrics/chart.ts';
 import {
   type ChartHitTarget,
   describeReadout,
   type MetricsDisplayOptions,
-  metricsPicture,
   renderChartGrid,
+  renderMetricsPicture,
 } from '../../../../graphics/scene/metrics/metrics-picture.ts';
 import type { Plot } from '../../../../graphics/scene/metrics/plot.ts';
-import { plotsOf } from '../../../../graphics/scene/metrics/plots.ts';
-import type { RangeLength } from '../../../../graphics/scene/metrics/range.ts';
-import { withSeeds } from '../../../../graphics/scene/metrics/seeds.ts';
+import { buildMetricsPlots } from '../../../../graphics/scene/metrics/plots.ts';
+import type { TimeRangeLength } from '../../../../graphics/scene/metrics/range.ts';
+import { overlaySeedBands } from '../../../../graphics/scene/metrics/seeds.ts';
 import { comparePositions, endOfInstant } from '../../../../sim/engine/time.ts';
 import { useApp, usePage } from '../../hooks/page.ts';
 import { useIntervene } from '../../hooks/use-perform.ts';
@@ -28,8 +28,8 @@ const HINT = 'Arrow keys move between points; Enter jumps to that time.';
 
 /** Charts on one axis of time, one of them large. */
 export function MetricsView() {
-  const [span, setSpan] = useState<RangeLength>('auto');
-  const [open, setOpen] = useState<MetricsDisplayOptions['open']>('answers');
+  const [span, setSpan] = useState<TimeRangeLength>('auto');
+  const [expanded, setOpen] = useState<MetricsDisplayOptions['expanded']>('answers');
   const isBillOpen = useApp((state) => state.bill);
   const selected = useApp(({ hover, selection }) => {
     const meant = [hover, selection].find((entity) => entity?.kind === 'transaction');
@@ -38,9 +38,12 @@ export function MetricsView() {
   const { isEmpty, retainedFromUs, ...charted } = useCharted(span);
   const estimate = useBill();
   const { plots, nowUs } = charted;
-  const plot = plots.find(({ id }) => id === open) ?? plots[0];
-  const { reading, setReading, onKey, go } = useReading(plot, nowUs);
-  const bill = { finding: billFinding(estimate.bill.total), origin: `Prices: ${estimate.origin}` };
+  const plot = plots.find(({ id }) => id === expanded) ?? plots[0];
+  const { reading: readout, setReading, onKey, go } = useReading(plot, nowUs);
+  const bill = {
+    finding: describeCostComparison(estimate.bill.total),
+    origin: `Prices: ${estimate.origin}`,
+  };
   if (isEmpty)
     return (
       <>
@@ -51,26 +54,26 @@ export function MetricsView() {
   return (
     <>
       <ViewPicture
-        label={`Metrics: ${open === 'all' ? 'all charts' : plot?.name}`}
-        hint={`${plot?.key} ${HINT}`}
-        reading={reading && describeReadout(reading)}
+        label={`Metrics: ${expanded === 'all' ? 'all charts' : plot?.name}`}
+        hint={`${plot?.legend} ${HINT}`}
+        reading={readout && describeReadout(readout)}
         onKey={onKey}
-        onPoint={(hitTarget) => setReading((hitTarget as ChartHitTarget | null)?.reading ?? null)}
+        onPoint={(hitTarget) => setReading((hitTarget as ChartHitTarget | null)?.readout ?? null)}
         onPress={(hitTarget) => {
           const pressed = hitTarget as ChartHitTarget;
-          if (pressed.reading) go(pressed.reading);
-          else setOpen(pressed.plot);
+          if (pressed.readout) go(pressed.readout);
+          else setOpen(pressed.plotId);
           return true;
         }}
         draw={(viewport) =>
-          metricsPicture({ ...charted, bill }, { open, reading, selected }, viewport)
+          renderMetricsPicture({ ...charted, bill }, { expanded, readout, selected }, viewport)
         }
         print={(viewport) => renderChartGrid({ ...charted, bill }, viewport)}
       />
       {isBillOpen ? <BillBar estimate={estimate} /> : null}
       <MetricsPanel
-        {...{ ...charted, estimate, retainedFromUs, span, setSpan, open, setOpen }}
-        caption={`${plot?.finding}.`}
+        {...{ ...charted, estimate, retainedFromUs, span, setSpan, open: expanded, setOpen }}
+        caption={`${plot?.summary}.`}
       />
     </>
   );
@@ -83,21 +86,21 @@ function Nothing() {
 }
 
 /** All charts of a stretch of time, with what other seeds did. */
-function useCharted(span: RangeLength) {
+function useCharted(span: TimeRangeLength) {
   const { count, metrics, range, present } = useMetrics(span);
   const { nowUs } = present;
   const { fromUs, toUs } = range;
   // biome-ignore lint/correctness/useExhaustiveDependencies: what was measured changes with these alone.
   const basePlots = useMemo(
-    () => plotsOf(metrics, range, present),
+    () => buildMetricsPlots(metrics, range, present),
     [metrics, fromUs, toUs, nowUs, count],
   );
   const { shown: seeds } = useSeeds();
   const plots = useMemo(
-    () => (seeds ? withSeeds(basePlots, seeds) : basePlots),
+    () => (seeds ? overlaySeedBands(basePlots, seeds) : basePlots),
     [basePlots, seeds],
   );
-  const isEmpty = metrics.commits.length === 0 && present.waiting.length === 0;
+  const isEmpty = metrics.commits.length === 0 && present.pendingCommits.length === 0;
   return { plots, range, nowUs, isEmpty, retainedFromUs: metrics.fromUs };
 }
 
@@ -116,8 +119,8 @@ const STEPS: Readonly<Record<string, number>> = {
 /** What is read in the large chart, and the way to its moment. */
 function useReading(plot: Plot | undefined, nowUs: number) {
   const { player, store } = usePage();
-  const [reading, setReading] = useState<ChartReading | null>(null);
-  const go = ({ point: { at, txn, timeUs: pointUs }, timeUs }: ChartReading): void => {
+  const [reading, setReading] = useState<ChartReadout | null>(null);
+  const go = ({ point: { at, txn, timeUs: pointUs }, timeUs }: ChartReadout): void => {
     player.pause();
     player.seek(timeUs > pointUs ? endOfInstant(timeUs) : at);
     if (txn !== null) store.getState().select({ kind: 'transaction', id: String(txn) });
@@ -137,17 +140,18 @@ function useReading(plot: Plot | undefined, nowUs: number) {
 /** So many points on from what is read; what is read first is what stands at the present moment. */
 function readingAfter(
   plot: Plot,
-  from: ChartReading | null,
+  from: ChartReadout | null,
   step: number,
   nowUs: number,
-): ChartReading | null {
+): ChartReadout | null {
   const { id, points } = plot;
-  const read = from?.plot === id ? from.point : null;
+  const read = from?.plotId === id ? from.point : null;
   // Charts are made anew as time goes on: a point is known by what it stands for.
   const here = points.findIndex(
     ({ at, txn }) => read && comparePositions(at, read.at) === 0 && txn === read.txn,
   );
   const isFirst = here < 0 && Number.isFinite(step);
-  const point = points[isFirst ? indexAt(plot, nowUs) : clamp(here + step, 0, points.length - 1)];
-  return point ? { plot: id, point, timeUs: point.timeUs } : null;
+  const point =
+    points[isFirst ? pointIndexAtTime(plot, nowUs) : clamp(here + step, 0, points.length - 1)];
+  return point ? { plotId: id, point, timeUs: point.timeUs } : null;
 }

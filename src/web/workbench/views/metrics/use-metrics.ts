@@ -5,11 +5,11 @@ import {
 } from '../../../../analysis/history/metrics/metrics-history.ts';
 import { presentOf } from '../../../../app/reading/metrics-present.ts';
 import { RunReader } from '../../../../app/reading/run-reader.ts';
-import type { ChartedMoment } from '../../../../graphics/scene/metrics/plots.ts';
+import type { PlotContext } from '../../../../graphics/scene/metrics/plots.ts';
 import {
-  type RangeLength,
+  computeTimeRange,
   type TimeRange,
-  timeRange,
+  type TimeRangeLength,
 } from '../../../../graphics/scene/metrics/range.ts';
 import { comparePositions } from '../../../../sim/engine/time.ts';
 import { usePage } from '../../hooks/page.ts';
@@ -23,11 +23,11 @@ export interface Measured {
   readonly count: number;
   readonly metrics: RunMetrics;
   readonly range: TimeRange;
-  readonly present: ChartedMoment;
+  readonly present: PlotContext;
 }
 
 /** What was measured up to the furthest moment computed. */
-export function useMetrics(span: RangeLength): Measured {
+export function useMetrics(span: TimeRangeLength): Measured {
   const { player } = usePage();
   const { shownUs: nowUs, edge, view, count } = useSlowSummary(CHARTED_EVERY_MS);
   const [reader] = useState(
@@ -40,7 +40,7 @@ export function useMetrics(span: RangeLength): Measured {
   return {
     count,
     metrics,
-    range: timeRange(metrics, times, span),
+    range: computeTimeRange(metrics, times, span),
     present: presentOf(view, nowUs),
   };
 }

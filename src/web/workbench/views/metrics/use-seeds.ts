@@ -9,7 +9,7 @@ import type { ExperimentRunner, ExperimentState } from '../../../../analysis/exp
 import { createTimeSlices } from '../../../../analysis/history/metrics/seed-spread.ts';
 import { summarizeLatencies } from '../../../../analysis/history/metrics/seed-summary.ts';
 import type { TimeRange } from '../../../../graphics/scene/metrics/range.ts';
-import type { Seeds } from '../../../../graphics/scene/metrics/seeds.ts';
+import type { MultiSeedResults } from '../../../../graphics/scene/metrics/seeds.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { type PageParts, usePage } from '../../hooks/page.ts';
 import { useStudy, whenOver } from '../../hooks/use-study.ts';
@@ -38,7 +38,7 @@ function keepHonest(
 interface UsedSeeds {
   readonly state: ExperimentState<MultiSeedSetup, MultiSeedResult>;
   /** What they did, for the charts; null before the first have come. */
-  readonly shown: Seeds | null;
+  readonly shown: MultiSeedResults | null;
   begin(range: TimeRange): void;
   stop(): void;
   forget(): void;

@@ -1,7 +1,7 @@
 import {
   actorDisplayName,
+  deliveryStatusOf,
   describePayload,
-  fateOf,
   messageKindLabel,
 } from '../../../../graphics/scene/spacetime/message-words.ts';
 import { formatCount } from '../../../../text/format.ts';
@@ -43,7 +43,7 @@ export function SpacetimeTable() {
         actorDisplayName(view, message.to),
         inMillis(message.sentUs),
         message.lost === null ? inMillis(message.dueUs) : 'never',
-        message.lost ?? fateOf(message, view.timeUs, history.isSlow(message)),
+        message.lost ?? deliveryStatusOf(message, view.timeUs, history.isSlow(message)),
         message.count,
         describePayload(message),
       ])}

@@ -3,8 +3,11 @@ import {
   MESSAGE_PATTERNS,
   type MessagePattern,
 } from '../../../../analysis/history/messages/motifs.ts';
-import type { Diagram } from '../../../../graphics/scene/spacetime/diagram.ts';
-import { waitParts, writeStatusLabel } from '../../../../graphics/scene/spacetime/write-words.ts';
+import type { SpacetimeDiagram } from '../../../../graphics/scene/spacetime/diagram.ts';
+import {
+  commitLatencyBreakdown,
+  writeStatusLabel,
+} from '../../../../graphics/scene/spacetime/write-words.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { useSummary } from '../../hooks/page.ts';
 import { useHelp } from '../../hooks/use-help.ts';
@@ -17,26 +20,26 @@ import { PublishCaption } from '../frame/says.ts';
 import type { Find } from './use-find.ts';
 
 interface SpacetimePanelProps {
-  readonly diagram: Diagram;
+  readonly diagram: SpacetimeDiagram;
   readonly find: Find;
   onFolds(folds: boolean): void;
 }
 
 /** What the diagram says first, the patterns to go to, and where the time of its write went. */
 export function SpacetimePanel({
-  diagram: { description, plan },
+  diagram: { description, layout },
   find,
   onFolds,
 }: SpacetimePanelProps) {
   const [motif, setMotif] = useState<MessagePattern>('Quorum write');
   const help = useHelp();
   const isHalted = useSummary(({ status }) => status.awaited !== null);
-  const { write, options } = plan;
+  const { write, options } = layout;
   const next = (each: MessagePattern): void => {
     setMotif(each);
     find(each, 1);
   };
-  const parts = write ? waitParts(write) : [];
+  const parts = write ? commitLatencyBreakdown(write) : [];
   return (
     <>
       <PublishCaption
@@ -61,7 +64,10 @@ export function SpacetimePanel({
         <Fold name="More">
           <Buttons name="Time">
             <Button onClick={() => find(motif, -1)}>{`Previous: ${motif}`}</Button>
-            <Button aria-pressed={options.folds} onClick={() => onFolds(!options.folds)}>
+            <Button
+              aria-pressed={options.collapseIdle}
+              onClick={() => onFolds(!options.collapseIdle)}
+            >
               Compress idle time
             </Button>
           </Buttons>

@@ -6,10 +6,13 @@ import {
   cursorStopEntity,
   describeCursorStop,
 } from '../../../../graphics/scene/spacetime/cursor.ts';
-import { type Diagram, diagramOf } from '../../../../graphics/scene/spacetime/diagram.ts';
-import { runAt } from '../../../../graphics/scene/spacetime/opened.ts';
+import {
+  renderSpacetimeDiagram,
+  type SpacetimeDiagram,
+} from '../../../../graphics/scene/spacetime/diagram.ts';
+import { streakIdOfTarget } from '../../../../graphics/scene/spacetime/opened.ts';
 import { MAX_PX_PER_MS, MIN_PX_PER_MS } from '../../../../graphics/scene/spacetime/plan.ts';
-import type { SpacetimePlan } from '../../../../graphics/scene/spacetime/seen.ts';
+import type { SpacetimeLayout } from '../../../../graphics/scene/spacetime/seen.ts';
 import { useApp, usePage, useSummary } from '../../hooks/page.ts';
 import { useZoomable } from '../../hooks/use-zoomable.ts';
 import { ViewPicture } from '../frame/view-picture.tsx';
@@ -37,17 +40,17 @@ export function SpacetimeView() {
   const selected = useApp((state) => state.hover ?? state.selection);
   const labels = useApp((state) => state.settings.labels);
   const { pxPerMs, shown, zoom } = useScale();
-  const [folds, setFolds] = useState(true);
-  const [pointed, setPointed] = useState<string | null>(null);
-  const [opened, setOpened] = useState<string | null>(null);
+  const [collapseIdle, setFolds] = useState(true);
+  const [hoveredMarkId, setPointed] = useState<string | null>(null);
+  const [expandedStreak, setOpened] = useState<string | null>(null);
   const { endUs, at, onKey, scroll, find } = useCursor();
   const toggle = (hitTarget: HitTarget): boolean => {
-    const run = runAt(hitTarget);
-    if (run !== null) setOpened(run === opened ? null : run);
+    const run = streakIdOfTarget(hitTarget);
+    if (run !== null) setOpened(run === expandedStreak ? null : run);
     return run !== null;
   };
   return (
-    <ViewPicture<Diagram>
+    <ViewPicture<SpacetimeDiagram>
       label="Space-time: messages between instances and storage nodes over time"
       hint={HINT}
       reading={at?.text ?? null}
@@ -64,15 +67,15 @@ export function SpacetimeView() {
           ...now,
           labels,
           selected,
-          pointed,
+          hoveredMarkId,
           cursor,
           pxPerMs,
-          folds,
+          collapseIdle,
           endUs,
-          opened,
+          expandedStreak,
         };
-        const diagram = diagramOf(player.view(), history(), display, viewport);
-        shown.current = diagram.plan.axis.pxPerUs * 1_000;
+        const diagram = renderSpacetimeDiagram(player.view(), history(), display, viewport);
+        shown.current = diagram.layout.axis.pxPerUs * 1_000;
         return diagram;
       }}
     >
@@ -95,23 +98,24 @@ function useCursor() {
     setEndUs(null);
     setRead(focus === 'all' ? { ...found, group: null } : found);
   });
-  const scroll = (dxPx: number, { plan }: Diagram): void => setEndUs(endAfter(plan, dxPx));
-  const goTo = (stop: CursorStop, diagram: Diagram): void => {
+  const scroll = (dxPx: number, { layout }: SpacetimeDiagram): void =>
+    setEndUs(endAfter(layout, dxPx));
+  const goTo = (stop: CursorStop, diagram: SpacetimeDiagram): void => {
     player.pause();
-    const text = describeCursorStop(diagram.plan, stop);
+    const text = describeCursorStop(diagram.layout, stop);
     setRead({ cursor: stop, text, group: at?.group ?? null, count: player.count() });
-    scroll(hiddenPx(diagram.plan, stop.atUs), diagram);
+    scroll(hiddenPx(diagram.layout, stop.atUs), diagram);
   };
-  const enter = ({ plan }: Diagram): void => {
-    const here = at?.cursor && stopOf(plan, at.cursor);
+  const enter = ({ layout }: SpacetimeDiagram): void => {
+    const here = at?.cursor && stopOf(layout, at.cursor);
     const entity = here && cursorStopEntity(here);
     if (entity) store.getState().select(entity);
   };
-  const onKey = ({ key }: KeyboardEvent, diagram: Diagram): boolean => {
+  const onKey = ({ key }: KeyboardEvent, diagram: SpacetimeDiagram): boolean => {
     const stop = cursorAfter(key, at?.cursor ?? null, diagram);
     const widths = SCROLLS[key];
     if (stop) goTo(stop, diagram);
-    if (widths) scroll(widths * (diagram.plan.widthPx - diagram.plan.leftPx), diagram);
+    if (widths) scroll(widths * (diagram.layout.widthPx - diagram.layout.leftPx), diagram);
     if (key === 'Enter') enter(diagram);
     if (key === 'Escape') setRead(null);
     return stop !== undefined || widths !== undefined || key === 'Enter';
@@ -130,7 +134,10 @@ function useScale() {
 }
 
 /** The moment at the right edge after scrolling; null where the present is in the picture again. */
-function endAfter({ axis, scrollPx, widthPx, leftPx }: SpacetimePlan, dxPx: number): number | null {
+function endAfter(
+  { axis, scrollPx, widthPx, leftPx }: SpacetimeLayout,
+  dxPx: number,
+): number | null {
   const insidePx = widthPx - leftPx;
   const endPx = Math.max(insidePx, Math.min(axis.lengthPx, scrollPx + insidePx) + dxPx);
   return axis.lengthPx <= endPx ? null : axis.usAt(endPx);
@@ -139,7 +146,7 @@ function endAfter({ axis, scrollPx, widthPx, leftPx }: SpacetimePlan, dxPx: numb
 const EDGE_PX = 40;
 
 /** How far a moment lies outside of the picture. */
-function hiddenPx({ xOf, leftPx, widthPx }: SpacetimePlan, us: number): number {
+function hiddenPx({ xOf, leftPx, widthPx }: SpacetimeLayout, us: number): number {
   const x = xOf(us);
   return x - clamp(x, leftPx + EDGE_PX, widthPx - EDGE_PX);
 }

@@ -7,7 +7,7 @@ import {
 import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import {
   actorDisplayName,
-  momentText,
+  formatTimestampMs,
 } from '../../../../graphics/scene/spacetime/message-words.ts';
 import type { AuroraEvent } from '../../../../sim/aurora/aurora-happening.ts';
 import { usePage } from '../../hooks/page.ts';
@@ -53,8 +53,8 @@ export function useFind(onFound: (reading: Reading) => void): Find {
     player.seek({ timeUs: found.timeUs, n: found.n });
     const who = actorDisplayName(player.view(), end.actor);
     onFound({
-      cursor: { lane: end.actor, mark: end.mark },
-      text: `${motif}: ${who} ${end.says}, at ${momentText(found.timeUs)}.${more}`,
+      cursor: { lane: end.actor, markId: end.mark },
+      text: `${motif}: ${who} ${end.says}, at ${formatTimestampMs(found.timeUs)}.${more}`,
       group: groupOf(found, end.actor),
       count: found.count,
     });

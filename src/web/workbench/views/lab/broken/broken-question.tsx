@@ -2,8 +2,8 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { BROKEN_RULE_CROSS_CHECK } from '../../../../../analysis/experiments/broken/broken-report.ts';
 import type { ViewAction } from '../../../../../app/store/look.ts';
 import {
-  type BrokenPicture,
-  brokenPicture,
+  buildCounterexamplePicture,
+  type CounterexamplePicture,
   type StepHitTarget,
 } from '../../../../../graphics/scene/experiments/broken-picture.ts';
 import { usePage } from '../../../hooks/page.ts';
@@ -27,8 +27,8 @@ export function BrokenQuestion() {
   } | null>(null);
   // In another picture it is nowhere.
   const cursor = selection && selection.of === story ? selection.hitTarget : null;
-  const onKey = (key: string, { hitTargets }: BrokenPicture): boolean => {
-    if (key === 'Enter' && cursor) open(cursor.run, cursor.line);
+  const onKey = (key: string, { hitTargets }: CounterexamplePicture): boolean => {
+    if (key === 'Enter' && cursor) open(cursor.run, cursor.step);
     const next = nextChartTargetForKey(key, cursor?.id ?? null, hitTargets);
     if (next) choose({ of: story, hitTarget: next });
     return next !== undefined || key === 'Enter';
@@ -37,17 +37,17 @@ export function BrokenQuestion() {
     <BrokenFrame>
       {story === null ? null : (
         <div className={styles['room']}>
-          <ViewPicture<BrokenPicture>
+          <ViewPicture<CounterexamplePicture>
             label="The same actions with the rule broken and in place"
             hint="Arrow keys move between steps; Enter opens the run at that step."
             reading={cursor?.name ?? null}
             onKey={({ key }, picture) => onKey(key, picture)}
             onPress={(hitTarget) => {
-              const { run, line } = hitTarget as StepHitTarget;
-              open(run, line);
+              const { run, step } = hitTarget as StepHitTarget;
+              open(run, step);
               return true;
             }}
-            draw={(viewport) => brokenPicture(story, cursor?.id ?? null, viewport)}
+            draw={(viewport) => buildCounterexamplePicture(story, cursor?.id ?? null, viewport)}
           />
         </div>
       )}

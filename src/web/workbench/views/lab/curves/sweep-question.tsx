@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { curvesPicture } from '../../../../../graphics/scene/experiments/curves-picture.ts';
-import { textOfPoint } from '../../../../../graphics/scene/experiments/curves-words.ts';
+import { buildCurvesPicture } from '../../../../../graphics/scene/experiments/curves-picture.ts';
+import { describeCurvePointById } from '../../../../../graphics/scene/experiments/curves-words.ts';
 import { ViewPicture } from '../../frame/view-picture.tsx';
 import styles from '../lab.module.css';
 import { nextChartTargetForKey } from '../next-spot.ts';
@@ -17,7 +17,7 @@ export function SweepQuestion(tab: SweepTab) {
           <ViewPicture
             label={report ? `${tab.title}: ${report.yLabel}, by ${report.xLabel}` : tab.title}
             hint="Arrow keys move between points."
-            reading={report && textOfPoint(report, cursor)}
+            reading={report && describeCurvePointById(report, cursor)}
             isReady={() => report !== null}
             onKey={({ key }, { hitTargets }) => {
               const next = nextChartTargetForKey(key, cursor, hitTargets);
@@ -28,7 +28,7 @@ export function SweepQuestion(tab: SweepTab) {
               setCursor(id);
               return true;
             }}
-            draw={(viewport) => curvesPicture(report, cursor, viewport)}
+            draw={(viewport) => buildCurvesPicture(report, cursor, viewport)}
           />
         </div>
       )}

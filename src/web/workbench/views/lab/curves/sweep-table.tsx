@@ -1,7 +1,7 @@
 import {
-  curveFigure,
-  pointName,
-  publishedAs,
+  curvePointId,
+  formatCurveValue,
+  provenanceLabel,
 } from '../../../../../graphics/scene/experiments/curves-words.ts';
 import { DataTable } from '../../frame/data-table.tsx';
 import { SweepFrame } from './sweep-frame.tsx';
@@ -26,11 +26,13 @@ export const SweepTable = (tab: SweepTab) => (
             points.map((point) => {
               const { simulated, min, max, calculated, published, why } = point;
               return [
-                pointName(report, name, point),
-                curveFigure(simulated),
-                `${curveFigure(min)} to ${curveFigure(max)}`,
-                curveFigure(calculated),
-                published ? `${curveFigure(published.value)} (${publishedAs(published)})` : '–',
+                curvePointId(report, name, point),
+                formatCurveValue(simulated),
+                `${formatCurveValue(min)} to ${formatCurveValue(max)}`,
+                formatCurveValue(calculated),
+                published
+                  ? `${formatCurveValue(published.value)} (${provenanceLabel(published)})`
+                  : '–',
                 why,
               ];
             }),

@@ -4,7 +4,7 @@ import {
   type QuorumExperimentParams,
   type QuorumSettingName,
 } from '../../../../../analysis/experiments/quorum/quorum-settings.ts';
-import { settingText } from '../../../../../graphics/scene/experiments/quorum-words.ts';
+import { formatSettingValue } from '../../../../../graphics/scene/experiments/quorum-words.ts';
 import { formatNumber } from '../../../../../text/format.ts';
 import styles from './quorum.module.css';
 import type { UsedQuorum } from './use-quorum.ts';
@@ -18,7 +18,7 @@ const LABELS: readonly (readonly [QuorumSettingName, string])[] = [
 ];
 
 const formatOptionValue = (name: QuorumSettingName, value: string): string =>
-  name === 'groups' ? formatNumber(Number(value)) : settingText(name, parseDuration(value));
+  name === 'groups' ? formatNumber(Number(value)) : formatSettingValue(name, parseDuration(value));
 
 /** All settings in a sentence. */
 export const describeQuorumSettings = (params: QuorumExperimentParams): string =>

@@ -2,9 +2,9 @@ import { type ReactNode, useState } from 'react';
 import { LOSS_KINDS, type LossKind } from '../../../../../analysis/experiments/quorum/group.ts';
 import { crossCheckLossRates } from '../../../../../analysis/experiments/quorum/quorum-check.ts';
 import type { Picture } from '../../../../../graphics/scene/drawing/picture.ts';
-import { quorumPicture } from '../../../../../graphics/scene/experiments/quorum-picture.ts';
+import { buildQuorumRiskPicture } from '../../../../../graphics/scene/experiments/quorum-picture.ts';
 import {
-  riskText,
+  describeRisk,
   summarizeRisks,
 } from '../../../../../graphics/scene/experiments/quorum-words.ts';
 import { ViewPicture } from '../../frame/view-picture.tsx';
@@ -38,9 +38,9 @@ export function QuorumQuestion() {
         <ViewPicture
           label="Lose a quorum: mean time between losses under each quorum rule"
           hint="Arrow keys move between quorum rules."
-          reading={read ? riskText(read.name, loss, read.risks[loss]) : null}
+          reading={read ? describeRisk(read.name, loss, read.risks[loss]) : null}
           onKey={({ key }, picture) => onKey(key, picture)}
-          draw={(viewport) => quorumPicture(rows, { loss, cursor }, viewport)}
+          draw={(viewport) => buildQuorumRiskPicture(rows, { loss, cursor }, viewport)}
         />
       </div>
     </QuorumFrame>

@@ -1,5 +1,8 @@
 import { LOSS_KINDS } from '../../../../../analysis/experiments/quorum/group.ts';
-import { LOST, type RiskRow } from '../../../../../graphics/scene/experiments/quorum-words.ts';
+import {
+  LOSS_DESCRIPTIONS,
+  type RuleRiskRow,
+} from '../../../../../graphics/scene/experiments/quorum-words.ts';
 import type { OfferedRows } from '../../../hooks/offer.ts';
 
 const COLUMNS: OfferedRows['columns'] = [
@@ -14,7 +17,7 @@ const COLUMNS: OfferedRows['columns'] = [
 ];
 
 /** What every rule risks, as data; empty where the simulation has not seen enough. */
-export const quorumRows = (rows: readonly RiskRow[], range: string): OfferedRows => ({
+export const quorumRows = (rows: readonly RuleRiskRow[], range: string): OfferedRows => ({
   columns: COLUMNS,
   rows: rows.flatMap(({ name, risks }) =>
     LOSS_KINDS.map((loss) => {
@@ -22,7 +25,7 @@ export const quorumRows = (rows: readonly RiskRow[], range: string): OfferedRows
       const between = [simulated?.value, simulated?.low, simulated?.high];
       return [
         name,
-        LOST[loss],
+        LOSS_DESCRIPTIONS[loss],
         perYear,
         ...between.map((each) => each ?? null),
         chance,

@@ -1,9 +1,9 @@
 import { LOSS_KINDS } from '../../../../../analysis/experiments/quorum/group.ts';
 import {
-  LOST,
-  lastingText,
-  oftenText,
-  timesText,
+  formatDurationFromYears,
+  formatFrequency,
+  formatSignificantDigits,
+  LOSS_DESCRIPTIONS,
 } from '../../../../../graphics/scene/experiments/quorum-words.ts';
 import { DataTable } from '../../frame/data-table.tsx';
 import { QuorumFrame } from './quorum-question.tsx';
@@ -29,13 +29,15 @@ export function QuorumTable() {
           LOSS_KINDS.map((loss) => {
             const { perYear, timesPerYear, chance, lastsYears, simulated } = risks[loss];
             return [
-              `${name}: ${LOST[loss]}`,
-              oftenText(perYear),
-              timesText(perYear),
-              simulated ? `${timesText(simulated.low)} to ${timesText(simulated.high)}` : '–',
-              timesText(chance),
-              timesText(timesPerYear),
-              loss === 'data' ? '–' : lastingText(lastsYears),
+              `${name}: ${LOSS_DESCRIPTIONS[loss]}`,
+              formatFrequency(perYear),
+              formatSignificantDigits(perYear),
+              simulated
+                ? `${formatSignificantDigits(simulated.low)} to ${formatSignificantDigits(simulated.high)}`
+                : '–',
+              formatSignificantDigits(chance),
+              formatSignificantDigits(timesPerYear),
+              loss === 'data' ? '–' : formatDurationFromYears(lastsYears),
             ];
           }),
         )}

@@ -13,7 +13,7 @@ import {
 } from '../../../../../analysis/experiments/quorum/quorum-settings.ts';
 import { findQuorumRule, slotsForRule } from '../../../../../analysis/experiments/rules/rule.ts';
 import type { ExperimentState } from '../../../../../analysis/experiments/study.ts';
-import type { RiskRow } from '../../../../../graphics/scene/experiments/quorum-words.ts';
+import type { RuleRiskRow } from '../../../../../graphics/scene/experiments/quorum-words.ts';
 import { useStudy } from '../../../hooks/use-study.ts';
 import { useExperimentSettings } from '../use-asked.ts';
 
@@ -22,7 +22,7 @@ const REST_MS = 400;
 
 export interface UsedQuorum {
   readonly params: QuorumExperimentParams;
-  readonly rows: readonly RiskRow[];
+  readonly rows: readonly RuleRiskRow[];
   readonly state: ExperimentState<MeanFailureTimes, QuorumSamples>;
   change(changes: Readonly<Record<string, string | null>>): void;
 }
@@ -48,12 +48,12 @@ export function useQuorum(): UsedQuorum {
   const rows = useMemo(
     () =>
       buildQuorumReport(failures, groups, samples ?? []).map(
-        ({ rule, risks }): RiskRow => ({
+        ({ rule, risks }): RuleRiskRow => ({
           id: rule,
           name: findQuorumRule(rule)?.name ?? rule,
           slots: slotsForRule(rule),
           risks,
-          nodesBesideZone: minNodeFailuresForLoss(rule, 'reads', 1),
+          nodesBeyondZone: minNodeFailuresForLoss(rule, 'reads', 1),
         }),
       ),
     [samples, failures, groups],

@@ -1,7 +1,7 @@
 import type { PropsWithChildren } from 'react';
 import { QUORUM_RULES } from '../../../../../analysis/experiments/rules/rule.ts';
 import { MAX_COMPARED_RULES } from '../../../../../analysis/experiments/rules/rules-settings.ts';
-import { durationText } from '../../../../../graphics/scene/drawing/amount-words.ts';
+import { formatShortDuration } from '../../../../../graphics/scene/drawing/amount-words.ts';
 import { formatCount, formatNumber } from '../../../../../text/format.ts';
 import { Button } from '../../../kit/button.tsx';
 import { Buttons, Fold } from '../../frame/panel.tsx';
@@ -9,7 +9,7 @@ import { ChoiceField } from '../choice.tsx';
 import type { UsedRules } from './use-rules.ts';
 
 const everyText = (ms: number): string =>
-  ms === 0 ? 'never' : `every ${durationText(ms * 1_000)}`;
+  ms === 0 ? 'never' : `every ${formatShortDuration(ms * 1_000)}`;
 
 const FAILURES = ['random', 'by-hand'] as const;
 const DISKS = ['gone', 'kept'] as const;

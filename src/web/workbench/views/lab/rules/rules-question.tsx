@@ -7,14 +7,17 @@ import {
   runConditionsFor,
 } from '../../../../../analysis/experiments/rules/rules-settings.ts';
 import type { ExperimentState } from '../../../../../analysis/experiments/study.ts';
-import { durationText } from '../../../../../graphics/scene/drawing/amount-words.ts';
-import { type Hanging, hangingIn } from '../../../../../graphics/scene/experiments/icicles.ts';
+import { formatShortDuration } from '../../../../../graphics/scene/drawing/amount-words.ts';
 import {
+  chooseDurationMetric,
+  type DurationMetric,
+} from '../../../../../graphics/scene/experiments/icicles.ts';
+import {
+  buildRuleComparisonPicture,
   type DurationBarHitTarget,
-  type RulesPicture,
-  rulesPicture,
+  type RuleComparisonPicture,
 } from '../../../../../graphics/scene/experiments/rules-picture.ts';
-import { verdictOf } from '../../../../../graphics/scene/experiments/rules-words.ts';
+import { summarizeRuleComparison } from '../../../../../graphics/scene/experiments/rules-words.ts';
 import { formatCount } from '../../../../../text/format.ts';
 import { ViewPicture } from '../../frame/view-picture.tsx';
 import { ChoiceField } from '../choice.tsx';
@@ -28,7 +31,7 @@ import { rulesRows } from './rules-rows.ts';
 import { type UsedRules, useAutoStartExperiment, useRules } from './use-rules.ts';
 import { useRulesCheck } from './use-rules-check.ts';
 
-const KEYS: Readonly<Record<Hanging, string>> = {
+const KEYS: Readonly<Record<DurationMetric, string>> = {
   standstills: 'Each spike shows how long writes were unavailable in one run.',
   waits: 'Each spike is one percentile of commit latency.',
 };
@@ -40,14 +43,15 @@ export function RulesQuestion() {
   const used = useRules();
   const { rows, open, state } = used;
   const { settings, change } = useExperimentSettings('rules');
-  const hanging = HANGINGS.find((each) => each === settings.get('show')) ?? hangingIn(rows);
+  const metric =
+    HANGINGS.find((each) => each === settings.get('show')) ?? chooseDurationMetric(rows);
   const [selection, choose] = useState<{
     readonly of: unknown;
     readonly hitTarget: DurationBarHitTarget;
   } | null>(null);
   // Another question has other icicles.
   const cursor = selection && selection.of === state.setup ? selection.hitTarget : null;
-  const onKey = (key: string, { hitTargets }: RulesPicture): boolean => {
+  const onKey = (key: string, { hitTargets }: RuleComparisonPicture): boolean => {
     if (key === 'Enter' && cursor) open(cursor.rule, cursor.example);
     const next = nextChartTargetForKey(key, cursor?.id ?? null, hitTargets);
     if (next) choose({ of: state.setup, hitTarget: next });
@@ -57,9 +61,9 @@ export function RulesQuestion() {
     <RulesFrame
       used={used}
       shown={
-        <ChoiceField<Hanging>
+        <ChoiceField<DurationMetric>
           label="Chart"
-          value={hanging}
+          value={metric}
           options={HANGINGS}
           formatOption={(each) => SHOWN[each]}
           onChoose={(show) => change({ show })}
@@ -67,9 +71,9 @@ export function RulesQuestion() {
       }
     >
       <div className={styles['room']}>
-        <ViewPicture<RulesPicture>
+        <ViewPicture<RuleComparisonPicture>
           label="Compare rules: one column per quorum rule"
-          hint={`${KEYS[hanging]} Arrow keys move between spikes; Enter opens the run.`}
+          hint={`${KEYS[metric]} Arrow keys move between spikes; Enter opens the run.`}
           reading={cursor?.name ?? null}
           isReady={() => rows.length > 0}
           onKey={({ key }, picture) => onKey(key, picture)}
@@ -78,7 +82,9 @@ export function RulesQuestion() {
             open(rule, example);
             return true;
           }}
-          draw={(viewport) => rulesPicture(rows, { hanging, cursor: cursor?.id ?? null }, viewport)}
+          draw={(viewport) =>
+            buildRuleComparisonPicture(rows, { metric, cursor: cursor?.id ?? null }, viewport)
+          }
         />
       </div>
     </RulesFrame>
@@ -117,7 +123,9 @@ export function RulesFrame({ used, shown, children }: RulesFrameProps) {
   return (
     <ExperimentLayout
       question="Would another quorum do better?"
-      answer={rows.length > 0 ? verdictOf(rows, availabilityDiffersSignificantly) : unknown}
+      answer={
+        rows.length > 0 ? summarizeRuleComparison(rows, availabilityDiffersSignificantly) : unknown
+      }
       isAwaited={isAwaited}
       {...studied({ state, startLabel: `Simulate ${formatCount(runs, 'run')}`, begin: more, stop })}
       tried={
@@ -136,5 +144,5 @@ export function RulesFrame({ used, shown, children }: RulesFrameProps) {
 
 const triedOf = ({ setup, done }: ExperimentState<RulesExperimentSetup, ResultsByRule>): string =>
   setup
-    ? `Simulated: ${formatCount(done, 'run')} of ${durationText(runConditionsFor(setup).untilUs)}.`
+    ? `Simulated: ${formatCount(done, 'run')} of ${formatShortDuration(runConditionsFor(setup).untilUs)}.`
     : '';

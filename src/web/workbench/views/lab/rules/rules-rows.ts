@@ -1,5 +1,5 @@
 import type { IntervalEstimate } from '../../../../../analysis/experiments/rules/figures.ts';
-import type { RuleRow } from '../../../../../graphics/scene/experiments/icicles.ts';
+import type { RuleResultRow } from '../../../../../graphics/scene/experiments/icicles.ts';
 import type { OfferedRows } from '../../../hooks/offer.ts';
 
 const estimate = (key: string, head: string, unit: string): OfferedRows['columns'] => [
@@ -24,19 +24,19 @@ const COLUMNS: OfferedRows['columns'] = [
 const cells = ({ value, low, high }: IntervalEstimate) => [value, low, high];
 
 /** The comparison as data; empty where nobody was answered, or nobody waited longer. */
-export const rulesRows = (rows: readonly RuleRow[]): OfferedRows | null =>
+export const rulesRows = (rows: readonly RuleResultRow[]): OfferedRows | null =>
   rows.length === 0
     ? null
     : {
         columns: COLUMNS,
-        rows: rows.map(({ name, figures }) => [
+        rows: rows.map(({ name, stats }) => [
           name,
-          figures.runs,
-          figures.commits,
-          figures.lossyRuns,
-          figures.lost,
-          ...[figures.writable, figures.readable].flatMap(cells),
-          ...[figures.p50Us, figures.p99Us, figures.p999Us].flatMap(cells),
+          stats.runs,
+          stats.commits,
+          stats.lossyRuns,
+          stats.lost,
+          ...[stats.writable, stats.readable].flatMap(cells),
+          ...[stats.p50Us, stats.p99Us, stats.p999Us].flatMap(cells),
         ]),
-        range: `Seeds 1 to ${rows[0]?.figures.runs ?? 0}.`,
+        range: `Seeds 1 to ${rows[0]?.stats.runs ?? 0}.`,
       };

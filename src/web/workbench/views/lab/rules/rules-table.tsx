@@ -1,6 +1,6 @@
 import {
-  shareEstimate,
-  waitEstimate,
+  formatLatencyWithInterval,
+  formatPercentWithInterval,
 } from '../../../../../graphics/scene/experiments/rules-words.ts';
 import { formatNumber } from '../../../../../text/format.ts';
 import { DataTable } from '../../frame/data-table.tsx';
@@ -25,15 +25,15 @@ export function RulesTable() {
           'p99 latency',
           'p99.9 latency',
         ]}
-        rows={used.rows.map(({ name, figures }) => [
+        rows={used.rows.map(({ name, stats }) => [
           name,
-          formatNumber(figures.runs),
-          formatNumber(figures.commits),
-          shareEstimate(figures.writable),
-          shareEstimate(figures.readable),
-          formatNumber(figures.lossyRuns),
-          ...[figures.p50Us, figures.p99Us, figures.p999Us].map((wait) =>
-            figures.commits === 0 ? '–' : waitEstimate(wait),
+          formatNumber(stats.runs),
+          formatNumber(stats.commits),
+          formatPercentWithInterval(stats.writable),
+          formatPercentWithInterval(stats.readable),
+          formatNumber(stats.lossyRuns),
+          ...[stats.p50Us, stats.p99Us, stats.p999Us].map((wait) =>
+            stats.commits === 0 ? '–' : formatLatencyWithInterval(wait),
           ),
         ])}
       />

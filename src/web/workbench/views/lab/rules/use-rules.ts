@@ -20,7 +20,7 @@ import {
   runConditionsFor,
 } from '../../../../../analysis/experiments/rules/rules-settings.ts';
 import type { ExperimentState } from '../../../../../analysis/experiments/study.ts';
-import type { RuleRow } from '../../../../../graphics/scene/experiments/icicles.ts';
+import type { RuleResultRow } from '../../../../../graphics/scene/experiments/icicles.ts';
 import { isFault } from '../../../../../scenario/acts/acts.ts';
 import type { Run } from '../../../../../scenario/run.ts';
 import { useApp, usePage, useSummary } from '../../../hooks/page.ts';
@@ -32,7 +32,7 @@ export interface UsedRules {
   readonly params: RulesExperimentParams;
   readonly state: ExperimentState<RulesExperimentSetup, ResultsByRule>;
   /** What has come so far, a row for each rule; empty before there is enough. */
-  readonly rows: readonly RuleRow[];
+  readonly rows: readonly RuleResultRow[];
   /** The run that is asked about. */
   readonly run: Run;
   change(changes: Readonly<Record<string, string | null>>): void;
@@ -110,24 +110,24 @@ export function useAutoStartExperiment({
 function rowsOf(
   setup: RulesExperimentSetup | null,
   result: ResultsByRule | null,
-): readonly RuleRow[] {
+): readonly RuleResultRow[] {
   if (setup === null || result === null) return [];
   const { untilUs } = runConditionsFor(setup);
-  return setup.asked.rules.flatMap((id): RuleRow[] => {
+  return setup.asked.rules.flatMap((id): RuleResultRow[] => {
     const ruleResult = result[id];
-    const figures = ruleResult && computeRuleStatistics(ruleResult, untilUs);
-    if (!ruleResult || !figures) return [];
-    const { worst, standstills } = ruleResult;
+    const stats = ruleResult && computeRuleStatistics(ruleResult, untilUs);
+    if (!ruleResult || !stats) return [];
+    const { worst, standstills: outages } = ruleResult;
     const name = findQuorumRule(id)?.name ?? id;
     return [
       {
         id,
         name,
         slots: slotsForRule(id),
-        figures,
+        stats,
         dots: latencyPercentileDots(ruleResult),
         worst,
-        standstills,
+        outages,
       },
     ];
   });

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { readingMs } from '../../src/app/story/watching.ts';
 import { CHAPTERS } from '../../src/lessons/chapters/chapters.ts';
-import { prosePieces } from '../../src/lessons/glossary/prose.ts';
+import { parseProse } from '../../src/lessons/glossary/prose.ts';
 import type { Chapter, StoryStep } from '../../src/lessons/steps/step.ts';
 import { literally } from '../../src/literally.testkit.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
@@ -14,7 +14,7 @@ const article = (page: Page, chapter: Chapter, step: StoryStep) =>
 /** A text as it stands on the page, whatever the run puts in for its figures. */
 const filled = (text: string): RegExp =>
   new RegExp(
-    `^${prosePieces(text)
+    `^${parseProse(text)
       .map((piece) => (piece.kind === 'figure' ? '[^…{}]+' : literally(piece.text)))
       .join('')}$`,
   );
@@ -42,15 +42,15 @@ for (const chapter of READ) {
     for (const step of chapter.steps) {
       const here = article(page, chapter, step);
       await expect(here).toBeVisible();
-      if (step.predict) {
-        const right = step.predict.choices.find((choice) => choice.right)!;
+      if (step.prediction) {
+        const right = step.prediction.choices.find((choice) => choice.correct)!;
         await tabTo(page, here.getByRole('button', { name: right.text }));
         await page.keyboard.press('Enter');
         await expect(here.getByText(filled(right.feedback))).toBeVisible();
       }
       await tabTo(page, here.getByRole('button', { name: 'Show me' }));
       await page.keyboard.press('Enter');
-      await expect(here.getByText(filled(step.out))).toBeVisible();
+      await expect(here.getByText(filled(step.outcome))).toBeVisible();
       if (step === chapter.steps.at(-1)) break;
       await tabTo(page, here.getByRole('button', { name: 'Next' }));
       await page.keyboard.press('Enter');
@@ -73,8 +73,8 @@ test('the story plays by itself from its first step to its last, at the pace of 
       await expect(here).toBeVisible();
       await expect(here.getByRole('button', { name: 'Show me' })).toBeVisible();
       await page.clock.fastForward(readingMs(step.intro));
-      await expect(here.getByText(filled(step.out))).toBeVisible();
-      await page.clock.fastForward(readingMs(step.out));
+      await expect(here.getByText(filled(step.outcome))).toBeVisible();
+      await page.clock.fastForward(readingMs(step.outcome));
     }
   }
   await expect(page.getByRole('button', { name: /^Autoplay/ })).toBeVisible();

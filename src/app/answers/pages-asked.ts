@@ -1,4 +1,4 @@
-import { newestPage } from '../../lessons/questions/newest-page.ts';
+import { reconstructLatestPage } from '../../lessons/questions/newest-page.ts';
 import { getCurrentWriter } from '../../sim/aurora/view/view-actors.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import { CATALOG_PAGE } from '../../sim/database/pages/layout.ts';
@@ -23,7 +23,7 @@ export function listPagesVisited(
   return player.see((world) => {
     const { cache, sessions } = getCurrentWriter(world).context.db;
     const getPage = (no: number): Page | undefined =>
-      peekPage(cache, no) ?? newestPage({ view: player.view() }, world, no);
+      peekPage(cache, no) ?? reconstructLatestPage({ view: player.view() }, world, no);
     const catalog = getPage(CATALOG_PAGE);
     if (!catalog) return [];
     const begun = lazyQueries.module.startExplainScan(

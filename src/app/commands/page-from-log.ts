@@ -84,7 +84,7 @@ export const pageFromLogCommand = ({ player, store }: CommandContext): Command =
   title: () => 'Watch a page being reconstructed',
   keys: [],
   enabled: () => isMissing(player),
-  act: () => lackedRow(player)?.read ?? null,
+  act: () => lackedRow(player)?.readAct ?? null,
   run: async () => {
     const row = lackedRow(player);
     if (!row) return;
@@ -95,7 +95,7 @@ export const pageFromLogCommand = ({ player, store }: CommandContext): Command =
       setAsTable(false);
     }
     const run = player.run();
-    perform(player, store, row.read);
+    perform(player, store, row.readAct);
     if (player.run() !== run && (await player.settled())) await watchPage(player);
   },
 });

@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import type { StopName } from '../../lessons/questions/names.ts';
+import type { QuestionScreenName } from '../../lessons/questions/names.ts';
 import type { QuestionCaption } from '../../lessons/questions/question.ts';
 import { testApp } from '../app.testkit.ts';
 
@@ -7,7 +7,7 @@ import { testApp } from '../app.testkit.ts';
 const MAX_PLAYBACK_MS = 60_000;
 
 /** Asks a question as the page does, with a clock moved by hand; `reduced`: where nothing moves; `link`: one that tells of it. */
-export async function openTestQuestion(name: StopName, reduced = false, link = '') {
+export async function openTestQuestion(name: QuestionScreenName, reduced = false, link = '') {
   const { app, frames } = await testApp({ reduced, hash: link });
   const { player, store, questions, links } = app;
   store.getState().setLanding(true);

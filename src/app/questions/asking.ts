@@ -1,11 +1,11 @@
-import type { Height } from '../../lessons/questions/heights/height.ts';
-import type { StopName } from '../../lessons/questions/names.ts';
+import type { ZoomLevel } from '../../lessons/questions/heights/height.ts';
+import type { QuestionScreenName } from '../../lessons/questions/names.ts';
 import type {
-  Moment,
-  Opening,
   Question,
   QuestionAction,
   QuestionCaption,
+  QuestionMoment,
+  QuestionOpening,
 } from '../../lessons/questions/question.ts';
 import {
   createLandingRun,
@@ -31,7 +31,7 @@ interface QuestionControllerDeps {
 }
 
 /** A run as it was left. */
-interface Left extends Opening {
+interface Left extends QuestionOpening {
   /** Where sliders stood. */
   readonly sliderSteps?: readonly number[];
 }
@@ -39,11 +39,11 @@ interface Left extends Opening {
 const UNREADABLE = 'This question could not be loaded. Check your connection and try again.';
 
 /** Whether a deed does nothing but let time run. */
-const onlyWaits = ({ acts, opens, returns }: QuestionAction): boolean =>
-  !(acts?.length || opens || returns);
+const onlyWaits = ({ acts, opensRun, resetsZoom }: QuestionAction): boolean =>
+  !(acts?.length || opensRun || resetsZoom);
 
 /** What leads to the questions is itself loaded with the first. */
-const named = async (name: StopName): Promise<Question | null> =>
+const named = async (name: QuestionScreenName): Promise<Question | null> =>
   (await import('../../lessons/questions/load.ts')).loadQuestion(name);
 
 /** How many acts a run has from the question that it was begun with: they were there before anybody could do any. */
@@ -55,7 +55,7 @@ function countPresetInterventions(run: Run, question: Question | null): number {
 }
 
 /** The first question has the run of the first visit. */
-const FIRST: Opening = {
+const FIRST: QuestionOpening = {
   run: createLandingRun(),
   at: LANDING_START_POSITION,
   rateUs: LANDING_SIM_US_PER_SECOND,
@@ -66,11 +66,11 @@ export class QuestionController {
   readonly #parts: QuestionControllerDeps;
   readonly #lifecycles: LifecycleTracker;
   readonly #waiting: Waiting;
-  readonly #left = new Map<StopName, Left>();
+  readonly #left = new Map<QuestionScreenName, Left>();
   readonly #listeners = new Set<() => void>();
-  #moment: Moment | null = null;
+  #moment: QuestionMoment | null = null;
   #captionCache: {
-    readonly moment: Moment;
+    readonly moment: QuestionMoment;
     readonly question: Question | null;
     readonly caption: QuestionCaption | null;
   } | null = null;
@@ -83,7 +83,7 @@ export class QuestionController {
   /** Another number whenever a link has brought its own run. */
   adopted = 0;
   /** Where somebody looks from who has left the question's own picture, and the question that waits. */
-  #zoomState: { readonly height: Height; readonly waits: Question | null } | null = null;
+  #zoomState: { readonly height: ZoomLevel; readonly waits: Question | null } | null = null;
   /** The question that is asked now; null while the first or none is, or while another one comes. */
   question: Question | null = null;
 
@@ -99,7 +99,7 @@ export class QuestionController {
   }
 
   /** Asks a question where it was left, or, the first time or `anew`, from its beginning. */
-  async open(name: StopName, anew = false): Promise<void> {
+  async open(name: QuestionScreenName, anew = false): Promise<void> {
     const { store } = this.#parts;
     const turn = ++this.#turns;
     const question = await this.#load(name);
@@ -118,7 +118,7 @@ export class QuestionController {
   }
 
   /** Asks a question on its own stage. Whoever has come from it goes on where they are. */
-  async show(name: StopName): Promise<void> {
+  async show(name: QuestionScreenName): Promise<void> {
     const { player, store } = this.#parts;
     const question = await this.#load(name);
     if (question === undefined) return;
@@ -130,7 +130,7 @@ export class QuestionController {
   }
 
   /** What is to be seen first; the first question plays on until somebody does something. */
-  async #play(opening: Opening | null | undefined): Promise<void> {
+  async #play(opening: QuestionOpening | null | undefined): Promise<void> {
     const { player, reducedMotion } = this.#parts;
     if (opening?.until) await this.#waiting.until(opening.until);
     else if (opening === FIRST && !reducedMotion()) player.play();
@@ -146,7 +146,7 @@ export class QuestionController {
   }
 
   /** Asks a question of the run that is there: a link has brought it. */
-  async adopt(name: StopName, chosen: readonly number[] = []): Promise<void> {
+  async adopt(name: QuestionScreenName, chosen: readonly number[] = []): Promise<void> {
     const turn = ++this.#turns;
     this.adopted = turn;
     const question = name === 'copies' ? null : await this.#load(name);
@@ -158,11 +158,11 @@ export class QuestionController {
   }
 
   /** Brings a question that is likely to be asked next. */
-  async prepare(name: StopName): Promise<void> {
+  async prepare(name: QuestionScreenName): Promise<void> {
     await named(name).catch(() => {});
   }
 
-  #activate(name: StopName, question: Question | null, chosen?: readonly number[]): void {
+  #activate(name: QuestionScreenName, question: Question | null, chosen?: readonly number[]): void {
     this.#zoomState = null;
     this.question = question;
     this.#moment = null;
@@ -175,7 +175,7 @@ export class QuestionController {
   }
 
   /** Undefined, which is told, when it cannot be had. */
-  async #load(name: StopName): Promise<Question | null | undefined> {
+  async #load(name: QuestionScreenName): Promise<Question | null | undefined> {
     try {
       const coming = named(name);
       this.coming = coming;
@@ -186,7 +186,7 @@ export class QuestionController {
     }
   }
 
-  #openRun({ run, at, rateUs }: Opening, question: Question | null): void {
+  #openRun({ run, at, rateUs }: QuestionOpening, question: Question | null): void {
     const { player } = this.#parts;
     this.#paceUs = rateUs;
     player.pause();
@@ -195,7 +195,7 @@ export class QuestionController {
   }
 
   /** The present moment; the same object until an event changes it. */
-  moment(): Moment {
+  moment(): QuestionMoment {
     const { player } = this.#parts;
     const view = player.view();
     const { write, page } = this.#lifecycles.now();
@@ -209,10 +209,10 @@ export class QuestionController {
       group,
       write,
       page,
-      lost: this.#lifecycles.lost(),
+      lostCommitLsn: this.#lifecycles.lost(),
       sliderSteps: this.#parts.store.getState().sliderSteps,
-      back: () => this.#lifecycles.back(),
-      see: player.see,
+      eventsNewestFirst: () => this.#lifecycles.back(),
+      inspect: player.see,
     };
     return this.#moment;
   }
@@ -251,13 +251,13 @@ export class QuestionController {
   }
 
   /** Does what the question proposes, and lets time run until it has been seen. */
-  async press({ acts = [], opens, until, returns }: QuestionAction): Promise<void> {
+  async press({ acts = [], opensRun, until, resetsZoom }: QuestionAction): Promise<void> {
     const { player } = this.#parts;
-    if (returns) this.#return();
-    if (opens?.until) this.#openRun(opens, this.question);
+    if (resetsZoom) this.#return();
+    if (opensRun?.until) this.#openRun(opensRun, this.question);
     // Where nothing is played, the run before can be had again as it stood.
-    else if (opens) player.beginAnew(opens.run, opens.at);
-    const seen = until ?? opens?.until;
+    else if (opensRun) player.beginAnew(opensRun.run, opensRun.at);
+    const seen = until ?? opensRun?.until;
     if (!seen) return this.#see(acts);
     for (const act of acts) player.intervene(act);
     await this.#waiting.until(seen);
@@ -275,21 +275,21 @@ export class QuestionController {
     const last = acts.at(-1);
     if (!last) return;
     const { player } = this.#parts;
-    const { outcomeOf } = await import('../../lessons/questions/load.ts');
-    const until = outcomeOf(player.view(), last, this.#paceUs ?? player.rateUs());
+    const { pauseConditionForAct } = await import('../../lessons/questions/load.ts');
+    const until = pauseConditionForAct(player.view(), last, this.#paceUs ?? player.rateUs());
     for (const act of acts) player.intervene(act);
     await this.#waiting.until(until);
   }
 
   /** Looks closer at a thing of this name, or from farther away; the question waits meanwhile. */
   async zoom(by: 1 | -1, name: string | null): Promise<void> {
-    const { closer, farther, heightOf, questionForZoomLevel } = await import(
+    const { zoomLevelBelow, zoomLevelAbove, initialZoomLevel, questionForZoomLevel } = await import(
       '../../lessons/questions/heights/looks.ts'
     );
     const moment = this.moment();
     const height =
-      this.#zoomState?.height ?? heightOf(this.#parts.store.getState().question, moment);
-    const next = by === 1 ? closer(height, moment, name) : farther(height, moment);
+      this.#zoomState?.height ?? initialZoomLevel(this.#parts.store.getState().question, moment);
+    const next = by === 1 ? zoomLevelBelow(height, moment, name) : zoomLevelAbove(height, moment);
     if (!next) return;
     this.#zoomState = {
       height: next,
@@ -309,7 +309,7 @@ export class QuestionController {
 
   /** Goes straight to what happens next by itself. */
   skip = (): Promise<void> =>
-    skipTo(this.#parts.player, happensByItself, () => this.caption()?.awaits === true);
+    skipTo(this.#parts.player, happensByItself, () => this.caption()?.isWaiting === true);
 
   /** Whether time runs at the pace that each of several things takes: nothing of that may be left out. */
   isPaced = (): boolean => this.#waiting.isPaced;

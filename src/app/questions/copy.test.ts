@@ -33,12 +33,12 @@ it.each(PRESETS.map(({ id }) => id))('draws a copy of "%s", and each of its page
   for (const page of [null, ...pages])
     for (const room of ROOMS) {
       const draw = createSegmentRenderer(estimateTextWidth, () => ({ segment: segment.id, page }));
-      const { scene, places, description } = draw(moment, room, LOOK);
+      const { scene, boxes, description } = draw(moment, room, LOOK);
       expect(findIllegibleTexts(scene)).toEqual([]);
       const texts = scene.actors.filter((item): item is TextItem => item.kind === 'text');
       expect(Math.min(...texts.map(({ size }) => size))).toBeGreaterThanOrEqual(13);
-      const frame = places[segment.host];
-      const sheet = places[`page ${page ?? group.firstPage}`];
+      const frame = boxes[segment.host];
+      const sheet = boxes[`page ${page ?? group.firstPage}`];
       if (segment.kind === 'full') expect(frame && sheet && encloses(frame, sheet)).toBe(true);
       expect(description).toContain(`on ${segment.host}`);
     }

@@ -21,7 +21,7 @@ it('gets another group when the first is full, and one more whenever the newest 
   expect(groups()).toBe(2);
   expect(caption()).toMatchObject({
     headline: 'Aurora adds a protection group for every 10 GB.',
-    why: expect.stringContaining('the 256 TiB limit: 26,215 groups'),
+    detail: expect.stringContaining('the 256 TiB limit: 26,215 groups'),
     isAnswered: true,
   });
   for (let pressed = 0; pressed < 3; pressed++) {
@@ -63,9 +63,9 @@ it.each([1, 2, 3, 4, 5])('says what is so, whatever the seed: %i', async (seed) 
   player.open({ ...player.run(), seed }, player.position());
   const before = keptIn(player.view());
   const [[first = 0, last = 0] = []] = before;
-  expect(caption().why).toContain(`${Number(last) - Number(first) + 1} pages stand for 10 GB`);
+  expect(caption().detail).toContain(`${Number(last) - Number(first) + 1} pages stand for 10 GB`);
   await press();
-  expect(caption().why).toContain('Existing data does not move.');
+  expect(caption().detail).toContain('Existing data does not move.');
   expect(keptIn(player.view()).slice(0, 1)).toEqual(before);
   expect(player.view().groups[1]?.segments).toHaveLength(6);
   player.undo();

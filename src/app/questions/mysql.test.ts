@@ -17,7 +17,7 @@ describe('why it is faster than mirrored MySQL', () => {
       isAnswered: true,
     });
     expect(await press()).toBeLessThan(5_000);
-    expect(caption().why).toContain('35 times as many transactions (SIGMOD 2017, Table 1)');
+    expect(caption().detail).toContain('35 times as many transactions (SIGMOD 2017, Table 1)');
   });
 
   it.each([97, 1, 2, 3])('says what both systems measured (seed %i)', async (seed) => {

@@ -12,7 +12,7 @@ describe('a cluster of one’s own', () => {
     };
     expect(caption()).toMatchObject({
       headline: 'The writer and all six storage nodes are up.',
-      awaits: false,
+      isWaiting: false,
     });
     await act({ op: 'crash-zone', az: 'C' });
     expect(caption().headline).toBe('Writes continue with four segments.');
@@ -20,10 +20,10 @@ describe('a cluster of one’s own', () => {
     expect(caption()).toMatchObject({
       headline: 'Writes are blocked: the write quorum needs one more segment.',
       action: { label: 'Restart B1' },
-      awaits: false,
+      isWaiting: false,
     });
     await act({ op: 'crash', target: 'W' });
-    for (let i = 0; i < 6 && caption().awaits; i++) {
+    for (let i = 0; i < 6 && caption().isWaiting; i++) {
       await questions.skip();
       rest();
     }
@@ -32,12 +32,12 @@ describe('a cluster of one’s own', () => {
       action: { label: 'Restart B1' },
     });
     await press();
-    for (let i = 0; i < 6 && caption().awaits; i++) {
+    for (let i = 0; i < 6 && caption().isWaiting; i++) {
       await questions.skip();
       rest();
     }
     expect(caption().headline).toBe('Writes continue with four segments.');
     expect(currentWriter(player.view())?.id).not.toBe('W');
-    expect(questions.moment().lost).toBeNull();
+    expect(questions.moment().lostCommitLsn).toBeNull();
   });
 });

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { Moment } from '../../lessons/questions/question.ts';
+import type { QuestionMoment } from '../../lessons/questions/question.ts';
 import { segmentContentsView } from '../../sim/aurora/view/view-copy.ts';
 import { openTestQuestion } from './asking.testkit.ts';
 
-const hostOf = ({ group }: Moment, segment: string): string | undefined =>
+const hostOf = ({ group }: QuestionMoment, segment: string): string | undefined =>
   group.segments.find(({ id }) => id === segment)?.host;
 
 const BUILT = 'B1 reconstructed this page from its redo log.';
@@ -33,7 +33,7 @@ it('goes on without the copy that is asked first, and without the reader', async
   rest();
   expect(caption()).toMatchObject({
     headline: 'B1 is down. Its log and pages are still on disk.',
-    why: 'Five other storage nodes can reconstruct the same page from the same redo records.',
+    detail: 'Five other storage nodes can reconstruct the same page from the same redo records.',
   });
   expect(await press()).toBeLessThan(5_000);
   expect(caption().headline).toBe('B2 reconstructed this page from its redo log.');
@@ -53,7 +53,7 @@ it.each([1, 2, 3, 4, 5, 6])('says what is true of seed %i', async (seed) => {
   for (let pages = 0; caption().action && pages < 6; pages++) {
     const before = player.count();
     expect(await press()).toBeLessThan(5_000);
-    const notes = [...questions.moment().back()]
+    const notes = [...questions.moment().eventsNewestFirst()]
       .slice(0, player.count() - before)
       .flatMap((event) => event.notes);
     const base = notes.find((note) => note.type === 'page-base' && note.instance === 'R1');
@@ -68,7 +68,7 @@ it.each([1, 2, 3, 4, 5, 6])('says what is true of seed %i', async (seed) => {
     });
     if (!isBuilt) continue;
     const { page } = base;
-    const [made, others] = questions.moment().see((world) => {
+    const [made, others] = questions.moment().inspect((world) => {
       const six = questions
         .moment()
         .group.segments.map(({ id }) => segmentContentsView(world, id).page(page));

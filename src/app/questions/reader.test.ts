@@ -51,7 +51,7 @@ describe('how far behind readers are', () => {
     const before = half(commits.filter(({ timeUs }) => timeUs <= slowedUs));
     const since = half(commits.filter(({ timeUs }) => timeUs > slowedUs));
     expect(since).toBeLessThan(1.3 * before);
-    expect(caption().why).toContain(`Commits still take ${(since / 1_000).toFixed(1)} ms.`);
+    expect(caption().detail).toContain(`Commits still take ${(since / 1_000).toFixed(1)} ms.`);
 
     expect(await press()).toBeLessThan(5_000);
     // Something that was sent while it was slow may be long in coming.

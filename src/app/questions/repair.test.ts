@@ -35,7 +35,7 @@ describe('the sixth copy', () => {
     expect(await press()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({
       headline: 'A3 copied the 10 GB segment from C1 in 8 seconds.',
-      why: expect.stringContaining('from C1 by gossip'),
+      detail: expect.stringContaining('from C1 by gossip'),
       isAnswered: true,
     });
     expect(caption().action).toBeUndefined();

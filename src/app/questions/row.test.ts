@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { foundRow } from '../../lessons/questions/row/found.ts';
+import { locateLastInsertedRow } from '../../lessons/questions/row/found.ts';
 import { segmentContentsView } from '../../sim/aurora/view/view-copy.ts';
 import { findRowInLeaf } from '../../sim/database/reads/tree.ts';
 import { openTestQuestion } from './asking.testkit.ts';
@@ -9,12 +9,12 @@ async function typing() {
   const question = await openTestQuestion('row');
   const { questions, caption, rest } = question;
   const type = async (text: string): Promise<number> => {
-    const field = caption().fields?.[0];
+    const field = caption().inputs?.[0];
     if (field?.kind !== 'text') throw new Error('there is nothing to type into');
     await questions.press(field.actionFor(text));
     return rest();
   };
-  return { ...question, type, found: () => foundRow(questions.moment()) };
+  return { ...question, type, found: () => locateLastInsertedRow(questions.moment()) };
 }
 
 it('follows a row to its page, to the group of that page, and to six machines', async () => {
@@ -30,7 +30,7 @@ it('follows a row to its page, to the group of that page, and to six machines', 
   expect(firstPage <= no && no <= lastPage).toBe(true);
   expect(caption()).toMatchObject({
     headline: `On page\u00a0${no}, in protection group ${id}, on six storage nodes.`,
-    why: expect.stringContaining(`PG ${id} holds pages ${firstPage} to ${lastPage}.`),
+    detail: expect.stringContaining(`PG ${id} holds pages ${firstPage} to ${lastPage}.`),
     isAnswered: true,
   });
 });
@@ -74,7 +74,7 @@ it('says how many machines have it when one is dead', async () => {
   rest();
   await type('tea');
   expect(caption().headline).toMatch(/on five storage nodes\.$/);
-  expect(caption().why).toContain('B1 is down');
+  expect(caption().detail).toContain('B1 is down');
 });
 
 it.each([1, 2, 3])(
@@ -88,7 +88,7 @@ it.each([1, 2, 3])(
     for (const { id } of row?.holders ?? []) {
       const { laterRecords } = questions
         .moment()
-        .see((world) => segmentContentsView(world, id).page(row?.leaf.no ?? 0));
+        .inspect((world) => segmentContentsView(world, id).page(row?.leaf.no ?? 0));
       const keys = laterRecords.map(({ delta }) =>
         delta.kind === 'put-row' ? delta.row.key : null,
       );

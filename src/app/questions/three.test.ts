@@ -38,13 +38,13 @@ describe.each([114, 2, 33])('a rule of three, with seed %i', (seed) => {
       if (!opening) throw new Error('it has a run of its own');
       await questions.press({
         label: '',
-        opens: { ...opening, run: { ...opening.run, seed } },
+        opensRun: { ...opening, run: { ...opening.run, seed } },
       });
       rest();
     }
     expect(caption()).toMatchObject({
       headline: 'With a write quorum of three, this row is committed.',
-      why: expect.stringContaining('on only three storage nodes'),
+      detail: expect.stringContaining('on only three storage nodes'),
     });
     expect(caption().isAnswered).toBeUndefined();
     expect(player.view().groups[0]?.writeText).toBe('3/6 of abcdef');

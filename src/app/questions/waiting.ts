@@ -1,4 +1,4 @@
-import type { Until } from '../../lessons/questions/question.ts';
+import type { PauseCondition } from '../../lessons/questions/question.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -25,7 +25,7 @@ export class Waiting {
   }
 
   /** Plays until something has come; where motion is reduced, shows it at once. */
-  async until(until: Until): Promise<void> {
+  async until(until: PauseCondition): Promise<void> {
     const { player, reducedMotion } = this.#parts;
     // A change of the past may take longer than a frame.
     if (player.state() === 'seeking' && !(await player.settled())) return;

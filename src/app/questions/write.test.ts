@@ -56,7 +56,7 @@ it.each(SEEDS)(
       headline: 'Committed. A write sends redo records, never pages.',
       isAnswered: true,
     });
-    expect(caption().why).toContain(`each storage node ${bytes} bytes instead of a 16 KB page`);
+    expect(caption().detail).toContain(`each storage node ${bytes} bytes instead of a 16 KB page`);
     expect(caption().action).toBeUndefined();
   },
 );

@@ -13,10 +13,10 @@ it('loses nothing when the writer dies, and goes on writing at a replica', async
   expect(currentWriter(player.view())?.id).toBe('R1');
   expect(caption()).toMatchObject({
     headline: 'Failover: R1 is promoted, and no commit is lost.',
-    why: expect.stringContaining('Writes paused for 7 seconds. R1 raised the epoch to 2'),
+    detail: expect.stringContaining('Writes paused for 7 seconds. R1 raised the epoch to 2'),
     isAnswered: true,
   });
-  expect(questions.moment().lost).toBeNull();
+  expect(questions.moment().lostCommitLsn).toBeNull();
   expect(await press()).toBeLessThan(5_000);
   expect(caption().headline).toBe('R1 now writes to the same six storage nodes.');
 });

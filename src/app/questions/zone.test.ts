@@ -33,7 +33,7 @@ it.each(SEEDS)(
     expect(caption().headline).toBe('Reads continue. Writes wait for one more node.');
     const { page, write, group } = questions.moment();
     const host = group.segments.find(({ id }) => id === page?.segment)?.host;
-    expect(caption().why).toContain(`${host} sent a page`);
+    expect(caption().detail).toContain(`${host} sent a page`);
     expect(player.view().flights.some((flight) => flight.kind === 'page')).toBe(true);
     expect(write).toEqual(waits);
 

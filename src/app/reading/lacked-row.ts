@@ -1,11 +1,11 @@
-import { type LackedRow, lackedRows } from '../../lessons/questions/lacked-rows.ts';
+import { findUncachedRows, type UncachedRow } from '../../lessons/questions/lacked-rows.ts';
 import { runningReplicas } from '../../status/components/machines.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { LifecycleTracker } from './tales.ts';
 
 /** The row that was changed last of those whose page a replica lacks; none when no replica is up. */
-export function lackedRow(player: RunPlayer): LackedRow | undefined {
+export function lackedRow(player: RunPlayer): UncachedRow | undefined {
   const [replica] = runningReplicas(player.view());
-  const [row] = replica ? lackedRows(replica, new LifecycleTracker(player).back()) : [];
+  const [row] = replica ? findUncachedRows(replica, new LifecycleTracker(player).back()) : [];
   return row;
 }

@@ -1,4 +1,4 @@
-import { newestPage } from '../../lessons/questions/newest-page.ts';
+import { reconstructLatestPage } from '../../lessons/questions/newest-page.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { getCurrentWriter, type World } from '../../sim/aurora/view/view-actors.ts';
 import type { PageNo } from '../../sim/database/ids.ts';
@@ -21,7 +21,8 @@ export interface LeafSchema {
 /** The leaves of all tables that were ever altered, as the writer has them, or else storage. */
 export function leafSchemas(view: ClusterView, world: World): readonly LeafSchema[] {
   const { cache } = getCurrentWriter(world).context.db;
-  const getPage: GetPage = (no) => peekPage(cache, no) ?? newestPage({ view }, world, no);
+  const getPage: GetPage = (no) =>
+    peekPage(cache, no) ?? reconstructLatestPage({ view }, world, no);
   const catalog = getPage(CATALOG_PAGE);
   if (catalog === undefined) return [];
   const tables = catalogBodyOf(catalog).databases.flatMap((database) => database.tables);

@@ -1,5 +1,5 @@
 import type { EntityRef } from '../../graphics/scene/drawing/picture.ts';
-import type { StopName } from '../../lessons/questions/names.ts';
+import type { QuestionScreenName } from '../../lessons/questions/names.ts';
 import type { Scenario } from '../../scenario/run.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { TxnId } from '../../sim/database/ids.ts';
@@ -72,7 +72,7 @@ export interface UiSlice {
   /** The simple stage is shown in place of all tools. */
   readonly isLanding: boolean;
   /** Which question it asks. */
-  readonly question: StopName;
+  readonly question: QuestionScreenName;
   /** Where its sliders stand; -1, or nothing, as it began. */
   readonly sliderSteps: readonly number[];
   readonly selection: EntityRef | null;
@@ -110,7 +110,7 @@ export interface UiSlice {
   /** The scenario whose description is shown, until the user dismisses it or the run uses another one. */
   readonly described: Scenario | null;
   setLanding(on: boolean): void;
-  setQuestion(question: StopName, chosen?: readonly number[]): void;
+  setQuestion(question: QuestionScreenName, chosen?: readonly number[]): void;
   choose(slider: number, step: number): void;
   select(selection: EntityRef | null): void;
   /** Selects something and asks for its statechart; null once it is shown. */

@@ -1,4 +1,4 @@
-import type { StopName } from '../../lessons/questions/names.ts';
+import type { QuestionScreenName } from '../../lessons/questions/names.ts';
 import type { Slice } from './slice.ts';
 import {
   isTheme,
@@ -29,7 +29,7 @@ export interface SettingsSlice {
   /** Remembers where somebody is in the story. */
   keepStoryPlace(step: string): void;
   /** Remembers that somebody has seen the answer to a question. */
-  keepSeen(question: StopName): void;
+  keepSeen(question: QuestionScreenName): void;
 }
 
 /** Settings of which each change is kept by itself: other tabs have changed others meanwhile. */

@@ -1,7 +1,7 @@
 import { LABEL_DENSITIES, type LabelDensity } from '../../graphics/scene/drawing/labels.ts';
 import { PALETTE_NAMES, type PaletteName } from '../../graphics/scene/theme/palettes.ts';
-import { type StopName, stopNamed } from '../../lessons/questions/names.ts';
-import { readPlace } from '../../lessons/steps/place.ts';
+import { parseQuestionScreenName, type QuestionScreenName } from '../../lessons/questions/names.ts';
+import { parseStepRef } from '../../lessons/steps/place.ts';
 import type { PaceName } from '../player/guided-pace.ts';
 import { STORAGE_KEY } from './stored.ts';
 
@@ -52,7 +52,7 @@ export interface Settings {
   readonly timeScale: TimeScaleName;
   readonly story: StoryProgress;
   /** Questions that somebody has seen the answer of. */
-  readonly seen: readonly StopName[];
+  readonly seen: readonly QuestionScreenName[];
   /** Prices that were typed in place of published ones, by their names. */
   readonly prices: Readonly<Record<string, number>>;
   readonly panel: PanelSettings;
@@ -97,7 +97,7 @@ function panelIn({ panel, panels }: Fields): PanelSettings {
   };
 }
 
-const isStepName = (value: unknown): value is string => readPlace(value) !== null;
+const isStepName = (value: unknown): value is string => parseStepRef(value) !== null;
 
 function progress(value: unknown): StoryProgress {
   const { done, last } = fieldsOf(value);
@@ -108,8 +108,10 @@ function progress(value: unknown): StoryProgress {
   };
 }
 
-const stopsIn = (value: unknown): readonly StopName[] => [
-  ...new Set(Array.isArray(value) ? value.flatMap((name) => stopNamed(name) ?? []) : []),
+const stopsIn = (value: unknown): readonly QuestionScreenName[] => [
+  ...new Set(
+    Array.isArray(value) ? value.flatMap((name) => parseQuestionScreenName(name) ?? []) : [],
+  ),
 ];
 
 const numbersIn = (value: unknown): Readonly<Record<string, number>> =>

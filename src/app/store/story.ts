@@ -1,4 +1,4 @@
-import type { StoryPlace } from '../../lessons/steps/place.ts';
+import type { StoryStepRef } from '../../lessons/steps/place.ts';
 import type { Slice } from './slice.ts';
 
 /** The lists of the story, one of which shows while nobody reads a step. */
@@ -12,7 +12,7 @@ interface PuzzleNow {
 }
 
 /** A step on the page, as far as it has come. */
-export interface StoryNow extends StoryPlace {
+export interface StoryNow extends StoryStepRef {
   /** What the step waited for has come true. */
   readonly done: boolean;
   /** The run on the page is not the story's any more: somebody opened another, or took the story's past back. */

@@ -38,14 +38,14 @@ export function attemptAt(
   const step = chapter.steps[number];
   const span = stepRangeOf(chapter, number);
   if (!step || !span) return null;
-  const since = from?.at ?? span.begin.at;
+  const since = from?.at ?? span.start.at;
   return {
     chapter,
     number,
     step,
     span,
     since,
-    before: interventionsUpTo(from?.run ?? span.begin.run, since).length,
+    before: interventionsUpTo(from?.run ?? span.start.run, since).length,
     reader: new RunReader(() => new StepReader(step, since)),
     looked: new Set(),
     met: null,

@@ -1,7 +1,11 @@
-import { PUZZLES_ID } from '../../lessons/chapters/chapter-number.ts';
-import { isFrom, type Judgement, judging } from '../../lessons/puzzles/judge.ts';
+import { PUZZLES_CHAPTER_ID } from '../../lessons/chapters/chapter-number.ts';
+import {
+  judgePuzzleRun,
+  type PuzzleVerdict,
+  startsFromPuzzleSetup,
+} from '../../lessons/puzzles/judge.ts';
 import type { Puzzle } from '../../lessons/puzzles/puzzle.ts';
-import { printPlace } from '../../lessons/steps/place.ts';
+import { formatStepRef } from '../../lessons/steps/place.ts';
 import { TimeSlice } from '../clock/errand.ts';
 import type { Frames } from '../clock/frames.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -18,12 +22,13 @@ interface PuzzlingParts {
 }
 
 /** The name under which a solved puzzle is kept, among the steps that came true: chapter 15 is the puzzles'. */
-export const puzzleName = ({ id }: Puzzle): string => printPlace({ chapter: PUZZLES_ID, step: id });
+export const puzzleName = ({ id }: Puzzle): string =>
+  formatStepRef({ chapter: PUZZLES_CHAPTER_ID, step: id });
 
 /** Shows a puzzle: a run that is of it already is gone on with, as when a link has brought a solution. */
 export function openPuzzle(parts: PuzzlingParts, puzzle: Puzzle): void {
   const { player, store } = parts;
-  const isOpen = isFrom(puzzle, player.run());
+  const isOpen = startsFromPuzzleSetup(puzzle, player.run());
   if (!isOpen || player.position().timeUs < puzzle.opening.at.timeUs) beginPuzzle(parts, puzzle);
   store.getState().setPuzzle({ id: puzzle.id, hints: 0 });
 }
@@ -45,19 +50,19 @@ export function beginPuzzle({ player, store }: PuzzlingParts, { opening }: Puzzl
 export function judgeNow(
   { player, store, frames }: PuzzlingParts & { readonly frames: Frames },
   puzzle: Puzzle,
-  onResult: (judgement: Judgement) => void,
+  onResult: (judgement: PuzzleVerdict) => void,
 ): () => void {
-  const work = judging(puzzle, player.run(), player.position());
+  const work = judgePuzzleRun(puzzle, player.run(), player.position());
   const slice = new TimeSlice(() => frames.now());
   let cancel = (): void => {};
-  const some = (): IteratorResult<void, Judgement> => {
+  const some = (): IteratorResult<void, PuzzleVerdict> => {
     slice.begin();
     let next = work.next();
     while (!next.done && !slice.late()) next = work.next();
     return next;
   };
   const goOn = (): void => {
-    let judgement: Judgement;
+    let judgement: PuzzleVerdict;
     try {
       const next = some();
       if (!next.done) {
@@ -67,9 +72,12 @@ export function judgeNow(
       judgement = next.value;
     } catch {
       // The page tells of the fault itself where the run comes to it.
-      judgement = { solved: null, broken: { message: NO_RUN, rule: null, at: player.position() } };
+      judgement = {
+        solvedAt: null,
+        violation: { message: NO_RUN, rule: null, at: player.position() },
+      };
     }
-    if (judgement.solved) store.getState().keepStoryDone(puzzleName(puzzle));
+    if (judgement.solvedAt) store.getState().keepStoryDone(puzzleName(puzzle));
     onResult(judgement);
   };
   goOn();

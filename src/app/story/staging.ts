@@ -31,4 +31,4 @@ export const rateFor = (span: StoryStepRange): number =>
   Math.max(SLOW_US, Math.round(lengthUs(span) / STEP_SECONDS));
 
 /** How much simulated time a step takes by itself. */
-export const lengthUs = ({ begin, end }: StoryStepRange): Micros => end.at.timeUs - begin.at.timeUs;
+export const lengthUs = ({ start, end }: StoryStepRange): Micros => end.at.timeUs - start.at.timeUs;

@@ -1,5 +1,5 @@
-import { readPlace, type StoryPlace } from '../../lessons/steps/place.ts';
+import { parseStepRef, type StoryStepRef } from '../../lessons/steps/place.ts';
 
 /** The step that an address names and nothing else: `#ch=s05.count` opens it where it begins. */
-export const stepOfAddress = (address: string): StoryPlace | null =>
-  readPlace(/#ch=([^&]*)$/.exec(address)?.[1]);
+export const stepOfAddress = (address: string): StoryStepRef | null =>
+  parseStepRef(/#ch=([^&]*)$/.exec(address)?.[1]);

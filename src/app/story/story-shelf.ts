@@ -1,4 +1,4 @@
-import { readPlace, type StoryPlace } from '../../lessons/steps/place.ts';
+import { parseStepRef, type StoryStepRef } from '../../lessons/steps/place.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { StoryParts, Storyteller } from './storyteller.ts';
 
@@ -25,13 +25,13 @@ export class StoryShelf {
    * Opens a step where it begins; without one where the story was left, or at its beginning. False when the story
    * has no such step.
    */
-  async open(place: StoryPlace | null = null): Promise<boolean> {
+  async open(place: StoryStepRef | null = null): Promise<boolean> {
     const { store } = this.#parts;
     store.getState().showPanel('story');
     const controller = await this.#takeForRun();
     if (!controller) return true;
     if (place) return controller.open(place);
-    const last = readPlace(store.getState().settings.story.last);
+    const last = parseStepRef(store.getState().settings.story.last);
     if (last === null || !controller.open(last)) controller.openFirst();
     return true;
   }
@@ -42,7 +42,7 @@ export class StoryShelf {
   }
 
   /** Goes on at a step in the run that a link has opened. False when the story has no such step. */
-  async adopt(place: StoryPlace): Promise<boolean> {
+  async adopt(place: StoryStepRef): Promise<boolean> {
     const { store, player } = this.#parts;
     const controller = await this.#takeForRun(() => player.settled());
     if (!controller) return true;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
-import { readPlace } from '../../lessons/steps/place.ts';
+import { parseStepRef } from '../../lessons/steps/place.ts';
 import { stepRangeOf } from '../../lessons/steps/way.ts';
 import { openedApp, testApp } from '../app.testkit.ts';
 import { readingMs } from './watching.ts';
@@ -41,7 +41,7 @@ it('leaves a step whose picture only the workbench has when the simple stage is 
     ['s05.count', true],
   ] as const) {
     setLanding(false);
-    await app.story.open(readPlace(name));
+    await app.story.open(parseStepRef(name));
     setLanding(true);
     expect(app.store.getState().story !== null).toBe(stays);
   }
@@ -55,7 +55,7 @@ it.each([
 ])('reads %s on the first stage only if that has what the step names', async (name, isSimple) => {
   const { app } = await testApp();
   app.store.getState().setLanding(true);
-  await app.story.open(readPlace(name));
+  await app.story.open(parseStepRef(name));
   expect(app.store.getState()).toMatchObject({ isLanding: isSimple, linkProblem: null });
 });
 
@@ -120,7 +120,7 @@ it.each([
       CHAPTERS.find(({ id }) => id === chapter)!.steps.findIndex(({ id }) => id === step),
     )!;
     const done = app.player.run().interventions.at(-1);
-    expect(done?.at.timeUs).toBe(way.begin.at.timeUs);
+    expect(done?.at.timeUs).toBe(way.start.at.timeUs);
     expect(app.store.getState().story).toMatchObject({ step, away: false });
   },
 );
@@ -173,11 +173,11 @@ it('goes on from where everything came true that a step waits for, when the chec
   app.story.turn('next');
   await app.player.settled();
   const chapter = CHAPTERS.find(({ id }) => id === 's19')!;
-  const { begin } = stepRangeOf(
+  const { start } = stepRangeOf(
     chapter,
     chapter.steps.findIndex(({ id }) => id === 'miss'),
   )!;
-  expect(app.player.position().timeUs).toBeGreaterThanOrEqual(begin.at.timeUs);
+  expect(app.player.position().timeUs).toBeGreaterThanOrEqual(start.at.timeUs);
 });
 
 /** At a step that waits for one write, and what somebody has done there. */

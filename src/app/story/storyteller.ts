@@ -1,10 +1,15 @@
 import { createActor } from 'xstate';
 import { needsChecker } from '../../lessons/conditions/condition.ts';
-import { type Around, holds, type Watch, watched } from '../../lessons/conditions/watch.ts';
-import { plainText } from '../../lessons/glossary/prose.ts';
-import { figuresOf } from '../../lessons/steps/figures.ts';
-import { isOnFirstStage } from '../../lessons/steps/on-first-stage.ts';
-import { printPlace, type StoryPlace } from '../../lessons/steps/place.ts';
+import {
+  advancePatternWatch,
+  type ConditionContext,
+  evaluateCondition,
+  type PatternWatch,
+} from '../../lessons/conditions/watch.ts';
+import { proseToPlainText } from '../../lessons/glossary/prose.ts';
+import { resolvePlaceholders } from '../../lessons/steps/figures.ts';
+import { stepFitsLandingPage } from '../../lessons/steps/on-first-stage.ts';
+import { formatStepRef, type StoryStepRef } from '../../lessons/steps/place.ts';
 import type { Chapter } from '../../lessons/steps/step.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
@@ -62,7 +67,7 @@ export class Storyteller {
     });
     parts.store.subscribe(({ isLanding }, before) => {
       // Words about what is not on the screen help nobody: whoever goes there goes back to their question.
-      if (isLanding && !before.isLanding && this.#at && !isOnFirstStage(this.#at.step))
+      if (isLanding && !before.isLanding && this.#at && !stepFitsLandingPage(this.#at.step))
         this.close();
     });
     parts.store.subscribe(({ watching }, before) => {
@@ -71,7 +76,7 @@ export class Storyteller {
   }
 
   /** Opens a step exactly where it begins. False when there is no such step. */
-  open(place: StoryPlace): boolean {
+  open(place: StoryStepRef): boolean {
     const found = this.#find(place);
     return found !== null && this.#enter(found.chapter, found.number, null);
   }
@@ -86,7 +91,7 @@ export class Storyteller {
    * Goes on at a step in a run that is open already, as a link brings it: how the run is looked at and whether
    * it plays is the link's. False when there is no such step.
    */
-  adopt(place: StoryPlace): boolean {
+  adopt(place: StoryStepRef): boolean {
     const found = this.#find(place);
     const at = found && attemptAt(found.chapter, found.number, null);
     if (!at) return false;
@@ -120,10 +125,10 @@ export class Storyteller {
   choose(choice: number): void {
     const { store, announce } = this.#parts;
     const { story, setStory } = store.getState();
-    const chosen = this.#at?.step.predict?.choices[choice];
+    const chosen = this.#at?.step.prediction?.choices[choice];
     if (!story || !chosen || story.choice !== null) return;
     setStory({ ...story, choice });
-    announce(plainText(chosen.feedback, new Map()));
+    announce(proseToPlainText(chosen.feedback, new Map()));
   }
 
   /** Does what the step asks for, if nobody has, and lets the run go on until it has come true. */
@@ -144,9 +149,9 @@ export class Storyteller {
     const { action, view } = at.step;
     store.getState().setTab(view);
     for (const act of pendingStepActs(at, player.run())) player.intervene(act);
-    for (const place of action.looks ?? []) store.getState().select(readSelection(place));
-    if (action.plays && reducedMotion()) void this.#showAtOnce(at);
-    else if (action.plays) player.play();
+    for (const place of action.selects ?? []) store.getState().select(readSelection(place));
+    if (action.autoplay && reducedMotion()) void this.#showAtOnce(at);
+    else if (action.autoplay) player.play();
     this.refresh();
   }
 
@@ -191,7 +196,7 @@ export class Storyteller {
     const around = this.#around(at);
     return (event) => {
       if (event.notes.length === 0) return false;
-      watch = watched(watch, event);
+      watch = advancePatternWatch(watch, event);
       return this.#isMet(at, watch, around);
     };
   }
@@ -233,7 +238,7 @@ export class Storyteller {
 
   #state = (): string => this.#chart.getSnapshot().value;
 
-  #find({ chapter: id, step: name }: StoryPlace): Pick<Attempt, 'chapter' | 'number'> | null {
+  #find({ chapter: id, step: name }: StoryStepRef): Pick<Attempt, 'chapter' | 'number'> | null {
     const chapter = this.chapters.find((each) => each.id === id);
     const number = chapter?.steps.findIndex((step) => name === '' || step.id === name) ?? -1;
     return chapter && number >= 0 ? { chapter, number } : null;
@@ -246,7 +251,7 @@ export class Storyteller {
     if (!at) return false;
     // What comes now is not the step's that is left.
     this.#at = null;
-    if (since === null) player.open(at.span.begin.run, at.span.begin.at);
+    if (since === null) player.open(at.span.start.run, at.span.start.at);
     else {
       player.pause();
       // The run may have gone on since, perhaps past what this step waits for.
@@ -255,7 +260,7 @@ export class Storyteller {
     const { select, setFocusGroup, setKillMode, setLanding, setTab } = store.getState();
     select(null);
     setKillMode(false);
-    if (!isOnFirstStage(at.step)) setLanding(false);
+    if (!stepFitsLandingPage(at.step)) setLanding(false);
     setTab(at.step.view);
     setFocusGroup(groupOf(at.step));
     player.setRate(rateFor(at.span));
@@ -284,7 +289,7 @@ export class Storyteller {
     });
     this.#hint?.();
     this.#hint = frames.after(HINT_MS, () => this.#giveHint());
-    keepStoryPlace(printPlace(place));
+    keepStoryPlace(formatStepRef(place));
   }
 
   /** To the first step of the next chapter, or of the one before. */
@@ -296,19 +301,19 @@ export class Storyteller {
     else this.#parts.store.getState().setWatching(false);
   }
 
-  #around({ looked }: Attempt): Around {
+  #around({ looked }: Attempt): ConditionContext {
     const { violations } = this.#parts.verdict();
     return {
-      looked: [...looked],
+      selected: [...looked],
       violated: violations.map(({ invariant }) => invariant),
     };
   }
 
-  #isMet({ step }: Attempt, watch: Watch, around: Around): boolean {
-    return holds(step.until, watch, () => this.#parts.player.view(), around);
+  #isMet({ step }: Attempt, watch: PatternWatch, around: ConditionContext): boolean {
+    return evaluateCondition(step.until, watch, () => this.#parts.player.view(), around);
   }
 
-  #met(at: Attempt, watch: Watch): void {
+  #met(at: Attempt, watch: PatternWatch): void {
     const { player, store, verdict } = this.#parts;
     const { until } = at.step;
     // The checker tells of what lies behind by then.
@@ -319,8 +324,8 @@ export class Storyteller {
     at.met = metIn(player.run(), found?.at ?? player.position());
     this.#hint?.();
     this.#chart.send({ type: 'MET' });
-    this.#keep({ figures: figuresOf(at.step, watch) });
-    store.getState().keepStoryDone(printPlace(placeOf(at)));
+    this.#keep({ figures: resolvePlaceholders(at.step, watch) });
+    store.getState().keepStoryDone(formatStepRef(placeOf(at)));
     this.#turnPage();
   }
 
@@ -328,7 +333,7 @@ export class Storyteller {
     const { store, announce } = this.#parts;
     const { story } = store.getState();
     if (!story || !this.#at) return;
-    const outcome = plainText(this.#at.step.out, story.figures);
+    const outcome = proseToPlainText(this.#at.step.outcome, story.figures);
     announce(story.atOnce ? `${AT_ONCE} ${outcome}` : outcome);
   }
 
@@ -342,7 +347,7 @@ export class Storyteller {
     if (!this.#at) return;
     const { step } = this.#at;
     const state = this.#state();
-    if (state === 'done') this.#watching.after(step.out, () => this.next());
+    if (state === 'done') this.#watching.after(step.outcome, () => this.next());
     else if (state === 'waiting') this.#watching.after(step.intro, () => this.show());
   }
 
@@ -350,7 +355,7 @@ export class Storyteller {
   #strayed(at: Attempt): boolean {
     const { player } = this.#parts;
     if (isBeforeAttempt(player.position(), at) && player.state() !== 'seeking') return true;
-    return !isSameWorld(player.run(), at.span.begin.run);
+    return !isSameWorld(player.run(), at.span.start.run);
   }
 
   #giveHint(): void {
@@ -366,7 +371,7 @@ export class Storyteller {
   }
 }
 
-const placeOf = ({ chapter, step }: Attempt): StoryPlace => ({
+const placeOf = ({ chapter, step }: Attempt): StoryStepRef => ({
   chapter: chapter.id,
   step: step.id,
 });

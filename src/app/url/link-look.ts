@@ -1,4 +1,4 @@
-import { printPlace } from '../../lessons/steps/place.ts';
+import { formatStepRef } from '../../lessons/steps/place.ts';
 import { isFault } from '../../scenario/acts/acts.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
@@ -13,7 +13,7 @@ export function linkUiFromState(state: AppState): LinkUiSettings {
   const { selection, focusGroup, focusPinned, tab, fleet, lab, story, isLanding } = state;
   const { question, sliderSteps } = state;
   return {
-    ...(story ? { ch: printPlace(story) } : {}),
+    ...(story ? { ch: formatStepRef(story) } : {}),
     ...(isLanding && question !== 'copies' ? { q: question } : {}),
     ...(isLanding && sliderSteps.length > 0 ? { set: sliderSteps.join() } : {}),
     ...(selection ? { sel: printSelection(selection) } : {}),

@@ -1,5 +1,5 @@
-import { type StopName, stopNamed } from '../../lessons/questions/names.ts';
-import { printPlace, readPlace, type StoryPlace } from '../../lessons/steps/place.ts';
+import { parseQuestionScreenName, type QuestionScreenName } from '../../lessons/questions/names.ts';
+import { formatStepRef, parseStepRef, type StoryStepRef } from '../../lessons/steps/place.ts';
 import type {
   decodeLink,
   encodeLink,
@@ -38,8 +38,8 @@ export interface LinkParts {
   readonly story: Pick<StoryShelf, 'open' | 'adopt' | 'close'>;
   readonly questions: {
     /** Asks a question from its beginning, or of the run that is there. */
-    open(question: StopName, anew: boolean): Promise<void>;
-    adopt(question: StopName, sliderSteps: readonly number[]): Promise<void>;
+    open(question: QuestionScreenName, anew: boolean): Promise<void>;
+    adopt(question: QuestionScreenName, sliderSteps: readonly number[]): Promise<void>;
   };
   readonly store: AppStore;
   readonly frames: Frames;
@@ -92,8 +92,8 @@ const LANDING_PARAM = '&simple=1';
 export const opensSimply = (fragment: string): boolean =>
   /simple(=|%)(3D)*1|^\W*(23)?q(=|%)/i.test(fragment);
 
-const noSuchStep = (place: StoryPlace): string =>
-  `The story has no ${place.step ? 'step' : 'chapter'} “${printPlace(place)}”.`;
+const noSuchStep = (place: StoryStepRef): string =>
+  `The story has no ${place.step ? 'step' : 'chapter'} “${formatStepRef(place)}”.`;
 
 const noSuchQuestion = (name: string): string =>
   `There is no question “${name}”. Use #q=1 through #q=12.`;
@@ -190,10 +190,13 @@ export class LinkSync {
 
   /** Has the page look at a run as a link says. */
   #applyUi(ui: LinkUiSettings, run: Run): void {
-    const place = readPlace(ui['ch']);
+    const place = parseStepRef(ui['ch']);
     if (place) void this.#adopt(place);
     else this.#parts.story.close();
-    void this.#parts.questions.adopt(stopNamed(ui['q']) ?? 'copies', linkedSliders(ui));
+    void this.#parts.questions.adopt(
+      parseQuestionScreenName(ui['q']) ?? 'copies',
+      linkedSliders(ui),
+    );
     this.#show(linkedView(ui));
     applyLinkUi(ui, run, this.#parts);
   }
@@ -202,7 +205,7 @@ export class LinkSync {
   #openQuestion(name: string, raw: string): boolean {
     const { store, questions, story } = this.#parts;
     const { setLinkProblem, setPresenting, setLanding } = store.getState();
-    const question = stopNamed(name);
+    const question = parseQuestionScreenName(name);
     setLinkProblem(question ? null : { sentence: noSuchQuestion(name), raw, newer: false });
     if (!question) return false;
     story.close();
@@ -213,7 +216,7 @@ export class LinkSync {
   }
 
   /** Whether the story has a step is known once its chapters are there. */
-  async #openStep(step: StoryPlace, text: string): Promise<void> {
+  async #openStep(step: StoryStepRef, text: string): Promise<void> {
     const { store, story } = this.#parts;
     if (await this.#bar.opens(() => story.open(step))) return;
     store.getState().setLinkProblem({ sentence: noSuchStep(step), raw: text, newer: false });
@@ -222,7 +225,7 @@ export class LinkSync {
   }
 
   /** The run of the link is there in any case. */
-  async #adopt(step: StoryPlace): Promise<void> {
+  async #adopt(step: StoryStepRef): Promise<void> {
     const { store, story } = this.#parts;
     if (!(await story.adopt(step))) store.getState().toast(noSuchStep(step), { tone: 'problem' });
   }

@@ -1,25 +1,25 @@
 import { PUBLISHED_REPLICA_LAG_TEXT } from '../../scenario/published.ts';
-import type { PassageVerdict, StepName } from './verdict.ts';
+import type { MisconceptionVerdict, QualifiedStepId } from './verdict.ts';
 
 /** A common misconception about Aurora, and its correction. */
-export interface Correction {
+export interface Misconception {
   /** By this number chapters refer to it: never changed. */
   readonly id: string;
   /** The misconception, as a sentence that stands alone. It is shown in quotation marks. */
-  readonly read: string;
-  readonly verdict: PassageVerdict;
+  readonly claim: string;
+  readonly verdict: MisconceptionVerdict;
   readonly correction: string;
   /** Which paper or page, section and date. */
   readonly source: string;
   /** Where the run shows it. */
-  readonly shownIn: StepName;
+  readonly shownIn: QualifiedStepId;
 }
 
 /** Everything the story puts right, in the order in which one meets it when reading about writes. */
-export const CORRECTIONS: readonly Correction[] = [
+export const MISCONCEPTIONS: readonly Misconception[] = [
   {
     id: '1',
-    read: 'A commit needs three acknowledgments, one from each Availability Zone.',
+    claim: 'A commit needs three acknowledgments, one from each Availability Zone.',
     verdict: 'corrected',
     correction:
       'A commit needs a write quorum, 4 of 6 acknowledgments, for its commit record and for every redo record before it, in every protection group involved.',
@@ -28,7 +28,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     id: '2',
-    read: 'Each piece of data is stored on three nodes, one per Availability Zone.',
+    claim: 'Each piece of data is stored on three nodes, one per Availability Zone.',
     verdict: 'corrected',
     correction:
       'Each protection group has six segments, two in each of three Availability Zones. The data survives losing a whole AZ plus one more node.',
@@ -37,7 +37,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     id: '3',
-    read: 'Redo records go to a storage pool, where nodes that lack the page ignore them.',
+    claim: 'Redo records go to a storage pool, where nodes that lack the page ignore them.',
     verdict: 'true with a nuance',
     correction:
       'Only the nodes that store the page process its records, but the other nodes have nothing to ignore. The writer sends each record directly to the six segments of the page’s protection group.',
@@ -46,7 +46,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     id: '4',
-    read: 'The redo log is sent to six storage nodes.',
+    claim: 'The redo log is sent to six storage nodes.',
     verdict: 'true with a nuance',
     correction:
       'Each record goes to six nodes, but not always the same six. A volume has many protection groups on many nodes: a 64 TB volume has 6,400 groups and 38,400 segments.',
@@ -55,7 +55,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     id: '5',
-    read: 'The query engine decides which protection group gets a write.',
+    claim: 'The query engine decides which protection group gets a write.',
     verdict: 'corrected',
     correction:
       'The SQL layer knows nothing about protection groups. The writer’s storage driver sends each redo record to the group that stores the changed page.',
@@ -64,7 +64,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     id: '6',
-    read: 'A storage node applies a redo record in memory first and writes to disk later.',
+    claim: 'A storage node applies a redo record in memory first and writes to disk later.',
     verdict: 'corrected',
     correction:
       'The node writes the record to disk first, then acknowledges it. It applies the record to the page later, in the background or when the page is read.',
@@ -73,7 +73,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     id: '7',
-    read: 'The writer and its read replicas share one buffer cache.',
+    claim: 'The writer and its read replicas share one buffer cache.',
     verdict: 'corrected',
     correction:
       'They share the storage volume. Each instance has its own buffer cache, and a replica applies the writer’s redo stream to the pages that it has cached.',
@@ -82,7 +82,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     id: '8',
-    read: 'On a cache miss, the instance reads the redo log and reconstructs the page.',
+    claim: 'On a cache miss, the instance reads the redo log and reconstructs the page.',
     verdict: 'corrected',
     correction:
       'The storage node reconstructs the page and returns it whole. No redo records travel back to the instance.',
@@ -91,7 +91,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     id: '9',
-    read: 'Read replicas need no log, because storage applies changes for them.',
+    claim: 'Read replicas need no log, because storage applies changes for them.',
     verdict: 'corrected',
     correction:
       'The writer streams redo records, its durable LSN (VDL) and commit notices to every replica. A replica applies the records for pages in its cache and discards the rest.',
@@ -100,7 +100,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     id: '10',
-    read: 'Aurora read replicas have no replica lag.',
+    claim: 'Aurora read replicas have no replica lag.',
     verdict: 'corrected',
     correction: `Replica lag is small but never zero. The 2017 paper measured ${PUBLISHED_REPLICA_LAG_TEXT} and reports 20 ms or less as typical. The User Guide says “usually much less than 100 milliseconds.”`,
     source: 'SIGMOD 2017, §4.2.4 and Table 4; Aurora User Guide, June 2023',
@@ -108,7 +108,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     id: '11',
-    read: 'Aurora does not use write-ahead logging.',
+    claim: 'Aurora does not use write-ahead logging.',
     verdict: 'corrected',
     correction:
       'Aurora relies on it entirely: a commit waits for the log, and the log is all that the writer writes. The writer does no page writes, checkpoints or doublewrites.',
@@ -117,7 +117,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     id: '12',
-    read: 'Commits are fast because all storage nodes have the same data at the same time.',
+    claim: 'Commits are fast because all storage nodes have the same data at the same time.',
     verdict: 'corrected',
     correction:
       'Segments often differ, because each can have temporary gaps in its log. Commits are fast because the writer sends six small log writes in parallel and waits for only four.',
@@ -126,7 +126,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     id: '13',
-    read: 'No Availability Zone has a full copy of the data.',
+    claim: 'No Availability Zone has a full copy of the data.',
     verdict: 'corrected',
     correction:
       'Every Availability Zone holds two of the six segments of every protection group, so each one has all the data. An individual storage node holds only part of it.',
@@ -135,7 +135,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     id: '14',
-    read: 'The protection group is the smallest unit of storage, and it is replicated six times.',
+    claim: 'The protection group is the smallest unit of storage, and it is replicated six times.',
     verdict: 'corrected',
     correction:
       'The segment is the smallest unit: each one fails, moves and is repaired on its own. A protection group is the set of six segments that store the same 10 GB.',
@@ -144,7 +144,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     id: '15',
-    read: 'Failover is fast because the replica already has all the data loaded.',
+    claim: 'Failover is fast because the replica already has all the data loaded.',
     verdict: 'corrected',
     correction:
       'A replica caches only the pages that it has used recently. Failover takes less than 60 seconds, often less than 30, because the volume is shared and no data has to be copied.',
@@ -153,7 +153,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     id: '16',
-    read: 'A committed write is immediately available on the read replicas.',
+    claim: 'A committed write is immediately available on the read replicas.',
     verdict: 'true with a nuance',
     correction:
       'It appears within milliseconds, but not at once. The replica first needs two updates from the writer: the new durable LSN (VDL), and a notice that the transaction committed.',
@@ -162,7 +162,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     id: '17',
-    read: 'An Aurora volume is limited to 128 TiB.',
+    claim: 'An Aurora volume is limited to 128 TiB.',
     verdict: 'true with a nuance',
     correction:
       'The limit depends on the engine version: 64 TB at first, 128 TiB later, and 256 TiB in recent versions.',
@@ -171,7 +171,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     id: '18',
-    read: 'Storage nodes flush modified pages to disk.',
+    claim: 'Storage nodes flush modified pages to disk.',
     verdict: 'true with a nuance',
     correction:
       'They do write pages, but never in place. A node applies redo records to create a new page version next to the old one, and can reconstruct any version until its log is garbage collected.',
@@ -180,7 +180,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     id: '19',
-    read: 'A protection group holds some of a cluster’s databases and not others.',
+    claim: 'A protection group holds some of a cluster’s databases and not others.',
     verdict: 'true with a nuance',
     correction:
       'That can happen, but only by chance. All databases share one volume, page by page, and storage sees only page numbers.',
@@ -189,7 +189,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     id: '20',
-    read: 'Aurora saves network traffic because storage nodes apply the redo log.',
+    claim: 'Aurora saves network traffic because storage nodes apply the redo log.',
     verdict: 'true with a nuance',
     correction:
       'The saving comes from what the writer no longer has to send: data pages, doublewrites and checkpoints. In the 2017 paper, Aurora needed 0.95 I/Os per transaction and mirrored MySQL 7.4.',
@@ -198,7 +198,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     id: '21',
-    read: 'Replicating the log is what keeps Aurora consistent.',
+    claim: 'Replicating the log is what keeps Aurora consistent.',
     verdict: 'true with a nuance',
     correction:
       'Replication alone is not enough. A single writer assigns every log sequence number (LSN) and tracks how far the log is durable, so writes and commits need no consensus among nodes.',
@@ -207,7 +207,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
   {
     id: '22',
-    read: 'Reads return immediately, without waiting for replication.',
+    claim: 'Reads return immediately, without waiting for replication.',
     verdict: 'true with a nuance',
     correction:
       'A read never waits for replication, and a cache hit is immediate. A cache miss costs a round trip to one storage node, which may first have to apply redo records to the page.',

@@ -1,29 +1,35 @@
 import { describe, expect, it } from 'vitest';
 import { CHAPTERS } from '../chapters/chapters.ts';
-import { readPlace } from '../steps/place.ts';
-import { CORRECTIONS } from './corrections.ts';
+import { parseStepRef } from '../steps/place.ts';
+import { MISCONCEPTIONS } from './corrections.ts';
 
 describe('corrections', () => {
   it('are the twenty-two, each once', () => {
-    expect(CORRECTIONS.map(({ id }) => id)).toEqual(
+    expect(MISCONCEPTIONS.map(({ id }) => id)).toEqual(
       Array.from({ length: 22 }, (_, i) => `${i + 1}`),
     );
   });
 
-  it.each(CORRECTIONS.map((each) => [each.id, each] as const))('%s has its place', (id, each) => {
-    const place = readPlace(each.shownIn);
-    const chapter = CHAPTERS.find((one) => one.id === place?.chapter);
-    expect(chapter?.steps.map((step) => step.id)).toContain(place?.step);
-    expect(chapter?.corrections).toContain(id);
-  });
+  it.each(MISCONCEPTIONS.map((each) => [each.id, each] as const))(
+    '%s has its place',
+    (id, each) => {
+      const place = parseStepRef(each.shownIn);
+      const chapter = CHAPTERS.find((one) => one.id === place?.chapter);
+      expect(chapter?.steps.map((step) => step.id)).toContain(place?.step);
+      expect(chapter?.corrections).toContain(id);
+    },
+  );
 
-  it.each(CORRECTIONS.map((each) => [each.id, each] as const))('%s gives its source', (_, each) => {
-    expect(each.source).toMatch(/\b20\d\d\b/);
-    expect(`${each.read} ${each.correction}`).not.toMatch(/!|\bsimply\b|\bjust\b/i);
-  });
+  it.each(MISCONCEPTIONS.map((each) => [each.id, each] as const))(
+    '%s gives its source',
+    (_, each) => {
+      expect(each.source).toMatch(/\b20\d\d\b/);
+      expect(`${each.claim} ${each.correction}`).not.toMatch(/!|\bsimply\b|\bjust\b/i);
+    },
+  );
 
   it('are the only ones that chapters name', () => {
-    const known = new Set(CORRECTIONS.map(({ id }) => id));
+    const known = new Set(MISCONCEPTIONS.map(({ id }) => id));
     const named = CHAPTERS.flatMap(({ corrections }) => corrections);
     expect(named.filter((id) => !known.has(id))).toEqual([]);
   });

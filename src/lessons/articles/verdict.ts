@@ -1,7 +1,7 @@
 /** How wrong a common misconception is. */
-export type PassageVerdict = 'true with a nuance' | 'corrected';
+export type MisconceptionVerdict = 'true with a nuance' | 'corrected';
 
-export const VERDICT_LABELS: Readonly<Record<PassageVerdict, string>> = {
+export const VERDICT_LABELS: Readonly<Record<MisconceptionVerdict, string>> = {
   'true with a nuance': 'Partly true',
   corrected: 'False',
 };
@@ -12,4 +12,4 @@ type Digit = 0 | 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9;
 type ChapterId = Exclude<`s${0 | 1}${Digit}`, 's15'>;
 
 /** A step by its name: `s02.durable`. */
-export type StepName = `${ChapterId}.${string}`;
+export type QualifiedStepId = `${ChapterId}.${string}`;

@@ -9,18 +9,18 @@ import { bootstrapVolume } from '../../sim/database/volume.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { isNoteOfType } from '../../sim/mysql/baseline.testkit.ts';
 import type { BaselineNote, BaselineNoteOf, BaselineNoteType } from '../../sim/mysql/notes.ts';
-import { type Walked, walk } from '../steps/walk.ts';
-import { GROWING } from './s13-growing.ts';
-import { AGAINST_MIRRORED_MYSQL } from './s14-against-mirrored-mysql.ts';
+import { type SimulatedStep, simulateChapter } from '../steps/walk.ts';
+import { VOLUME_GROWTH_CHAPTER } from './s13-growing.ts';
+import { MYSQL_COMPARISON_CHAPTER } from './s14-against-mirrored-mysql.ts';
 
 /** What chapters claim of things that the steps' own conditions cannot ask about. */
 
 /** A walked step by its name. */
-const stepOf = (walked: readonly Walked[], id: string): Walked =>
+const stepOf = (walked: readonly SimulatedStep[], id: string): SimulatedStep =>
   walked.find(({ step }) => step.id === id)!;
 
 describe('whose pages are where, in the chapter on growing', () => {
-  const walked = walk(GROWING);
+  const walked = simulateChapter(VOLUME_GROWTH_CHAPTER);
 
   /** The databases with pages in each group, at the end of a step. */
   function databasesAfter(id: string): readonly (readonly string[])[] {
@@ -59,14 +59,14 @@ describe('whose pages are where, in the chapter on growing', () => {
 });
 
 describe('what MySQL does, in the chapter that compares', () => {
-  const walked = walk(AGAINST_MIRRORED_MYSQL);
+  const walked = simulateChapter(MYSQL_COMPARISON_CHAPTER);
   const told = mirroredNotes(walked.at(-1)!);
 
   /** What MySQL told during a step. */
   function during<T extends BaselineNoteType>(id: string, type: T): readonly BaselineNoteOf<T>[] {
-    const { begin, end } = stepOf(walked, id);
+    const { start, end } = stepOf(walked, id);
     return told.flatMap(({ atUs, note }) =>
-      atUs > begin.at.timeUs && atUs <= end.at.timeUs && isNoteOfType(note, type) ? [note] : [],
+      atUs > start.at.timeUs && atUs <= end.at.timeUs && isNoteOfType(note, type) ? [note] : [],
     );
   }
 
@@ -99,8 +99,8 @@ describe('what MySQL does, in the chapter that compares', () => {
     const kinds = new Set(writes.map(({ block }) => block));
     for (const kind of ['redo', 'binlog', 'page', 'double-write']) expect(kinds).toContain(kind);
     const bytes = writes.reduce((sum, write) => sum + write.bytes, 0) / waits('load').length;
-    const { begin, end } = stepOf(walked, 'load');
-    const redo = auroraNotes(end.run, begin.at.timeUs, end.at.timeUs).reduce(
+    const { start, end } = stepOf(walked, 'load');
+    const redo = auroraNotes(end.run, start.at.timeUs, end.at.timeUs).reduce(
       (sum, note) => sum + (note.type === 'batch-sent' ? 6 * note.bytes : 0),
       0,
     );
@@ -114,11 +114,11 @@ describe('what MySQL does, in the chapter that compares', () => {
   });
 
   it('without the zone of its standby it answers nobody', () => {
-    const { begin } = stepOf(walked, 'zone');
+    const { start } = stepOf(walked, 'zone');
     expect(told.some(({ note }) => note.type === 'zone' && note.state === 'down')).toBe(true);
     // What the standby had confirmed before is still answered.
     const late = told.filter(
-      ({ atUs, note }) => note.type === 'commit-returned' && atUs > begin.at.timeUs + 50_000,
+      ({ atUs, note }) => note.type === 'commit-returned' && atUs > start.at.timeUs + 50_000,
     );
     expect(late).toEqual([]);
   });
@@ -130,7 +130,7 @@ interface Told<N> {
 }
 
 /** Everything MySQL tells until the end of a step. */
-function mirroredNotes({ end }: Walked): readonly Told<BaselineNote>[] {
+function mirroredNotes({ end }: SimulatedStep): readonly Told<BaselineNote>[] {
   const timeline = openMysqlTimeline(end.run);
   const told: Told<BaselineNote>[] = [];
   while ((timeline.nextUs() ?? Number.POSITIVE_INFINITY) <= end.at.timeUs) {
@@ -140,7 +140,11 @@ function mirroredNotes({ end }: Walked): readonly Told<BaselineNote>[] {
   return told;
 }
 
-function auroraNotes(run: Walked['end']['run'], from: Micros, to: Micros): readonly AuroraNote[] {
+function auroraNotes(
+  run: SimulatedStep['end']['run'],
+  from: Micros,
+  to: Micros,
+): readonly AuroraNote[] {
   const timeline = createTimeline(run);
   const told: AuroraNote[] = [];
   while ((timeline.nextUs() ?? Number.POSITIVE_INFINITY) <= to) {
@@ -151,8 +155,8 @@ function auroraNotes(run: Walked['end']['run'], from: Micros, to: Micros): reado
 }
 
 /** How long each commit of Aurora waited during a step. */
-const auroraWaits = ({ begin, end }: Walked): readonly number[] =>
-  auroraNotes(end.run, begin.at.timeUs, end.at.timeUs).flatMap((note) =>
+const auroraWaits = ({ start, end }: SimulatedStep): readonly number[] =>
+  auroraNotes(end.run, start.at.timeUs, end.at.timeUs).flatMap((note) =>
     note.type === 'commit-returned' ? [note.waitedUs] : [],
   );
 

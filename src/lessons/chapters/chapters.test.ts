@@ -3,13 +3,13 @@ import { clusterTopologyOf, layoutCluster } from '../../graphics/scene/layout/la
 import { DEFAULT_LINK, decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { withChecker } from '../../web/transcript/checked.ts';
 import { namesOf } from '../../web/workbench/stage/spot-names.ts';
-import { holds } from '../conditions/watch.ts';
+import { evaluateCondition } from '../conditions/watch.ts';
 import { GLOSSARY } from '../glossary/glossary.ts';
-import { plainText, prosePieces, wordCount } from '../glossary/prose.ts';
-import { textsOf } from '../glossary/step-texts.ts';
-import { figuresOf } from '../steps/figures.ts';
-import { printPlace } from '../steps/place.ts';
-import { walk } from '../steps/walk.ts';
+import { parseProse, proseToPlainText, wordCount } from '../glossary/prose.ts';
+import { stepTexts } from '../glossary/step-texts.ts';
+import { resolvePlaceholders } from '../steps/figures.ts';
+import { formatStepRef } from '../steps/place.ts';
+import { simulateChapter } from '../steps/walk.ts';
 import { stepRangeOf } from '../steps/way.ts';
 import { CHAPTERS } from './chapters.ts';
 
@@ -21,12 +21,15 @@ it('gives every chapter and every step of it a name of its own', () => {
   expect(new Set(names).size).toBe(names.length);
 });
 
-const WALKED = CHAPTERS.map((chapter) => ({ chapter, walked: walk(chapter, withChecker) }));
+const WALKED = CHAPTERS.map((chapter) => ({
+  chapter,
+  walked: simulateChapter(chapter, withChecker),
+}));
 
 it('when each step comes true is written down', async () => {
   const lines = WALKED.flatMap(({ chapter: { id }, walked }) =>
     walked.map(({ step, end: { at } }) => {
-      const name = printPlace({ chapter: id, step: step.id });
+      const name = formatStepRef({ chapter: id, step: step.id });
       return `  "${name}": { "timeUs": ${at.timeUs}, "n": ${at.n} }`;
     }),
   );
@@ -37,7 +40,7 @@ describe.each(WALKED.map((each) => [each.chapter.id, each] as const))(
   'chapter %s',
   (_, { chapter, walked }) => {
     it('goes the way that the page takes it', () => {
-      const ways = walked.map(({ begin, end }) => ({ begin, end }));
+      const ways = walked.map(({ start, end }) => ({ start, end }));
       expect(chapter.steps.map((_, number) => stepRangeOf(chapter, number))).toEqual(ways);
     });
 
@@ -57,13 +60,15 @@ describe.each(WALKED.map((each) => [each.chapter.id, each] as const))(
       '%s claims what the run did',
       (_id, one) => {
         const { step, watch, view, violated } = one;
-        const around = { looked: step.action.looks ?? [], violated };
-        expect(step.claims.filter((claim) => !holds(claim, watch, view, around))).toEqual([]);
-        const figures = figuresOf(step, watch);
-        const text = plainText(step.out, figures);
+        const around = { selected: step.action.selects ?? [], violated };
+        expect(
+          step.claims.filter((claim) => !evaluateCondition(claim, watch, view, around)),
+        ).toEqual([]);
+        const figures = resolvePlaceholders(step, watch);
+        const text = proseToPlainText(step.outcome, figures);
         expect(text).not.toContain('…');
-        const asked = prosePieces(step.out).filter(({ kind }) => kind === 'figure').length;
-        expect(Object.keys(step.figures ?? {})).toHaveLength(asked);
+        const asked = parseProse(step.outcome).filter(({ kind }) => kind === 'figure').length;
+        expect(Object.keys(step.placeholders ?? {})).toHaveLength(asked);
       },
     );
 
@@ -84,20 +89,21 @@ describe.each(WALKED.map((each) => [each.chapter.id, each] as const))(
       '%s is short and plain',
       (_id, step) => {
         expect(wordCount(step.intro)).toBeLessThanOrEqual(75);
-        expect(wordCount(step.out)).toBeLessThanOrEqual(75);
-        for (const text of textsOf(step)) expect(text).not.toMatch(/!|\bsimply\b|\bjust\b/i);
-        if (step.predict) expect(step.predict.choices.filter(({ right }) => right)).toHaveLength(1);
+        expect(wordCount(step.outcome)).toBeLessThanOrEqual(75);
+        for (const text of stepTexts(step)) expect(text).not.toMatch(/!|\bsimply\b|\bjust\b/i);
+        if (step.prediction)
+          expect(step.prediction.choices.filter(({ correct }) => correct)).toHaveLength(1);
       },
     );
 
     it('asks for one prediction at most', () => {
-      expect(chapter.steps.filter(({ predict }) => predict).length).toBeLessThanOrEqual(1);
+      expect(chapter.steps.filter(({ prediction }) => prediction).length).toBeLessThanOrEqual(1);
     });
   },
 );
 
 it('marks only words that the glossary has', () => {
-  const marked = CHAPTERS.flatMap(({ steps }) => steps.flatMap(textsOf)).flatMap(prosePieces);
+  const marked = CHAPTERS.flatMap(({ steps }) => steps.flatMap(stepTexts)).flatMap(parseProse);
   const unknown = marked.flatMap((piece) =>
     piece.kind === 'term' && !(piece.term in GLOSSARY) ? [piece.term] : [],
   );

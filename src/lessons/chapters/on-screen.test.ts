@@ -14,8 +14,11 @@ const STEPS = CHAPTERS.flatMap(({ id, steps }) =>
   steps.map((step) => [`${id}.${step.id}`, step] as const),
 );
 
-it.each(STEPS)('%s names only what is before the reader', (_, { intro, out, view, predict }) => {
-  const text = [intro, out, predict?.question].join(' ');
-  const elsewhere = PLACES.filter(([words, shows]) => words.test(text) && shows !== view);
-  expect(elsewhere.map(([words]) => words.exec(text)?.[0])).toEqual([]);
-});
+it.each(STEPS)(
+  '%s names only what is before the reader',
+  (_, { intro, outcome, view, prediction }) => {
+    const text = [intro, outcome, prediction?.question].join(' ');
+    const elsewhere = PLACES.filter(([words, shows]) => words.test(text) && shows !== view);
+    expect(elsewhere.map(([words]) => words.exec(text)?.[0])).toEqual([]);
+  },
+);

@@ -1,12 +1,12 @@
-import { working } from '../setup/openings.ts';
+import { busyClusterOpening } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
-export const KILL_A_NODE: Chapter = {
+export const KILL_A_NODE_CHAPTER: Chapter = {
   id: 's00',
   title: 'Kill a node',
   minutes: 1,
   question: 'What happens to the database when a storage node fails?',
-  opening: working(),
+  opening: busyClusterOpening(),
   corrections: [],
   steps: [
     {
@@ -16,13 +16,14 @@ export const KILL_A_NODE: Chapter = {
         'An application is writing rows to an Aurora database. The database keeps its data on the 12 [[storage nodes|node]] below it, not on local disks. The nodes are spread over three [[Availability Zones (AZs)|AZ]], each with its own power and network, so an outage in one does not affect the others. Each change is sent as a [[redo record]] to six of the 12 nodes. Choose any storage node and kill it.',
       view: 'cluster',
       focus: ['node:B2'],
-      action: { label: 'Kill node B2', acts: [{ op: 'crash', target: 'B2' }], plays: true },
+      action: { label: 'Kill node B2', acts: [{ op: 'crash', target: 'B2' }], autoplay: true },
       // Of its segments the last to hear of it: what is counted of each group agrees with the picture.
       until: { noted: { type: 'segment-state', state: 'down' }, times: 2 },
       hint: 'Click a storage node (or select it with the arrow keys and Enter), then press X.',
-      out: 'The node stopped in the middle of its work. The data on its disk is intact, but any messages on their way to it are lost.',
+      outcome:
+        'The node stopped in the middle of its work. The data on its disk is intact, but any messages on their way to it are lost.',
       claims: [{ check: 'instance', id: 'W', is: 'open' }],
-      notes:
+      presenterNotes:
         'Let the audience choose the node. Do not explain anything yet: the next step should come as a surprise.',
     },
     {
@@ -32,11 +33,12 @@ export const KILL_A_NODE: Chapter = {
         'Run the simulation and watch the application. Each of its connections writes a row, then waits for the reply “committed”. Will any of them have to wait for the node that is down?',
       view: 'cluster',
       focus: ['instance:W'],
-      action: { label: 'Run the simulation', plays: true },
+      action: { label: 'Run the simulation', autoplay: true },
       until: { noted: { type: 'commit-returned' }, times: 5 },
       hint: 'Press Space and wait for five commits.',
-      out: 'No: {commits} more commits returned, and the last one took {waited}. Every redo record still reaches at least five nodes, and four [[acknowledgments (acks)|acknowledgement]] make a [[write quorum]]. Why four? What does a node do with a record? What would make a commit wait? The next chapters answer these questions.',
-      figures: {
+      outcome:
+        'No: {commits} more commits returned, and the last one took {waited}. Every redo record still reaches at least five nodes, and four [[acknowledgments (acks)|acknowledgement]] make a [[write quorum]]. Why four? What does a node do with a record? What would make a commit wait? The next chapters answer these questions.',
+      placeholders: {
         commits: { of: { type: 'commit-returned' }, count: true },
         waited: {
           of: { type: 'commit-returned' },
@@ -52,7 +54,7 @@ export const KILL_A_NODE: Chapter = {
         { not: { noted: { type: 'statement-failed' } } },
         { not: { noted: { type: 'rolled-back' } } },
       ],
-      notes:
+      presenterNotes:
         'Ask whether anyone saw the application pause. It did not, and the next chapters explain why.',
     },
   ],

@@ -1,16 +1,16 @@
 import { insertOrder } from '../setup/deeds.ts';
-import { quiet } from '../setup/openings.ts';
+import { idleClusterOpening } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
 /** All of the volume's protection groups. */
 const GROUPS = [0, 1, 2, 3];
 
-export const TWO_TIERS: Chapter = {
+export const TWO_TIERS_CHAPTER: Chapter = {
   id: 's01',
   title: 'Two tiers, one volume',
   minutes: 1,
   question: 'What are the parts of an Aurora cluster, and which of them can fail?',
-  opening: quiet(),
+  opening: idleClusterOpening(),
   corrections: ['2', '14'],
   steps: [
     {
@@ -20,12 +20,13 @@ export const TWO_TIERS: Chapter = {
         'An Aurora cluster has two tiers. The upper tier holds the database instances, which handle SQL, transactions, and locks. Only the [[writer]], W, can change data. The two [[read replicas|replica]], R1 and R2, serve read-only queries. Data is divided into fixed-size [[pages|page]], and each instance keeps recently used pages in memory, in its [[buffer cache]]. No instance stores data on a local disk. Select the writer.',
       view: 'cluster',
       focus: ['instance:W'],
-      action: { label: 'Select the writer', looks: ['instance:W'], plays: false },
-      until: { looked: ['instance'], different: 1 },
+      action: { label: 'Select the writer', selects: ['instance:W'], autoplay: false },
+      until: { selected: ['instance'], distinct: 1 },
       hint: 'Click the instance labeled “Writer”, or move to it with the arrow keys and press Enter.',
-      out: 'An instance keeps all of its state in memory. A crash erases that state, yet no committed row is lost. The next chapters explain why.',
+      outcome:
+        'An instance keeps all of its state in memory. A crash erases that state, yet no committed row is lost. The next chapters explain why.',
       claims: [{ check: 'instance', id: 'W', is: 'writer' }],
-      notes:
+      presenterNotes:
         'Point to the number of cached pages in the Inspect panel. That cache is the only data an instance holds.',
     },
     {
@@ -35,12 +36,13 @@ export const TWO_TIERS: Chapter = {
         'The lower tier consists of [[storage nodes|node]]: purpose-built servers with local disks, shared by many clusters. Aurora does not use EBS, the AWS network block store. Together the nodes hold this cluster’s [[volume]], which the writer and all replicas have open at the same time. Select a storage node.',
       view: 'cluster',
       focus: ['node:A1'],
-      action: { label: 'Select node A1', looks: ['node:A1'], plays: false },
-      until: { looked: ['node'], different: 1 },
+      action: { label: 'Select node A1', selects: ['node:A1'], autoplay: false },
+      until: { selected: ['node'], distinct: 1 },
       hint: 'Click any storage node below the instances, such as A1.',
-      out: 'A node holds a few pieces of this volume (two, here) alongside pieces of other volumes. Each piece is a [[segment]]: up to 10 GB of pages, plus the log of changes to them (SIGMOD 2017). Citations of SIGMOD 2017 and SIGMOD 2018 refer to the two papers that Aurora’s designers presented at that conference.',
+      outcome:
+        'A node holds a few pieces of this volume (two, here) alongside pieces of other volumes. Each piece is a [[segment]]: up to 10 GB of pages, plus the log of changes to them (SIGMOD 2017). Citations of SIGMOD 2017 and SIGMOD 2018 refer to the two papers that Aurora’s designers presented at that conference.',
       claims: [{ check: 'node', id: 'A1', is: 'up' }],
-      notes:
+      presenterNotes:
         'Ask what else might be stored on the same node. Answer: segments of other customers’ volumes.',
     },
     {
@@ -50,15 +52,16 @@ export const TWO_TIERS: Chapter = {
         'The volume is divided into 10 GB slices. Each slice is stored six times, as six [[segments|segment]] on six different nodes, which together form a [[protection group (PG)|PG]]. In the Fleet view, each hexagon is one protection group. Select one. How many of its segments are in each Availability Zone?',
       view: 'fleet',
       focus: ['group:0'],
-      action: { label: 'Select PG 0', looks: ['group:0'], plays: false },
-      until: { looked: ['group'], different: 1 },
+      action: { label: 'Select PG 0', selects: ['group:0'], autoplay: false },
+      until: { selected: ['group'], distinct: 1 },
       hint: 'Click a hexagon in the Fleet view, or move to it with the arrow keys and press Enter.',
-      out: 'Two in each Availability Zone (AZ). Aurora is often described as keeping three copies, one per AZ, but it keeps six. Note also that the smallest unit is the segment, not the protection group: each segment fails, and is repaired, independently (SIGMOD 2017, §2.1 and §2.2).',
+      outcome:
+        'Two in each Availability Zone (AZ). Aurora is often described as keeping three copies, one per AZ, but it keeps six. Note also that the smallest unit is the segment, not the protection group: each segment fails, and is repaired, independently (SIGMOD 2017, §2.1 and §2.2).',
       claims: [
         { check: 'groups', atLeast: 2 },
         { check: 'healthy', group: 0, copies: 6 },
       ],
-      notes: 'Read out the AZs around the hexagon: A, A, B, B, C, C.',
+      presenterNotes: 'Read out the AZs around the hexagon: A, A, B, B, C, C.',
     },
     {
       id: 'lose-a-zone',
@@ -67,7 +70,7 @@ export const TWO_TIERS: Chapter = {
         'Aurora places two segments in each [[Availability Zone|AZ]] so that it can survive the failure of an entire AZ. Kill AZ C, which takes down one replica and four storage nodes at once.',
       view: 'cluster',
       focus: ['zone:C'],
-      predict: {
+      prediction: {
         question: 'Which of these can crash without losing data?',
         choices: [
           {
@@ -82,7 +85,7 @@ export const TWO_TIERS: Chapter = {
           },
           {
             text: 'Any of them: a node, the writer, or an AZ',
-            right: true,
+            correct: true,
             feedback:
               'Losing an AZ costs two of six segments. One more node could fail as well: the remaining three still hold all the data, as chapter 9 shows.',
           },
@@ -91,7 +94,7 @@ export const TWO_TIERS: Chapter = {
       action: {
         label: 'Kill AZ C',
         acts: [{ op: 'crash-zone', az: 'C' }],
-        plays: true,
+        autoplay: true,
       },
       until: {
         all: [
@@ -100,12 +103,13 @@ export const TWO_TIERS: Chapter = {
         ],
       },
       hint: 'Select AZ C, or any node in it, and press Shift+X. Avoid AZ A, because the writer runs there.',
-      out: 'Every protection group lost two segments and kept four. No data was lost, and four segments are exactly a [[write quorum]]. The nodes did not have to coordinate or elect anything.',
+      outcome:
+        'Every protection group lost two segments and kept four. No data was lost, and four segments are exactly a [[write quorum]]. The nodes did not have to coordinate or elect anything.',
       claims: [
         ...GROUPS.map((group) => ({ check: 'writes', group, are: 'possible' }) as const),
         ...GROUPS.map((group) => ({ check: 'reads', group, are: 'possible' }) as const),
       ],
-      notes:
+      presenterNotes:
         'First ask the audience whether they expect any rows to be lost. Killing AZ A would also kill the writer; chapter 12 covers that case.',
     },
     {
@@ -115,16 +119,19 @@ export const TWO_TIERS: Chapter = {
         'Now write a row. Each protection group has only four segments left, so all four must acknowledge the write.',
       view: 'cluster',
       focus: ['group:1'],
-      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
+      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], autoplay: true },
       until: { noted: { type: 'commit-returned' } },
       hint: 'Press W, then let the simulation run.',
-      out: 'The write committed in {waited}, with a third of the storage nodes down. When the AZ comes back, its nodes will fetch what they missed from the others. Those are the parts of a cluster. The next chapter looks at what travels between the two tiers.',
-      figures: { waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' } },
+      outcome:
+        'The write committed in {waited}, with a third of the storage nodes down. When the AZ comes back, its nodes will fetch what they missed from the others. Those are the parts of a cluster. The next chapter looks at what travels between the two tiers.',
+      placeholders: {
+        waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' },
+      },
       claims: [
         { noted: { type: 'acked', copies: 4 } },
         { not: { noted: { type: 'acked', copies: 5 } } },
       ],
-      notes:
+      presenterNotes:
         'Point to the hexagon: four segments have the write and two are down, which is enough to make it durable.',
     },
   ],

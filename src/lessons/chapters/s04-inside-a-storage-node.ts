@@ -1,20 +1,20 @@
 import { insertOrder, insertOrders } from '../setup/deeds.ts';
-import { quiet } from '../setup/openings.ts';
+import { idleClusterOpening } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
 /** Upkeep comes round several times a second, so that one can wait for it. */
-const BUSY_UPKEEP = { backupEveryUs: 200_000, scrubEveryUs: 500_000 };
+const FREQUENT_MAINTENANCE = { backupEveryUs: 200_000, scrubEveryUs: 500_000 };
 
 /** Ten rows for one page. */
-const TEN = Array.from({ length: 10 }, (_, i) => [20 + i, 'mug'] as const);
+const TEN_ORDERS = Array.from({ length: 10 }, (_, i) => [20 + i, 'mug'] as const);
 
-export const INSIDE_A_STORAGE_NODE: Chapter = {
+export const STORAGE_NODE_CHAPTER: Chapter = {
   id: 's04',
   title: 'Inside a storage node',
   minutes: 2,
   question:
     'What does a storage node do with a redo record, and how much of that does the client wait for?',
-  opening: quiet(BUSY_UPKEEP),
+  opening: idleClusterOpening(FREQUENT_MAINTENANCE),
   corrections: ['6', '18'],
   steps: [
     {
@@ -24,12 +24,12 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
         'A [[storage node|node]] does its work in eight steps: ① receive [[redo records|redo record]], ② write them to disk, ③ sort them, ④ fetch missing ones, ⑤ apply them to pages, ⑥ back up, ⑦ collect garbage, and ⑧ check for corruption. Write one row and follow its records to node B3, which holds a [[segment]] (one of six copies) of [[protection group|PG]] 1.',
       view: 'cluster',
       focus: ['segment:1/c'],
-      predict: {
+      prediction: {
         question: 'Which of the eight steps does the client wait for?',
         choices: [
           {
             text: 'The first two: receive, and write to disk',
-            right: true,
+            correct: true,
             feedback:
               'Once a record is on disk, it survives a crash. The remaining steps can run later, and can be repeated if necessary (SIGMOD 2017, §3.3).',
           },
@@ -48,14 +48,15 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
       action: {
         label: 'Write one row',
         acts: [insertOrder(7, 'tea')],
-        looks: ['segment:1/c'],
-        plays: true,
+        selects: ['segment:1/c'],
+        autoplay: true,
       },
       until: { noted: { type: 'received' } },
       hint: 'Click the highlighted segment on node B3. Press W, then press the period key (.) until a node receives the records.',
-      out: 'Step ①: the records wait in an in-memory queue, and the node has not acknowledged them. If it crashed now, it would lose them, but the writer is not yet relying on this copy.',
+      outcome:
+        'Step ①: the records wait in an in-memory queue, and the node has not acknowledged them. If it crashed now, it would lose them, but the writer is not yet relying on this copy.',
       claims: [{ not: { noted: { type: 'persisted' } } }, { not: { noted: { type: 'acked' } } }],
-      notes: 'Have the audience vote on the three choices, and keep the result for later.',
+      presenterNotes: 'Have the audience vote on the three choices, and keep the result for later.',
     },
     {
       id: 'store',
@@ -64,11 +65,12 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
         'Step ②: the node writes the records to disk, then sends the writer an [[acknowledgment (ack)|acknowledgement]]. The ack carries the [[segment complete LSN (SCL)|SCL]]: the log sequence number up to which this segment has every record of its protection group. Run the simulation.',
       view: 'cluster',
       focus: ['segment:1/c'],
-      action: { label: 'Run the simulation', plays: true },
+      action: { label: 'Run the simulation', autoplay: true },
       until: { noted: { type: 'commit-returned' } },
       hint: 'Press Space, or press the period key (.) until the commit returns.',
-      out: 'The first disk write took {disk}, and the commit has already returned, with six steps still to go. A common misconception is that a node applies a record to pages in memory first and writes to disk later. It persists the record first. Pages are updated in the background, if at all (SIGMOD 2017, §3.3).',
-      figures: {
+      outcome:
+        'The first disk write took {disk}, and the commit has already returned, with six steps still to go. A common misconception is that a node applies a record to pages in memory first and writes to disk later. It persists the record first. Pages are updated in the background, if at all (SIGMOD 2017, §3.3).',
+      placeholders: {
         disk: {
           of: { type: 'persisted' },
           which: 'first',
@@ -81,7 +83,8 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
         { not: { noted: { type: 'coalesced' } } },
         { not: { noted: { type: 'staged' } } },
       ],
-      notes: 'Count the acks aloud. The commit returns on the fourth; chapter 5 explains why.',
+      presenterNotes:
+        'Count the acks aloud. The commit returns on the fourth; chapter 5 explains why.',
     },
     {
       id: 'gossip',
@@ -99,12 +102,13 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
             [9, 'radio'],
           ]),
         ],
-        plays: true,
+        autoplay: true,
       },
       until: { noted: { type: 'gossip-filled' } },
       hint: 'Select node B3 and press D. Then press W until B3 has missed one row and received another.',
-      out: 'Every record carries a [[backlink|previous record]] to the previous record in its protection group. One of the second row’s records pointed to a record that B3 did not have, which revealed the gap. A peer then sent everything above B3’s [[SCL]]: {records} records. The writer did not resend anything, and both commits had returned long before.',
-      figures: {
+      outcome:
+        'Every record carries a [[backlink|previous record]] to the previous record in its protection group. One of the second row’s records pointed to a record that B3 did not have, which revealed the gap. A peer then sent everything above B3’s [[SCL]]: {records} records. The writer did not resend anything, and both commits had returned long before.',
+      placeholders: {
         records: { of: { type: 'gossip-filled' }, which: 'first', field: 'count', as: 'number' },
       },
       claims: [
@@ -113,7 +117,7 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
         { noted: { type: 'commit-returned' }, times: 2 },
         { check: 'gap', segment: '1/c', open: false },
       ],
-      notes:
+      presenterNotes:
         'The gap appears as a notch in B3’s log. Ask where the missing records could come from: the writer, or any of five peers.',
     },
     {
@@ -123,16 +127,17 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
         'So far, the node has new redo records but old pages. To serve a read, it applies the newer records to its stored [[page version]]. When many records accumulate for one page, step ⑤ merges them into a new version. This is called [[coalescing]]. Write ten rows that land on the same page.',
       view: 'cluster',
       focus: ['segment:1/c'],
-      action: { label: 'Write ten rows', acts: [insertOrders(TEN)], plays: true },
+      action: { label: 'Write ten rows', acts: [insertOrders(TEN_ORDERS)], autoplay: true },
       until: { noted: { type: 'coalesced' } },
       hint: 'Press B for a burst of 20 writes, and repeat if necessary.',
-      out: 'The node coalesced {records} records into a new version of page {page}. A common misconception is that storage nodes flush modified pages in place. They never overwrite a page: the new version is stored next to the old one, and either can be reconstructed as long as the log is kept (SIGMOD 2018, §3.4; SIGMOD 2017, §3.2).',
-      figures: {
+      outcome:
+        'The node coalesced {records} records into a new version of page {page}. A common misconception is that storage nodes flush modified pages in place. They never overwrite a page: the new version is stored next to the old one, and either can be reconstructed as long as the log is kept (SIGMOD 2018, §3.4; SIGMOD 2017, §3.2).',
+      placeholders: {
         records: { of: { type: 'coalesced' }, which: 'first', field: 'records', as: 'number' },
         page: { of: { type: 'coalesced' }, which: 'first', field: 'page', as: 'name' },
       },
       claims: [{ noted: { type: 'commit-returned' }, times: 3 }],
-      notes:
+      presenterNotes:
         'Ask what triggers coalescing. Answer: the number of records for one page, not the length of the whole log.',
     },
     {
@@ -142,16 +147,17 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
         'Step ⑥ continuously copies the log and pages to an object store. This [[backup]] allows a [[point-in-time restore|PITR]] of the volume. Step ⑦ is garbage collection. It discards records that have been coalesced, have been backed up, and are older than the [[oldest active read|PGMRPL]]. Run the simulation. Is the writer involved?',
       view: 'cluster',
       focus: ['segment:1/c'],
-      action: { label: 'Run the simulation', plays: true },
+      action: { label: 'Run the simulation', autoplay: true },
       until: { all: [{ noted: { type: 'backed-up' } }, { noted: { type: 'collected' } }] },
       hint: 'Press Space. This takes about one simulated second, so a higher playback speed helps.',
-      out: 'No, the storage nodes did this on their own. A node that is busy with writes postpones such work, unless its disk is nearly full (SIGMOD 2017, §3.3). The papers do not say how often these steps run, so the intervals are Redoscope’s own.',
+      outcome:
+        'No, the storage nodes did this on their own. A node that is busy with writes postpones such work, unless its disk is nearly full (SIGMOD 2017, §3.3). The papers do not say how often these steps run, so the intervals are Redoscope’s own.',
       claims: [
         { noted: { type: 'staged' } },
         { not: { noted: { type: 'throttled' } } },
         { check: 'instance', id: 'W', is: 'open' },
       ],
-      notes:
+      presenterNotes:
         'Ask when a record can be discarded, and let the audience work out the three conditions.',
     },
     {
@@ -164,19 +170,20 @@ export const INSIDE_A_STORAGE_NODE: Chapter = {
       action: {
         label: 'Corrupt a page and write one row',
         acts: [{ op: 'corrupt', target: '1/c', page: 21 }, insertOrder(40, 'lamp')],
-        plays: true,
+        autoplay: true,
       },
       until: { noted: { type: 'block-repaired' } },
       hint: 'Click the highlighted segment on node B3, press M for its actions, and corrupt a page. Then press B and let the simulation run.',
-      out: 'The node itself found the checksum mismatch, and a peer sent a good copy of the page. In this run the repair took {took}. Of the eight steps, the client waited for only two. The other six are background work that can be postponed.',
-      figures: {
+      outcome:
+        'The node itself found the checksum mismatch, and a peer sent a good copy of the page. In this run the repair took {took}. Of the eight steps, the client waited for only two. The other six are background work that can be postponed.',
+      placeholders: {
         took: { of: { type: 'block-repaired' }, which: 'first', field: 'tookUs', as: 'duration' },
       },
       claims: [
         { noted: { type: 'block-bad', segment: '1/c', found: 'scrub' } },
         { not: { noted: { type: 'block-damaged', segment: '1/a' } } },
       ],
-      notes: 'Return to the audience’s vote from the start of the chapter.',
+      presenterNotes: 'Return to the audience’s vote from the start of the chapter.',
     },
   ],
 };

@@ -1,32 +1,32 @@
 import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import {
-  loseNext,
+  dropNextMessageTo,
   readOneOrder,
-  readOrders,
-  updateEvictRead,
+  readOrderRange,
+  updateEvictAndReread,
   updateOrder,
 } from '../setup/deeds.ts';
-import { quiet } from '../setup/openings.ts';
+import { idleClusterOpening } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
-const RETURNED = { type: 'commit-returned' } as const;
-const REQUESTED = { type: 'page-requested' } as const;
-const ADMITTED = { type: 'page-admitted' } as const;
+const COMMIT_RETURNED = { type: 'commit-returned' } as const;
+const PAGE_REQUESTED = { type: 'page-requested' } as const;
+const PAGE_ADMITTED = { type: 'page-admitted' } as const;
 /** The leaf with the orders 1960 to 2010. */
-const PAGE = 25;
-const ANSWERED = { type: 'page-answered', page: PAGE } as const;
-const BASE = { type: 'page-base', page: PAGE } as const;
-const APPLIED = { type: 'record-applied' } as const;
-const EVICTED = { type: 'evicted', page: PAGE } as const;
+const UNCACHED_PAGE = 25;
+const PAGE_ANSWERED = { type: 'page-answered', page: UNCACHED_PAGE } as const;
+const PAGE_BASE = { type: 'page-base', page: UNCACHED_PAGE } as const;
+const RECORD_APPLIED = { type: 'record-applied' } as const;
+const PAGE_EVICTED = { type: 'evicted', page: UNCACHED_PAGE } as const;
 
-const OPENING = quiet({ ...NO_FAILURE_DETECTION, cachePages: 16, replicas: 0 });
+const OPENING = idleClusterOpening({ ...NO_FAILURE_DETECTION, cachePages: 16, replicas: 0 });
 
 /** The leaf with the orders up to 1050, which the cache begins with. */
-const CHANGED = 20;
-const CHANGED_EVICTED = { type: 'evicted', page: CHANGED } as const;
-const CHANGED_ANSWERED = { type: 'page-answered', page: CHANGED } as const;
+const UPDATED_PAGE = 20;
+const UPDATED_PAGE_EVICTED = { type: 'evicted', page: UPDATED_PAGE } as const;
+const UPDATED_PAGE_ANSWERED = { type: 'page-answered', page: UPDATED_PAGE } as const;
 
-export const READING: Chapter = {
+export const READ_PATH_CHAPTER: Chapter = {
   id: 's07',
   title: 'Reading without a quorum',
   minutes: 2,
@@ -41,12 +41,12 @@ export const READING: Chapter = {
         'The writer keeps pages in its [[buffer cache]], which holds only 16 here. Most reads are served from that cache. Read order 2000, whose page is not cached. This is a [[cache miss|miss]], so the page must come from storage.',
       view: 'cluster',
       focus: ['instance:W', 'group:1'],
-      predict: {
+      prediction: {
         question: 'A write needs four of six segments. How many does a read contact?',
         choices: [
           {
             text: 'One',
-            right: true,
+            correct: true,
             feedback:
               'The writer knows from the acks which segments are up to date. Any one of those is enough.',
           },
@@ -62,20 +62,21 @@ export const READING: Chapter = {
           },
         ],
       },
-      action: { label: 'Read order 2000', acts: [readOneOrder(2000, 'W')], plays: true },
-      until: { all: [{ noted: REQUESTED }, { noted: ADMITTED }] },
+      action: { label: 'Read order 2000', acts: [readOneOrder(2000, 'W')], autoplay: true },
+      until: { all: [{ noted: PAGE_REQUESTED }, { noted: PAGE_ADMITTED }] },
       hint: 'Press R until you read a row whose page is not cached.',
-      out: 'The writer asked only one segment, {segment}, and the page arrived after {waited}. Reads are sometimes said to return immediately, but that is true only of cache hits. This read took a network round trip, plus some work on the storage node (SIGMOD 2017, §4.2.3).',
-      figures: {
-        segment: { of: REQUESTED, field: 'segment', as: 'name' },
-        waited: { of: ADMITTED, field: 'waitedUs', as: 'duration' },
+      outcome:
+        'The writer asked only one segment, {segment}, and the page arrived after {waited}. Reads are sometimes said to return immediately, but that is true only of cache hits. This read took a network round trip, plus some work on the storage node (SIGMOD 2017, §4.2.3).',
+      placeholders: {
+        segment: { of: PAGE_REQUESTED, field: 'segment', as: 'name' },
+        waited: { of: PAGE_ADMITTED, field: 'waitedUs', as: 'duration' },
       },
       claims: [
-        { noted: { type: 'page-requested', page: PAGE, hedged: false } },
-        { not: { noted: REQUESTED, times: 2 } },
-        { check: 'cached', instance: 'W', page: PAGE, is: true },
+        { noted: { type: 'page-requested', page: UNCACHED_PAGE, hedged: false } },
+        { not: { noted: PAGE_REQUESTED, times: 2 } },
+        { check: 'cached', instance: 'W', page: UNCACHED_PAGE, is: true },
       ],
-      notes:
+      presenterNotes:
         'The instance asks a second segment if the first is slower than expected, and occasionally to measure latency (SIGMOD 2018, §3.1). This improves speed; it is not needed for correctness.',
     },
     {
@@ -88,16 +89,18 @@ export const READING: Chapter = {
       action: {
         label: 'Update order 2000 twice',
         acts: [updateOrder(2000, 'tea'), updateOrder(2000, 'pot')],
-        plays: true,
+        autoplay: true,
       },
-      until: { noted: RETURNED, times: 2 },
+      until: { noted: COMMIT_RETURNED, times: 2 },
       hint: 'Press W twice.',
-      out: 'Both commits returned. The current page exists only in the writer’s memory. The segments hold an older [[page version]] plus the later redo records. If the cached page is lost, any of them can reconstruct it.',
+      outcome:
+        'Both commits returned. The current page exists only in the writer’s memory. The segments hold an older [[page version]] plus the later redo records. If the cached page is lost, any of them can reconstruct it.',
       claims: [
-        { check: 'cached', instance: 'W', page: PAGE, is: true },
-        { not: { noted: { type: 'coalesced', page: PAGE } } },
+        { check: 'cached', instance: 'W', page: UNCACHED_PAGE, is: true },
+        { not: { noted: { type: 'coalesced', page: UNCACHED_PAGE } } },
       ],
-      notes: 'Ask how many pages the writer has written so far. Answer: none, and it never will.',
+      presenterNotes:
+        'Ask how many pages the writer has written so far. Answer: none, and it never will.',
     },
     {
       id: 'evict',
@@ -108,22 +111,24 @@ export const READING: Chapter = {
       focus: ['instance:W', 'group:1'],
       action: {
         label: 'Read orders 1000 to 1900',
-        acts: [readOrders(1000, 1900, 'W')],
-        plays: true,
+        acts: [readOrderRange(1000, 1900, 'W')],
+        autoplay: true,
       },
-      until: { any: [{ noted: EVICTED }, { noted: { type: 'evicted' }, times: 12 }] },
+      until: { any: [{ noted: PAGE_EVICTED }, { noted: { type: 'evicted' }, times: 12 }] },
       hint: 'Select the writer and press R repeatedly. Each cache miss pushes a page out of the cache.',
-      out: 'The writer [[evicted|eviction]] a page without writing it anywhere. The only condition is that every change to the page is durable. Its last change had LSN {lsn} and the [[volume durable LSN (VDL)|VDL]] was {vdl}, so storage can reconstruct the page.',
-      figures: {
+      outcome:
+        'The writer [[evicted|eviction]] a page without writing it anywhere. The only condition is that every change to the page is durable. Its last change had LSN {lsn} and the [[volume durable LSN (VDL)|VDL]] was {vdl}, so storage can reconstruct the page.',
+      placeholders: {
         lsn: { of: { type: 'evicted' }, field: 'lsn', as: 'name' },
         vdl: { of: { type: 'evicted' }, field: 'vdl', as: 'name' },
       },
       claims: [
-        { noted: EVICTED },
+        { noted: PAGE_EVICTED },
         { not: { noted: { type: 'batch-sent' } } },
-        { check: 'cached', instance: 'W', page: PAGE, is: false },
+        { check: 'cached', instance: 'W', page: UNCACHED_PAGE, is: false },
       ],
-      notes: 'The eviction rule is: page LSN at or below the VDL. Chapter 16 breaks it on purpose.',
+      presenterNotes:
+        'The eviction rule is: page LSN at or below the VDL. Chapter 16 breaks it on purpose.',
     },
     {
       id: 'rebuild',
@@ -135,23 +140,26 @@ export const READING: Chapter = {
       action: {
         label: 'Read order 2000 again',
         acts: [readOneOrder(2000, 'W')],
-        plays: true,
+        autoplay: true,
       },
-      until: { all: [{ noted: APPLIED }, { noted: { ...ADMITTED, page: PAGE } }] },
+      until: {
+        all: [{ noted: RECORD_APPLIED }, { noted: { ...PAGE_ADMITTED, page: UNCACHED_PAGE } }],
+      },
       hint: 'Read order 2000 in the SQL panel, then let the simulation run.',
-      out: 'Segment {segment} took its page version from LSN {base}, applied {applied} later redo records up to read point {point}, and returned the page. A common misconception is that the database instance reads the log and reconstructs the page. The storage node does that, and no log is sent back (SIGMOD 2017, §3.2).',
-      figures: {
-        segment: { of: ANSWERED, field: 'segment', as: 'name' },
-        base: { of: BASE, field: 'lsn', as: 'name' },
-        applied: { of: ANSWERED, field: 'applied', as: 'number' },
-        point: { of: ANSWERED, field: 'readPoint', as: 'name' },
+      outcome:
+        'Segment {segment} took its page version from LSN {base}, applied {applied} later redo records up to read point {point}, and returned the page. A common misconception is that the database instance reads the log and reconstructs the page. The storage node does that, and no log is sent back (SIGMOD 2017, §3.2).',
+      placeholders: {
+        segment: { of: PAGE_ANSWERED, field: 'segment', as: 'name' },
+        base: { of: PAGE_BASE, field: 'lsn', as: 'name' },
+        applied: { of: PAGE_ANSWERED, field: 'applied', as: 'number' },
+        point: { of: PAGE_ANSWERED, field: 'readPoint', as: 'name' },
       },
       claims: [
-        { noted: { ...APPLIED, page: PAGE }, times: 2 },
-        { not: { noted: { type: 'coalesced', page: PAGE } } },
-        { check: 'cached', instance: 'W', page: PAGE, is: true },
+        { noted: { ...RECORD_APPLIED, page: UNCACHED_PAGE }, times: 2 },
+        { not: { noted: { type: 'coalesced', page: UNCACHED_PAGE } } },
+        { check: 'cached', instance: 'W', page: UNCACHED_PAGE, is: true },
       ],
-      notes:
+      presenterNotes:
         'The old version stays in place, and new versions are stored next to it. Aurora has no equivalent of flushing dirty pages.',
     },
     {
@@ -164,25 +172,27 @@ export const READING: Chapter = {
       opening: OPENING,
       action: {
         label: 'Drop two messages, update, evict, and read',
-        acts: [...loseNext('1/a', '1/b'), updateEvictRead(1000, 'jar', 1200, 1990)],
-        plays: true,
+        acts: [...dropNextMessageTo('1/a', '1/b'), updateEvictAndReread(1000, 'jar', 1200, 1990)],
+        autoplay: true,
       },
       until: {
         all: [
           { noted: { type: 'drop-armed' }, times: 2 },
-          { noted: CHANGED_EVICTED },
-          { noted: CHANGED_ANSWERED },
+          { noted: UPDATED_PAGE_EVICTED },
+          { noted: UPDATED_PAGE_ANSWERED },
         ],
       },
       hint: 'Press D on nodes A3 and A4. Then, in the SQL panel, update order 1000, read other rows to evict its page, and read it again.',
-      out: 'The writer asked segment {segment}, in another AZ: farther away, but up to date. It knew from the [[acks|acknowledgement]] which segments were behind. This bookkeeping is why a normal read needs no quorum. Only after a crash, when the bookkeeping is lost, must the writer ask a [[read quorum]] of three.',
-      figures: { segment: { of: CHANGED_ANSWERED, field: 'segment', as: 'name' } },
+      outcome:
+        'The writer asked segment {segment}, in another AZ: farther away, but up to date. It knew from the [[acks|acknowledgement]] which segments were behind. This bookkeeping is why a normal read needs no quorum. Only after a crash, when the bookkeeping is lost, must the writer ask a [[read quorum]] of three.',
+      placeholders: { segment: { of: UPDATED_PAGE_ANSWERED, field: 'segment', as: 'name' } },
       claims: [
-        { not: { noted: { ...CHANGED_ANSWERED, segment: '1/a' } } },
-        { not: { noted: { ...CHANGED_ANSWERED, segment: '1/b' } } },
+        { not: { noted: { ...UPDATED_PAGE_ANSWERED, segment: '1/a' } } },
+        { not: { noted: { ...UPDATED_PAGE_ANSWERED, segment: '1/b' } } },
         { not: { noted: { type: 'page-refused' } } },
       ],
-      notes: 'Chapter 11 shows what happens when the writer crashes and loses this bookkeeping.',
+      presenterNotes:
+        'Chapter 11 shows what happens when the writer crashes and loses this bookkeeping.',
     },
   ],
 };

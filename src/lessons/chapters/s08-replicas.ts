@@ -1,26 +1,26 @@
 import { QUESTION_TITLES } from '../../scenario/asks.ts';
 import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import { PUBLISHED_REPLICA_LAG_TEXT } from '../../scenario/published.ts';
-import { insertOrder, readOneOrder, steadyLoad, updateOrder } from '../setup/deeds.ts';
-import { quiet } from '../setup/openings.ts';
+import { insertOrder, readOneOrder, steadyLoadAct, updateOrder } from '../setup/deeds.ts';
+import { idleClusterOpening } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
-const RETURNED = { type: 'commit-returned' } as const;
-const REPLIED_BY_R1 = { type: 'replied', instance: 'R1' } as const;
-const VIEW_OF_R1 = { type: 'read-view', replica: 'R1' } as const;
-const APPLIED = { type: 'replica-applied', replica: 'R1' } as const;
-const SKIPPED = { type: 'replica-skipped', replica: 'R1' } as const;
-const ADMITTED = { type: 'page-admitted', instance: 'R1' } as const;
-const REQUESTED = { type: 'page-requested', instance: 'R1' } as const;
+const COMMIT_RETURNED = { type: 'commit-returned' } as const;
+const R1_REPLIED = { type: 'replied', instance: 'R1' } as const;
+const R1_READ_VIEW = { type: 'read-view', replica: 'R1' } as const;
+const R1_RECORD_APPLIED = { type: 'replica-applied', replica: 'R1' } as const;
+const R1_RECORD_SKIPPED = { type: 'replica-skipped', replica: 'R1' } as const;
+const R1_PAGE_ADMITTED = { type: 'page-admitted', instance: 'R1' } as const;
+const R1_PAGE_REQUESTED = { type: 'page-requested', instance: 'R1' } as const;
 /** The leaf with the orders 1960 to 2010: in no small cache at the beginning. */
-const PAGE = 25;
+const UNCACHED_PAGE = 25;
 
 export const REPLICAS_CHAPTER: Chapter = {
   id: 's08',
   title: 'Read replicas',
   minutes: 3,
   question: QUESTION_TITLES.reader,
-  opening: quiet({ ...NO_FAILURE_DETECTION, cachePages: 16 }),
+  opening: idleClusterOpening({ ...NO_FAILURE_DETECTION, cachePages: 16 }),
   corrections: ['7', '9', '10', '16'],
   steps: [
     {
@@ -30,15 +30,16 @@ export const REPLICAS_CHAPTER: Chapter = {
         'R1 and R2 are [[read replicas|replica]]. They read the same storage [[volume]] as the [[writer]], but never write to it. Write a row, and watch where the writer sends its [[redo records|redo record]] besides storage.',
       view: 'cluster',
       focus: ['instance:R1', 'instance:R2'],
-      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
-      until: { noted: RETURNED },
+      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], autoplay: true },
+      until: { noted: COMMIT_RETURNED },
       hint: 'Press W, then let the simulation run.',
-      out: 'The writer also sent the records to both replicas, as a [[redo stream|log stream]]. A common misconception is that replicas need no log, because storage applies the changes for them. They need it to keep their cached pages current. Commits never wait for this stream (SIGMOD 2017, §4.2.4).',
+      outcome:
+        'The writer also sent the records to both replicas, as a [[redo stream|log stream]]. A common misconception is that replicas need no log, because storage applies the changes for them. They need it to keep their cached pages current. Commits never wait for this stream (SIGMOD 2017, §4.2.4).',
       claims: [
         { noted: { type: 'stream-sent', replicas: 2 } },
         { not: { noted: { type: 'replica-applied' } } },
       ],
-      notes: 'The writer sends two kinds of messages. Ask which kind a commit waits for.',
+      presenterNotes: 'The writer sends two kinds of messages. Ask which kind a commit waits for.',
     },
     {
       id: 'at-once',
@@ -47,7 +48,7 @@ export const REPLICAS_CHAPTER: Chapter = {
         'At the moment the commit returns, a second client reads the same row from replica R1.',
       view: 'cluster',
       focus: ['instance:R1'],
-      predict: {
+      prediction: {
         question: 'What does R1 return?',
         choices: [
           {
@@ -57,7 +58,7 @@ export const REPLICAS_CHAPTER: Chapter = {
           },
           {
             text: 'No row yet',
-            right: true,
+            correct: true,
             feedback:
               'R1 has the redo records. It will show the row a moment later, when it learns that they are durable and committed.',
           },
@@ -68,13 +69,14 @@ export const REPLICAS_CHAPTER: Chapter = {
           },
         ],
       },
-      action: { label: 'Read order 7 from R1', acts: [readOneOrder(7, 'R1')], plays: true },
-      until: { all: [{ noted: REPLIED_BY_R1 }, { check: 'caught-up', instance: 'R1' }] },
+      action: { label: 'Read order 7 from R1', acts: [readOneOrder(7, 'R1')], autoplay: true },
+      until: { all: [{ noted: R1_REPLIED }, { check: 'caught-up', instance: 'R1' }] },
       hint: 'Select R1 and press R, then let the simulation run until R1 has caught up.',
-      out: 'Rows found: {rows}. R1 answers from its [[read view|read point]], a consistent snapshot from slightly in the past. A common misconception is that a committed write is immediately visible on replicas. Two notices must reach them first: that the records are durable, and that the transaction committed (SIGMOD 2018, §3.4).',
-      figures: { rows: { of: REPLIED_BY_R1, field: 'rows', as: 'number' } },
-      claims: [{ noted: { ...REPLIED_BY_R1, rows: 0 } }],
-      notes: 'An application that must see its own writes should read from the writer.',
+      outcome:
+        'Rows found: {rows}. R1 answers from its [[read view|read point]], a consistent snapshot from slightly in the past. A common misconception is that a committed write is immediately visible on replicas. Two notices must reach them first: that the records are durable, and that the transaction committed (SIGMOD 2018, §3.4).',
+      placeholders: { rows: { of: R1_REPLIED, field: 'rows', as: 'number' } },
+      claims: [{ noted: { ...R1_REPLIED, rows: 0 } }],
+      presenterNotes: 'An application that must see its own writes should read from the writer.',
     },
     {
       id: 'lag',
@@ -83,15 +85,22 @@ export const REPLICAS_CHAPTER: Chapter = {
         'R1 can now see the first row. Write another one. How long after the writer will R1 show it? That delay is the [[replica lag]].',
       view: 'metrics',
       focus: ['instance:R1'],
-      action: { label: 'Write another row', acts: [insertOrder(8, 'pot')], plays: true },
+      action: { label: 'Write another row', acts: [insertOrder(8, 'pot')], autoplay: true },
       until: {
-        all: [{ noted: RETURNED }, { noted: VIEW_OF_R1 }, { check: 'caught-up', instance: 'R1' }],
+        all: [
+          { noted: COMMIT_RETURNED },
+          { noted: R1_READ_VIEW },
+          { check: 'caught-up', instance: 'R1' },
+        ],
       },
       hint: 'Press W, then let the simulation run.',
-      out: `R1 showed the new row {lag} after the writer learned that it was durable. Aurora is sometimes said to have “no replication lag”. The lag is small, but not zero: the paper measured ${PUBLISHED_REPLICA_LAG_TEXT} in a benchmark, and reports that it is typically 20 ms or less (SIGMOD 2017, Table 4 and §4.2.4).`,
-      figures: { lag: { of: VIEW_OF_R1, field: 'lagUs', as: 'duration' } },
-      claims: [{ noted: APPLIED, times: 3 }, { noted: { type: 'commit-noticed', replica: 'R1' } }],
-      notes:
+      outcome: `R1 showed the new row {lag} after the writer learned that it was durable. Aurora is sometimes said to have “no replication lag”. The lag is small, but not zero: the paper measured ${PUBLISHED_REPLICA_LAG_TEXT} in a benchmark, and reports that it is typically 20 ms or less (SIGMOD 2017, Table 4 and §4.2.4).`,
+      placeholders: { lag: { of: R1_READ_VIEW, field: 'lagUs', as: 'duration' } },
+      claims: [
+        { noted: R1_RECORD_APPLIED, times: 3 },
+        { noted: { type: 'commit-noticed', replica: 'R1' } },
+      ],
+      presenterNotes:
         'Ask what makes up the lag: delivering the durability and commit notices, and applying the records. The paper’s figures are for 1,000 to 10,000 writes per second.',
     },
     {
@@ -101,20 +110,23 @@ export const REPLICAS_CHAPTER: Chapter = {
         'Order 2000 is on a page that is not in any instance’s [[buffer cache]]. Update it on the writer. As always, the redo stream goes to both replicas. What does a replica do with a redo record for a page that it has not cached?',
       view: 'cluster',
       focus: ['instance:W', 'instance:R1', 'group:1'],
-      action: { label: 'Update order 2000', acts: [updateOrder(2000, 'pot')], plays: true },
-      until: { all: [{ noted: SKIPPED }, { noted: { type: 'commit-noticed', replica: 'R1' } }] },
+      action: { label: 'Update order 2000', acts: [updateOrder(2000, 'pot')], autoplay: true },
+      until: {
+        all: [{ noted: R1_RECORD_SKIPPED }, { noted: { type: 'commit-noticed', replica: 'R1' } }],
+      },
       hint: 'Press W until R1 skips a record.',
-      out: 'R1 applied {applied} records to pages in its cache, and skipped {skipped}. A common misconception is that the writer and replicas share one buffer cache. They share the volume, but each cache is private: page {page} is now in the writer’s cache and not in R1’s.',
-      figures: {
-        applied: { of: APPLIED, count: true },
-        skipped: { of: SKIPPED, count: true },
-        page: { of: SKIPPED, field: 'page', as: 'name' },
+      outcome:
+        'R1 applied {applied} records to pages in its cache, and skipped {skipped}. A common misconception is that the writer and replicas share one buffer cache. They share the volume, but each cache is private: page {page} is now in the writer’s cache and not in R1’s.',
+      placeholders: {
+        applied: { of: R1_RECORD_APPLIED, count: true },
+        skipped: { of: R1_RECORD_SKIPPED, count: true },
+        page: { of: R1_RECORD_SKIPPED, field: 'page', as: 'name' },
       },
       claims: [
-        { check: 'cached', instance: 'W', page: PAGE, is: true },
-        { check: 'cached', instance: 'R1', page: PAGE, is: false },
+        { check: 'cached', instance: 'W', page: UNCACHED_PAGE, is: true },
+        { check: 'cached', instance: 'R1', page: UNCACHED_PAGE, is: false },
       ],
-      notes:
+      presenterNotes:
         'Skipping a record is safe, because the replica can read the page from the volume when a query needs it.',
     },
     {
@@ -123,19 +135,27 @@ export const REPLICAS_CHAPTER: Chapter = {
       intro: 'Now read order 2000 from R1, which does not have that page in its cache.',
       view: 'cluster',
       focus: ['instance:R1', 'group:1'],
-      action: { label: 'Read order 2000 from R1', acts: [readOneOrder(2000, 'R1')], plays: true },
-      until: { all: [{ noted: REQUESTED }, { noted: ADMITTED }, { noted: REPLIED_BY_R1 }] },
+      action: {
+        label: 'Read order 2000 from R1',
+        acts: [readOneOrder(2000, 'R1')],
+        autoplay: true,
+      },
+      until: {
+        all: [{ noted: R1_PAGE_REQUESTED }, { noted: R1_PAGE_ADMITTED }, { noted: R1_REPLIED }],
+      },
       hint: 'Select R1 and press R until a read misses the cache.',
-      out: 'Like the writer, R1 asked a single [[segment]], {segment}, for the page as of its own [[read point]], LSN {point}. Replicas receive no acks, so in Redoscope they try the nearest segment, which refuses if it is behind. (Aurora’s method is not published.) The redo stream keeps a replica’s cached pages current, and all other pages come from the shared volume.',
-      figures: {
-        segment: { of: REQUESTED, field: 'segment', as: 'name' },
-        point: { of: REQUESTED, field: 'readPoint', as: 'name' },
+      outcome:
+        'Like the writer, R1 asked a single [[segment]], {segment}, for the page as of its own [[read point]], LSN {point}. Replicas receive no acks, so in Redoscope they try the nearest segment, which refuses if it is behind. (Aurora’s method is not published.) The redo stream keeps a replica’s cached pages current, and all other pages come from the shared volume.',
+      placeholders: {
+        segment: { of: R1_PAGE_REQUESTED, field: 'segment', as: 'name' },
+        point: { of: R1_PAGE_REQUESTED, field: 'readPoint', as: 'name' },
       },
       claims: [
-        { check: 'cached', instance: 'R1', page: PAGE, is: true },
-        { noted: { ...REPLIED_BY_R1, rows: 1 } },
+        { check: 'cached', instance: 'R1', page: UNCACHED_PAGE, is: true },
+        { noted: { ...R1_REPLIED, rows: 1 } },
       ],
-      notes: 'A replica needs no copy of the data, so nothing is copied when a replica is added.',
+      presenterNotes:
+        'A replica needs no copy of the data, so nothing is copied when a replica is added.',
     },
     {
       id: 'slow',
@@ -146,24 +166,25 @@ export const REPLICAS_CHAPTER: Chapter = {
       focus: ['instance:R1', 'instance:R2'],
       action: {
         label: 'Slow down R1 and start the workload',
-        acts: [{ op: 'slow', target: 'R1', on: true }, steadyLoad(400)],
-        plays: true,
+        acts: [{ op: 'slow', target: 'R1', on: true }, steadyLoadAct(400)],
+        autoplay: true,
       },
       until: {
         all: [
-          { noted: RETURNED, times: 100 },
+          { noted: COMMIT_RETURNED, times: 100 },
           { check: 'lag', instance: 'R1', atLeastUs: 3_000 },
         ],
       },
       hint: 'Select R1 and press Z, then press U to start the workload.',
-      out: 'R1’s lag reached {most}, while R2’s never exceeded {other}. Median commit latency was {median}, the same as with two fast replicas. A slow replica does not delay commits. Its own queries see older data, and storage keeps old page versions for it a little longer.',
-      figures: {
-        most: { of: VIEW_OF_R1, rank: 1, field: 'lagUs' },
+      outcome:
+        'R1’s lag reached {most}, while R2’s never exceeded {other}. Median commit latency was {median}, the same as with two fast replicas. A slow replica does not delay commits. Its own queries see older data, and storage keeps old page versions for it a little longer.',
+      placeholders: {
+        most: { of: R1_READ_VIEW, rank: 1, field: 'lagUs' },
         other: { of: { type: 'read-view', replica: 'R2' }, rank: 1, field: 'lagUs' },
-        median: { of: RETURNED, rank: 0.5, field: 'waitedUs' },
+        median: { of: COMMIT_RETURNED, rank: 0.5, field: 'waitedUs' },
       },
-      claims: [{ rank: 0.5, of: RETURNED, field: 'waitedUs', atMostUs: 1_150 }],
-      notes:
+      claims: [{ quantile: 0.5, of: COMMIT_RETURNED, field: 'waitedUs', atMostUs: 1_150 }],
+      presenterNotes:
         'A replica that falls too far behind restarts and drops any cached pages that may have changed. That requires no copying either.',
     },
   ],

@@ -7,23 +7,23 @@ import {
 } from '../../scenario/demonstrations/demonstration.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { insertOrder } from '../setup/deeds.ts';
-import { quiet } from '../setup/openings.ts';
+import { idleClusterOpening } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
 /** The six nodes of group 0 hear nothing of the writer, or hear it again. */
-const cutOff = (on: boolean): Act => ({
+const partitionWriterFromGroup0 = (on: boolean): Act => ({
   op: 'partition',
   from: ['W'],
   to: ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'],
   on,
 });
 
-export const CRASH_RECOVERY: Chapter = {
+export const CRASH_RECOVERY_CHAPTER: Chapter = {
   id: 's11',
   title: 'Crash recovery',
   minutes: 3,
   question: 'What survives when the writer crashes, and does the log have to be replayed?',
-  opening: quiet({ ...NO_FAILURE_DETECTION, replicas: 0 }),
+  opening: idleClusterOpening({ ...NO_FAILURE_DETECTION, replicas: 0 }),
   corrections: ['11'],
   steps: [
     {
@@ -36,17 +36,18 @@ export const CRASH_RECOVERY: Chapter = {
       action: {
         label: 'Update a row without committing',
         acts: [sqlAct(userSessionId(3), 'cluster', BEGIN, updateOrderStatement(2190, 'never'))],
-        plays: true,
+        autoplay: true,
       },
       until: { all: [{ noted: { type: 'vdl' } }, { check: 'open transactions', atLeast: 1 }] },
       hint: "In the SQL panel, run: BEGIN; UPDATE shop.orders SET item = 'never' WHERE id = 2190;",
-      out: 'The [[volume durable LSN (VDL)|VDL]] has reached {vdl}, the last record of this update. So the update is durable, but not committed. Durable means that a record will survive a crash. Committed means that its transaction has taken effect.',
-      figures: { vdl: { of: { type: 'vdl' }, field: 'to', as: 'name' } },
+      outcome:
+        'The [[volume durable LSN (VDL)|VDL]] has reached {vdl}, the last record of this update. So the update is durable, but not committed. Durable means that a record will survive a crash. Committed means that its transaction has taken effect.',
+      placeholders: { vdl: { of: { type: 'vdl' }, field: 'to', as: 'name' } },
       claims: [
         { not: { noted: { type: 'commit-queued' } } },
         { check: 'open transactions', atLeast: 1 },
       ],
-      notes:
+      presenterNotes:
         'Keep “durable” and “committed” distinct from here on. The last step depends on the difference.',
     },
     {
@@ -56,7 +57,7 @@ export const CRASH_RECOVERY: Chapter = {
         'Now a network partition separates the writer from the six nodes of PG 0. The open transaction updates another row in PG 0, and no node receives those records. Then another client inserts a row in PG 1, and those records do arrive. The Log view shows both groups.',
       view: 'log',
       focus: ['group:0', 'group:1'],
-      predict: {
+      prediction: {
         question: 'If the writer crashes right after this, which records survive?',
         choices: [
           {
@@ -66,7 +67,7 @@ export const CRASH_RECOVERY: Chapter = {
           },
           {
             text: 'The records up to the VDL',
-            right: true,
+            correct: true,
             feedback:
               'Up to the VDL, nothing is missing in any group, and no commit above it was acknowledged. Recovery can keep later records until it finds a gap, but here the gap starts right after the VDL.',
           },
@@ -80,24 +81,25 @@ export const CRASH_RECOVERY: Chapter = {
       action: {
         label: 'Partition PG 0 and write twice',
         acts: [
-          cutOff(true),
+          partitionWriterFromGroup0(true),
           sqlAct(userSessionId(3), 'cluster', updateOrderStatement(2180, 'lost')),
           insertOrder(6, 'tea'),
         ],
-        plays: true,
+        autoplay: true,
       },
       until: {
         all: [{ noted: { type: 'commit-queued' } }, { noted: { type: 'acked', copies: 4 } }],
       },
       hint: 'Partition nodes A1, A2, B1, B2, C1, and C2 by pressing I on each. Update order 2180 in the open transaction, then press W.',
-      out: 'Four segments of PG 1 have the new records, yet the commit waits. The earlier PG 0 records reached no segment, so the [[VDL]] cannot advance past them. As in chapter 5, a record is durable only when all earlier records, in every protection group, are durable too.',
+      outcome:
+        'Four segments of PG 1 have the new records, yet the commit waits. The earlier PG 0 records reached no segment, so the [[VDL]] cannot advance past them. As in chapter 5, a record is durable only when all earlier records, in every protection group, are durable too.',
       claims: [
         { not: { noted: { type: 'vdl' } } },
         { not: { noted: { type: 'commit-returned' } } },
         { not: { noted: { type: 'persisted', segment: '0/a' } } },
         { noted: { type: 'acked', copies: 4 } },
       ],
-      notes:
+      presenterNotes:
         'Point to the ragged end of the log: PG 1 is complete to a higher LSN than the volume as a whole.',
     },
     {
@@ -107,15 +109,16 @@ export const CRASH_RECOVERY: Chapter = {
         'Kill the writer. It loses everything in memory: its cache, its locks, its commit queue, and two LSNs that it had computed from acks. One is the [[volume complete LSN (VCL)|VCL]], up to which every record in every protection group has reached a write quorum. The other is the [[VDL]]: the end of the last whole [[mini-transaction|MTR]] at or below the VCL.',
       view: 'log',
       focus: ['instance:W'],
-      action: { label: 'Kill the writer', acts: [{ op: 'crash', target: 'W' }], plays: true },
+      action: { label: 'Kill the writer', acts: [{ op: 'crash', target: 'W' }], autoplay: true },
       until: { check: 'instance', id: 'W', is: 'down' },
       hint: 'Select the writer and press X.',
-      out: 'All that remains is what the segments have on disk. One client never got a reply to its commit. It cannot know whether its row will survive, and that has not been decided yet.',
+      outcome:
+        'All that remains is what the segments have on disk. One client never got a reply to its commit. It cannot know whether its row will survive, and that has not been decided yet.',
       claims: [
         { check: 'instance', id: 'W', is: 'down' },
         { not: { noted: { type: 'commit-returned' } } },
       ],
-      notes:
+      presenterNotes:
         'Ask which parts of the lost state can be recomputed, and from what. The buffer cache is lost here because the whole host crashes. It lives in a separate process, so it survives a crash of the database engine alone: try ALTER SYSTEM CRASH INSTANCE.',
     },
     {
@@ -127,13 +130,14 @@ export const CRASH_RECOVERY: Chapter = {
       focus: ['instance:W', 'group:0', 'group:1'],
       action: {
         label: 'Reconnect the nodes and restart the writer',
-        acts: [cutOff(false), { op: 'restore', target: 'W' }],
-        plays: true,
+        acts: [partitionWriterFromGroup0(false), { op: 'restore', target: 'W' }],
+        autoplay: true,
       },
       until: { noted: { type: 'recovery-points' } },
       hint: 'Reconnect the nodes by pressing I on each. Then select the writer and press X.',
-      out: 'In every protection group, at least three of six segments replied. That is a [[read quorum]], which overlaps every write quorum. From the replies, the writer recomputed the [[VCL]] and the [[VDL]]. The VDL is {vdl}, as it was before the crash. The {annulled} records after the gap are above the VDL, so they will be truncated.',
-      figures: {
+      outcome:
+        'In every protection group, at least three of six segments replied. That is a [[read quorum]], which overlaps every write quorum. From the replies, the writer recomputed the [[VCL]] and the [[VDL]]. The VDL is {vdl}, as it was before the crash. The {annulled} records after the gap are above the VDL, so they will be truncated.',
+      placeholders: {
         vdl: { of: { type: 'recovery-points' }, field: 'vdl', as: 'name' },
         annulled: { of: { type: 'recovery-points' }, field: 'annulled', as: 'number' },
       },
@@ -146,7 +150,7 @@ export const CRASH_RECOVERY: Chapter = {
         { noted: { type: 'recovery-answered', group: 3, hasReadQuorum: true } },
         { not: { noted: { type: 'recovery-points', annulled: 0 } } },
       ],
-      notes:
+      presenterNotes:
         'Raising the epoch before querying the segments is Redoscope’s choice. The 2018 paper describes the opposite order (§2.4), and chapter 18 shows how that can lose a commit.',
     },
     {
@@ -156,7 +160,7 @@ export const CRASH_RECOVERY: Chapter = {
         'Next, recovery has the segments store a [[truncation range|truncated]]. The range invalidates every LSN above the VDL, up to the old writer’s [[LSN allocation limit|LAL]], so that records that arrive late are ignored. Redoscope also copies the surviving records to four segments in every group. Then the writer opens the volume. A traditional database would replay its redo log at this point. Does Aurora?',
       view: 'log',
       focus: ['instance:W', 'group:1'],
-      action: { label: 'Run the simulation', plays: true },
+      action: { label: 'Run the simulation', autoplay: true },
       until: {
         all: [
           { check: 'instance', id: 'W', is: 'open' },
@@ -164,8 +168,9 @@ export const CRASH_RECOVERY: Chapter = {
         ],
       },
       hint: 'Let the simulation run for a few simulated milliseconds.',
-      out: 'No. The volume opened after {took}, and the next LSN will be {next}, beyond the truncation range. Segments reconstruct pages from the log on demand, so nothing has to be replayed at startup (SIGMOD 2017, §4.3). A common misconception is that Aurora has no write-ahead log. It has the log; what it skips is the replay.',
-      figures: {
+      outcome:
+        'No. The volume opened after {took}, and the next LSN will be {next}, beyond the truncation range. Segments reconstruct pages from the log on demand, so nothing has to be replayed at startup (SIGMOD 2017, §4.3). A common misconception is that Aurora has no write-ahead log. It has the log; what it skips is the replay.',
+      placeholders: {
         took: { of: { type: 'volume-opened' }, field: 'tookUs', as: 'duration' },
         next: { of: { type: 'volume-opened' }, field: 'next', as: 'name' },
       },
@@ -176,7 +181,7 @@ export const CRASH_RECOVERY: Chapter = {
         { noted: { type: 'volume-opened', undo: 1 } },
         { not: { noted: { type: 'rolled-back' } } },
       ],
-      notes:
+      presenterNotes:
         'The paper reports that recovery generally takes under 10 seconds, even after a crash at over 100,000 writes per second (SIGMOD 2017, §4.3). The LSN allocation limit is 10 million there and 1,000 here. Copying records to four segments before opening is Redoscope’s choice; the papers do not mention it.',
     },
     {
@@ -186,16 +191,17 @@ export const CRASH_RECOVERY: Chapter = {
         'The open transaction’s first update survived the crash, but it can never commit now. The writer must roll it back, which it does by [[background undo|undo]]. Does a new client have to wait for that? Write one row.',
       view: 'log',
       focus: ['instance:W', 'group:0'],
-      action: { label: 'Write one row', acts: [insertOrder(7, 'milk')], plays: true },
+      action: { label: 'Write one row', acts: [insertOrder(7, 'milk')], autoplay: true },
       until: { all: [{ noted: { type: 'commit-returned' } }, { check: 'undone', instance: 'W' }] },
       hint: 'Press W, then let the simulation run.',
-      out: 'No. The database opened before anything was undone. The writer rolled back the old update with new redo records, like any other change, while it served the new client. Only the row being rolled back stayed locked until then.',
+      outcome:
+        'No. The database opened before anything was undone. The writer rolled back the old update with new redo records, like any other change, while it served the new client. Only the row being rolled back stayed locked until then.',
       claims: [
         { noted: { type: 'rolled-back' } },
         { noted: { type: 'commit-returned' } },
         { not: { noted: { type: 'statement-failed' } } },
       ],
-      notes:
+      presenterNotes:
         'Longer transactions leave more to undo, but they do not make the database slower to open.',
     },
   ],

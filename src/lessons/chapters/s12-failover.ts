@@ -6,15 +6,15 @@ import {
   userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
 import { insertOrder } from '../setup/deeds.ts';
-import { openingLater, quiet } from '../setup/openings.ts';
+import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
-export const FAILOVER: Chapter = {
+export const FAILOVER_CHAPTER: Chapter = {
   id: 's12',
   title: 'Failover',
   minutes: 3,
   question: QUESTION_TITLES.writer,
-  opening: quiet(),
+  opening: idleClusterOpening(),
   corrections: ['15'],
   steps: [
     {
@@ -27,18 +27,19 @@ export const FAILOVER: Chapter = {
       action: {
         label: 'Read all orders from R1',
         acts: [sqlAct(userSessionId(1), 'R1', selectAllOrdersStatement())],
-        plays: true,
+        autoplay: true,
       },
       until: { noted: { type: 'replied', instance: 'R1' } },
       hint: 'Select R1 and press R. Or choose R1 in the SQL panel and run: SELECT * FROM shop.orders;',
-      out: 'R1 fetched {pages} pages from storage to answer the query. Its cache now holds what its own clients have read. That is rarely the whole volume, but it gives R1 a warm start if it becomes the writer.',
-      figures: { pages: { of: { type: 'page-admitted', instance: 'R1' }, count: true } },
+      outcome:
+        'R1 fetched {pages} pages from storage to answer the query. Its cache now holds what its own clients have read. That is rarely the whole volume, but it gives R1 a warm start if it becomes the writer.',
+      placeholders: { pages: { of: { type: 'page-admitted', instance: 'R1' }, count: true } },
       claims: [
         { noted: { type: 'page-admitted', instance: 'R1' } },
         { check: 'cached', instance: 'R1', page: 57, is: true },
         { not: { noted: { type: 'page-admitted', instance: 'W' } } },
       ],
-      notes:
+      presenterNotes:
         'Select R1 and show its cached pages in the Inspect panel, under Details. Note one of them for later.',
     },
     {
@@ -48,7 +49,7 @@ export const FAILOVER: Chapter = {
         'Kill the writer. The crash cannot be observed directly: the [[control plane]] notices only that the writer’s heartbeat (here, one message per second) has stopped, and it waits to be sure. Then it promotes a replica. AWS picks the one with the best [[promotion tier|tier]]; Redoscope picks the lowest-numbered one. This process is called [[failover]].',
       view: 'cluster',
       focus: ['instance:W', 'instance:R1'],
-      predict: {
+      prediction: {
         question: 'What must be copied before R1 can accept writes?',
         choices: [
           {
@@ -63,17 +64,18 @@ export const FAILOVER: Chapter = {
           },
           {
             text: 'Nothing',
-            right: true,
+            correct: true,
             feedback:
               'The volume is shared. R1 only has to run crash recovery and open the volume for writing.',
           },
         ],
       },
-      action: { label: 'Kill the writer', acts: [{ op: 'crash', target: 'W' }], plays: true },
+      action: { label: 'Kill the writer', acts: [{ op: 'crash', target: 'W' }], autoplay: true },
       until: { noted: { type: 'failover', step: 'promoting' } },
       hint: 'Select the writer, press X, and let the simulation run. “Skip idle time” shortens the wait.',
-      out: 'The control plane began promoting R1 {took} after the crash. Nearly all of that time is the failure detection timeout. You can change it, but a shorter timeout would trigger a failover on every brief glitch.',
-      figures: {
+      outcome:
+        'The control plane began promoting R1 {took} after the crash. Nearly all of that time is the failure detection timeout. You can change it, but a shorter timeout would trigger a failover on every brief glitch.',
+      placeholders: {
         took: {
           from: { type: 'instance', state: 'down' },
           to: { type: 'failover', step: 'promoting' },
@@ -83,9 +85,9 @@ export const FAILOVER: Chapter = {
         { noted: { type: 'failover', step: 'detecting' } },
         { noted: { type: 'failover', step: 'electing' } },
         { noted: { type: 'failover', step: 'promoting', to: 'R1' } },
-        { since: { type: 'instance', state: 'down' }, passedUs: 5_000_000 },
+        { since: { type: 'instance', state: 'down' }, elapsedUs: 5_000_000 },
       ],
-      notes:
+      presenterNotes:
         'The heartbeat, the timeouts, and the phases are Redoscope’s choices. AWS has published only the total times, and that an agent on each instance monitors its health (SIGMOD 2017, §5).',
     },
     {
@@ -95,7 +97,7 @@ export const FAILOVER: Chapter = {
         'R1 now runs [[crash recovery|recovery]], as a restarted writer would. It raises the [[epoch]], queries a [[read quorum]] (3 of 6 segments) in every protection group, and computes the [[volume durable LSN (VDL)|VDL]]. Then it truncates the log above the VDL and opens the volume. Is any data copied?',
       view: 'cluster',
       focus: ['instance:R1'],
-      action: { label: 'Run the simulation', plays: true },
+      action: { label: 'Run the simulation', autoplay: true },
       until: {
         all: [
           { check: 'instance', id: 'R1', is: 'writer' },
@@ -103,8 +105,9 @@ export const FAILOVER: Chapter = {
         ],
       },
       hint: 'Let the simulation run for a few simulated milliseconds.',
-      out: 'No. R1 read only a few pages that list the open transactions. After {took} it was the writer, with its buffer cache intact. The cache is safe to keep: a replica never applies records above the VDL, so no cached page can contain a truncated change.',
-      figures: {
+      outcome:
+        'No. R1 read only a few pages that list the open transactions. After {took} it was the writer, with its buffer cache intact. The cache is safe to keep: a replica never applies records above the VDL, so no cached page can contain a truncated change.',
+      placeholders: {
         took: { of: { type: 'volume-opened' }, field: 'tookUs', as: 'duration' },
       },
       claims: [
@@ -114,7 +117,7 @@ export const FAILOVER: Chapter = {
         { check: 'cached', instance: 'R1', page: 57, is: true },
         { not: { noted: { type: 'copied' } } },
       ],
-      notes:
+      presenterNotes:
         'Show R1’s cache again: the page you noted is still there. Replicas keep their caches in Aurora MySQL 2.10 and later (Aurora User Guide). The rule that a replica applies nothing above the VDL is from the 2017 paper (§4.2.4); the 2018 paper prints the condition reversed (§3.3).',
     },
     {
@@ -124,20 +127,21 @@ export const FAILOVER: Chapter = {
         'Clients reach the writer through the [[cluster endpoint|endpoint]], a DNS name. It now points to R1, but clients may cache the old address for several seconds. Write one row through the endpoint and let the simulation run.',
       view: 'cluster',
       focus: ['instance:R1'],
-      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
+      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], autoplay: true },
       until: {
         all: [{ noted: { type: 'commit-returned' } }, { check: 'failover', inProgress: false }],
       },
       hint: 'Press W, then let the simulation run until the failover is complete.',
-      out: 'Failover is often said to take only 30 seconds because the replica already has all the data loaded. The time is about right: under 60 seconds, and often under 30 (Aurora User Guide, June 2023). But no data has to be loaded, because the volume is shared. In this run, most of the time went to detecting the failure and to clients finding the new address.',
+      outcome:
+        'Failover is often said to take only 30 seconds because the replica already has all the data loaded. The time is about right: under 60 seconds, and often under 30 (Aurora User Guide, June 2023). But no data has to be loaded, because the volume is shared. In this run, most of the time went to detecting the failure and to clients finding the new address.',
       claims: [
         { noted: { type: 'endpoint', writer: 'R1' } },
         { noted: { type: 'failover', step: 'done' } },
         { noted: { type: 'commit-returned' } },
         { not: { noted: { type: 'copied' } } },
-        { since: { type: 'endpoint' }, passedUs: 4_000_000 },
+        { since: { type: 'endpoint' }, elapsedUs: 4_000_000 },
       ],
-      notes:
+      presenterNotes:
         'List the phases on the board: detection, choosing a replica, recovery, and reconnection.',
     },
     {
@@ -147,8 +151,8 @@ export const FAILOVER: Chapter = {
         'In this new run, writer W did not crash. It was partitioned from the control plane and the replicas, so R1 was promoted. W can still reach the storage nodes and believes that it is the writer: it is a [[zombie]]. Have a client that is still connected to W write a row.',
       view: 'cluster',
       focus: ['instance:W', 'instance:R1'],
-      opening: openingLater(
-        quiet(),
+      opening: openingAfterActs(
+        idleClusterOpening(),
         [
           { op: 'partition', from: ['W'], to: ['control'], on: true },
           { op: 'partition', from: ['control', 'R1', 'R2'], to: ['W'], on: true },
@@ -158,12 +162,13 @@ export const FAILOVER: Chapter = {
       action: {
         label: 'Write a row on the old writer',
         acts: [sqlAct(userSessionId(1), 'W', insertOrderStatement(8, 'zombie'))],
-        plays: true,
+        autoplay: true,
       },
       until: { noted: { type: 'fenced', instance: 'W' } },
       hint: 'In the SQL panel, connect to W instead of the writer endpoint, and insert a row.',
-      out: 'The segments rejected the write: they are at [[epoch]] {known}, and W sent epoch {presented}. At least three of six in every protection group have adopted R1’s epoch, so W can never reach a write quorum again. This [[fencing]] did not require contacting W or waiting for a lease to expire. W committed nothing, and it restarts as a replica.',
-      figures: {
+      outcome:
+        'The segments rejected the write: they are at [[epoch]] {known}, and W sent epoch {presented}. At least three of six in every protection group have adopted R1’s epoch, so W can never reach a write quorum again. This [[fencing]] did not require contacting W or waiting for a lease to expire. W committed nothing, and it restarts as a replica.',
+      placeholders: {
         known: { of: { type: 'refused', sender: 'W' }, field: 'known', as: 'name' },
         presented: { of: { type: 'refused', sender: 'W' }, field: 'presented', as: 'name' },
       },
@@ -173,7 +178,7 @@ export const FAILOVER: Chapter = {
         { check: 'instance', id: 'W', is: 'replica' },
         { check: 'epoch', atLeast: 2 },
       ],
-      notes:
+      presenterNotes:
         'Ask what using a lease would cost. Answer: every failover would have to wait for it to expire.',
     },
   ],

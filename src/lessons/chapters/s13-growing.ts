@@ -4,16 +4,16 @@ import {
   THREE_DATABASE_VOLUME,
 } from '../../scenario/demonstrations/demonstrations-volume.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { quiet } from '../setup/openings.ts';
+import { idleClusterOpening } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
 const { databases } = THREE_DATABASE_VOLUME;
 
 /** A small volume, so that one can fill it. */
-const SMALL = { groups: 2, pagesPerGroup: 12, maxGroups: 16, cachePages: 48 };
+const SMALL_VOLUME_CONFIG = { groups: 2, pagesPerGroup: 12, maxGroups: 16, cachePages: 48 };
 
 /** The third database, its table, and its first rows. */
-const addBank = (): readonly Act[] => [
+const createBankDatabase = (): readonly Act[] => [
   sqlAct(
     userSessionId(4),
     'cluster',
@@ -23,13 +23,13 @@ const addBank = (): readonly Act[] => [
   insertRowsAct(userSessionId(4), 'bank', 'accounts', 1, 12),
 ];
 
-export const GROWING: Chapter = {
+export const VOLUME_GROWTH_CHAPTER: Chapter = {
   id: 's13',
   title: 'Growing the volume',
   minutes: 2,
   question: 'Where do a new database’s pages go, and what happens when the volume is full?',
-  opening: quiet({
-    ...SMALL,
+  opening: idleClusterOpening({
+    ...SMALL_VOLUME_CONFIG,
     volume: { databases: databases.slice(0, 2) },
   }),
   corrections: ['2', '17', '19'],
@@ -43,14 +43,15 @@ export const GROWING: Chapter = {
       focus: ['group:0', 'group:1'],
       action: {
         label: 'Select both protection groups',
-        looks: ['group:0', 'group:1'],
-        plays: false,
+        selects: ['group:0', 'group:1'],
+        autoplay: false,
       },
-      until: { looked: ['group'], different: 2 },
+      until: { selected: ['group'], distinct: 2 },
       hint: 'Click each protection group, or move to it with the arrow keys and press Enter.',
-      out: 'Both databases have pages in both groups. Storage sees only page numbers, and only the database instances know which database a page belongs to. The page number determines the protection group (see chapter 3), and each group is stored on six nodes, two per Availability Zone (AZ).',
+      outcome:
+        'Both databases have pages in both groups. Storage sees only page numbers, and only the database instances know which database a page belongs to. The page number determines the protection group (see chapter 3), and each group is stored on six nodes, two per Availability Zone (AZ).',
       claims: [{ check: 'groups', atLeast: 2 }, { not: { check: 'groups', atLeast: 3 } }],
-      notes:
+      presenterNotes:
         'Ask what a storage node would need to know to keep databases apart, and where it would get that information.',
     },
     {
@@ -60,7 +61,7 @@ export const GROWING: Chapter = {
         'Create a third database, bank, with an accounts table, and insert a dozen rows. The writer needs free pages for them.',
       view: 'fleet',
       focus: ['group:0', 'group:1'],
-      predict: {
+      prediction: {
         question: 'Where do the new database’s pages go?',
         choices: [
           {
@@ -70,7 +71,7 @@ export const GROWING: Chapter = {
           },
           {
             text: 'Wherever the volume has free pages',
-            right: true,
+            correct: true,
             feedback:
               'All databases share one volume. A new table takes free pages, next to those of other databases.',
           },
@@ -81,7 +82,11 @@ export const GROWING: Chapter = {
           },
         ],
       },
-      action: { label: 'Create the bank database and insert rows', acts: addBank(), plays: true },
+      action: {
+        label: 'Create the bank database and insert rows',
+        acts: createBankDatabase(),
+        autoplay: true,
+      },
       until: {
         all: [
           { noted: { type: 'statement', text: 'CREATE DATABASE bank' } },
@@ -89,13 +94,14 @@ export const GROWING: Chapter = {
         ],
       },
       hint: 'In the SQL panel, run CREATE DATABASE bank, then create a table in it and insert rows.',
-      out: 'The new pages sit among the existing ones, and no protection group was added. A common misconception is that databases are assigned to shards, each stored on three nodes. Pages are placed without regard to their database, and every group has six segments (Aurora User Guide, June 2023; SIGMOD 2017, §2.2).',
+      outcome:
+        'The new pages sit among the existing ones, and no protection group was added. A common misconception is that databases are assigned to shards, each stored on three nodes. Pages are placed without regard to their database, and every group has six segments (Aurora User Guide, June 2023; SIGMOD 2017, §2.2).',
       claims: [
         { not: { noted: { type: 'group-founded' } } },
         { not: { noted: { type: 'statement-failed' } } },
         { not: { check: 'groups', atLeast: 3 } },
       ],
-      notes:
+      presenterNotes:
         'SIGMOD 2017, §7.1, describes customers with tens of thousands of tenants and over 150,000 tables in one cluster.',
     },
     {
@@ -105,18 +111,19 @@ export const GROWING: Chapter = {
         'A volume grows one [[protection group|PG]] at a time. Add one manually and watch. The [[control plane]] picks six storage nodes, two per AZ, and creates the group’s segments on them. It then raises the [[geometry epoch]], the version number of the volume’s layout, much as the volume epoch changes with each new writer.',
       view: 'fleet',
       focus: ['group:1'],
-      action: { label: 'Add a protection group', acts: [{ op: 'grow' }], plays: true },
+      action: { label: 'Add a protection group', acts: [{ op: 'grow' }], autoplay: true },
       until: { noted: { type: 'geometry-learnt' } },
       hint: 'Select a protection group, press M for its actions, and choose “Grow the volume by one PG”.',
-      out: 'PG {group} now has six segments on six nodes. No data moved, because pages never change groups when the volume grows. An instance that sends a request with an older geometry epoch is rejected, and must fetch the new layout.',
-      figures: { group: { of: { type: 'group-founded' }, field: 'group', as: 'name' } },
+      outcome:
+        'PG {group} now has six segments on six nodes. No data moved, because pages never change groups when the volume grows. An instance that sends a request with an older geometry epoch is rejected, and must fetch the new layout.',
+      placeholders: { group: { of: { type: 'group-founded' }, field: 'group', as: 'name' } },
       claims: [
         { noted: { type: 'growth-placed' } },
         { noted: { type: 'group-founded', segments: 6 } },
         { check: 'groups', atLeast: 3 },
         { not: { noted: { type: 'copied' } } },
       ],
-      notes:
+      presenterNotes:
         'A protection group here holds 12 pages instead of 10 GB, so that you can watch it fill up.',
     },
     {
@@ -133,7 +140,7 @@ export const GROWING: Chapter = {
           insertRowsAct(userSessionId(2), 'blog', 'posts', 5_000 + 100 * n),
           insertRowsAct(userSessionId(3), 'bank', 'accounts', 5_000 + 100 * n),
         ]),
-        plays: true,
+        autoplay: true,
       },
       until: {
         all: [
@@ -143,14 +150,15 @@ export const GROWING: Chapter = {
         ],
       },
       hint: 'Press B a few times for bursts of writes, and let the simulation run.',
-      out: 'New pages went to PG 2, and the writer requested the next protection group while commits continued. Sources quote different maximum volume sizes, such as “over 100 TB”, because the limit has grown with engine versions: 64 TB (SIGMOD 2017), 128 TiB (Aurora User Guide, June 2023), and 256 TiB (AWS re:Invent 2025).',
+      outcome:
+        'New pages went to PG 2, and the writer requested the next protection group while commits continued. Sources quote different maximum volume sizes, such as “over 100 TB”, because the limit has grown with engine versions: 64 TB (SIGMOD 2017), 128 TiB (Aurora User Guide, June 2023), and 256 TiB (AWS re:Invent 2025).',
       claims: [
         { noted: { type: 'growth-asked' } },
         { noted: { type: 'commit-returned' } },
         { not: { noted: { type: 'statement-failed' } } },
         { noted: { type: 'group-founded' } },
       ],
-      notes:
+      presenterNotes:
         'A 256 TiB volume has 26,215 protection groups, and the storage fleet must place six segments for each.',
     },
   ],

@@ -7,16 +7,16 @@ import {
   userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
-import { crashAll, selectOrder } from '../setup/deeds.ts';
-import { prepared } from '../setup/openings.ts';
+import { crashAllActs, selectOrder } from '../setup/deeds.ts';
+import { openingWithTimedActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
 /** Order 1000 is on it. */
-const PAGE = 6;
+const UPDATED_PAGE = 6;
 
 /** A full cache, and three of six copies down, so that nothing new becomes durable. */
-const fullCache = (mutations: readonly MutationName[]) =>
-  prepared(
+const fullCacheOpening = (mutations: readonly MutationName[]) =>
+  openingWithTimedActs(
     {
       ...NO_FAILURE_DETECTION,
       replicas: 0,
@@ -31,23 +31,23 @@ const fullCache = (mutations: readonly MutationName[]) =>
     },
     [
       [1, sqlAct(userSessionId(2), 'cluster', insertOrderStatement(7, 'pen'))],
-      ...crashAll(['B2', 'C1', 'C2']).map((act) => [20, act] as const),
+      ...crashAllActs(['B2', 'C1', 'C2']).map((act) => [20, act] as const),
     ],
     25,
   );
 
-const changes = [
+const uncommittedUpdates = [
   BEGIN,
   updateOrderStatement(1000, 'tea'),
   updateOrderStatement(1150, 'pot'),
 ] as const;
 
-export const THE_PAGE_THAT_MUST_STAY: Chapter = {
+export const EVICTION_RULE_CHAPTER: Chapter = {
   id: 's16',
   title: 'The eviction rule',
   minutes: 3,
   question: 'Which pages can safely be evicted from a full buffer cache?',
-  opening: fullCache(['2017-eviction-as-printed']),
+  opening: fullCacheOpening(['2017-eviction-as-printed']),
   corrections: [],
   steps: [
     {
@@ -59,18 +59,19 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
       focus: ['instance:W', 'group:0'],
       action: {
         label: 'Update two orders',
-        acts: [sqlAct(userSessionId(1), 'cluster', ...changes)],
-        plays: true,
+        acts: [sqlAct(userSessionId(1), 'cluster', ...uncommittedUpdates)],
+        autoplay: true,
       },
       until: { noted: { type: 'mtr-closed' }, times: 2 },
       hint: 'In the SQL panel, run BEGIN, then UPDATE orders 1000 and 1150.',
-      out: 'Order 1000 now says “tea”, on page 6 in the writer’s cache. The last change to that page is above the [[volume durable LSN (VDL)|VDL]]: three segments have its record on disk, and the write quorum is four.',
+      outcome:
+        'Order 1000 now says “tea”, on page 6 in the writer’s cache. The last change to that page is above the [[volume durable LSN (VDL)|VDL]]: three segments have its record on disk, and the write quorum is four.',
       claims: [
         { check: 'writes', group: 0, are: 'waiting' },
-        { check: 'cached', instance: 'W', page: PAGE, is: true },
+        { check: 'cached', instance: 'W', page: UPDATED_PAGE, is: true },
         { not: { noted: { type: 'vdl' } } },
       ],
-      notes:
+      presenterNotes:
         'Point to the hexagon, which stays below four acks. Ask where the new value exists right now.',
     },
     {
@@ -80,7 +81,7 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
         'The cache is full, so reading another page [[evicts|eviction]] one. The writer never writes pages, so it must evict a page that storage can reconstruct. The 2017 paper says that a page may be evicted if its page LSN (the LSN of its last change) is “greater than or equal to the [[VDL]]” (SIGMOD 2017, §4.2.3). In this run, the writer follows that rule literally.',
       view: 'cluster',
       focus: ['instance:W'],
-      predict: {
+      prediction: {
         question: 'Under this rule, which page is evicted first?',
         choices: [
           {
@@ -90,7 +91,7 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
           },
           {
             text: 'The page whose change is not durable',
-            right: true,
+            correct: true,
             feedback:
               'Its page LSN is above the VDL. The rule selects exactly the pages that storage cannot reconstruct yet.',
           },
@@ -104,16 +105,18 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
       action: {
         label: 'Read order 2100',
         acts: [sqlAct(userSessionId(1), 'cluster', selectOrder(2100))],
-        plays: true,
+        autoplay: true,
       },
       until: { violated: 'I18' },
       hint: 'In the SQL panel, in the same transaction, SELECT an order with an id above 2000.',
-      out: 'The writer evicted page 6, the only copy of the page in which the order says “tea”. The checker stopped the run, because this violates an [[invariant]], a rule that must hold after every event. Invariant I18 says that an evicted page must have no changes above the VDL.',
+      outcome:
+        'The writer evicted page 6, the only copy of the page in which the order says “tea”. The checker stopped the run, because this violates an [[invariant]], a rule that must hold after every event. Invariant I18 says that an evicted page must have no changes above the VDL.',
       claims: [
-        { noted: { type: 'evicted', page: PAGE } },
-        { check: 'cached', instance: 'W', page: PAGE, is: false },
+        { noted: { type: 'evicted', page: UPDATED_PAGE } },
+        { check: 'cached', instance: 'W', page: UPDATED_PAGE, is: false },
       ],
-      notes: 'The event list shows which page was evicted, its page LSN, and the VDL at the time.',
+      presenterNotes:
+        'The event list shows which page was evicted, its page LSN, and the VDL at the time.',
     },
     {
       id: 'gone',
@@ -125,13 +128,14 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
       action: {
         label: 'Read order 1000',
         acts: [sqlAct(userSessionId(1), 'cluster', selectOrder(1000))],
-        plays: true,
+        autoplay: true,
       },
       until: { violated: 'I21' },
       hint: 'In the SQL panel, in the same transaction, SELECT order 1000.',
-      out: 'The page came back without the update, so the transaction read the old value instead of its own write. The checker reports two more violations: the writer’s cache is missing a record that the writer issued (invariant I19), and a query returned the wrong result (I21).',
-      claims: [{ violated: 'I19' }, { noted: { type: 'page-admitted', page: PAGE } }],
-      notes:
+      outcome:
+        'The page came back without the update, so the transaction read the old value instead of its own write. The checker reports two more violations: the writer’s cache is missing a record that the writer issued (invariant I19), and a query returned the wrong result (I21).',
+      claims: [{ violated: 'I19' }, { noted: { type: 'page-admitted', page: UPDATED_PAGE } }],
+      presenterNotes:
         'Nothing crashed in this step. One reversed inequality is enough to return wrong data.',
     },
     {
@@ -141,24 +145,31 @@ export const THE_PAGE_THAT_MUST_STAY: Chapter = {
         'Here are the same cluster and statements with the inequality reversed: a page may be evicted if its page LSN is at or below the [[VDL]]. Its records are then on at least four segments, so any later read will see its changes.',
       view: 'cluster',
       focus: ['instance:W'],
-      opening: fullCache([]),
+      opening: fullCacheOpening([]),
       action: {
         label: 'Repeat the updates and reads',
         acts: [
-          sqlAct(userSessionId(1), 'cluster', ...changes, selectOrder(2100), selectOrder(1000)),
+          sqlAct(
+            userSessionId(1),
+            'cluster',
+            ...uncommittedUpdates,
+            selectOrder(2100),
+            selectOrder(1000),
+          ),
         ],
-        plays: true,
+        autoplay: true,
       },
       until: { noted: { type: 'replied' }, times: 5 },
       hint: 'In the SQL panel, run both UPDATE statements and then both SELECT statements, all in one transaction.',
-      out: 'The writer evicted a page whose changes were all durable. Page 6 stayed cached, the order says “tea”, and no invariant was violated. The paper gives two reasons for its rule: the changes must be durable, and later reads must see them. Both require “at or below”, as does the 2018 paper (§3.1), so the printed inequality must be a typo.',
+      outcome:
+        'The writer evicted a page whose changes were all durable. Page 6 stayed cached, the order says “tea”, and no invariant was violated. The paper gives two reasons for its rule: the changes must be durable, and later reads must see them. Both require “at or below”, as does the 2018 paper (§3.1), so the printed inequality must be a typo.',
       claims: [
         { noted: { type: 'evicted' } },
-        { not: { noted: { type: 'evicted', page: PAGE } } },
-        { check: 'cached', instance: 'W', page: PAGE, is: true },
+        { not: { noted: { type: 'evicted', page: UPDATED_PAGE } } },
+        { check: 'cached', instance: 'W', page: UPDATED_PAGE, is: true },
         { not: { any: [{ violated: 'I18' }, { violated: 'I19' }, { violated: 'I21' }] } },
       ],
-      notes:
+      presenterNotes:
         'Ask what happens when every cached page has a change above the VDL. Answer: the read has to wait.',
     },
   ],

@@ -1,12 +1,12 @@
 import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import { insertOrder } from '../setup/deeds.ts';
-import { prepared } from '../setup/openings.ts';
+import { openingWithTimedActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
 /** One group and one replica, slow enough that somebody can act between two of its messages. */
-const slowReplica = (mutations: readonly MutationName[]) =>
-  prepared(
+const slowReplicaOpening = (mutations: readonly MutationName[]) =>
+  openingWithTimedActs(
     {
       ...NO_FAILURE_DETECTION,
       replicas: 1,
@@ -22,12 +22,12 @@ const slowReplica = (mutations: readonly MutationName[]) =>
     5,
   );
 
-export const PROMISE_FIRST: Chapter = {
+export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
   id: 's18',
   title: 'Fence before recovery',
   minutes: 3,
   question: 'Should recovery fence the old writer before or after it queries the segments?',
-  opening: slowReplica(['epoch-after-recovery-read']),
+  opening: slowReplicaOpening(['epoch-after-recovery-read']),
   corrections: [],
   steps: [
     {
@@ -40,17 +40,18 @@ export const PROMISE_FIRST: Chapter = {
       action: {
         label: 'Promote R1',
         acts: [{ op: 'promote', target: 'R1' }],
-        plays: true,
+        autoplay: true,
       },
       until: { noted: { type: 'recovery', phase: 'truncating' } },
       hint: 'Select R1, press M for its actions, and choose “Promote R1 to writer”. Then let the simulation run.',
-      out: 'All six segments replied, and R1 has decided where to truncate the log. But none of them has seen a new epoch, so they all still accept writes from W.',
+      outcome:
+        'All six segments replied, and R1 has decided where to truncate the log. But none of them has seen a new epoch, so they all still accept writes from W.',
       claims: [
         { noted: { type: 'recovery-answered', instance: 'R1' }, times: 6 },
         { not: { noted: { type: 'epoch-adopted' } } },
         { check: 'instance', id: 'W', is: 'open' },
       ],
-      notes: 'Pause here, and ask the audience what W can still do.',
+      presenterNotes: 'Pause here, and ask the audience what W can still do.',
     },
     {
       id: 'commit',
@@ -59,7 +60,7 @@ export const PROMISE_FIRST: Chapter = {
         'W knows nothing about the promotion, and its clients are still connected. R1 is working from replies that are already slightly out of date, and no segment has the new [[epoch]] yet. Write a row on W now.',
       view: 'cluster',
       focus: ['instance:W', 'group:0'],
-      predict: {
+      prediction: {
         question: 'What happens to the row?',
         choices: [
           {
@@ -69,7 +70,7 @@ export const PROMISE_FIRST: Chapter = {
           },
           {
             text: 'It is committed and then lost',
-            right: true,
+            correct: true,
             feedback:
               'Four segments acknowledge it, and W replies “committed”. But R1 has already decided to truncate the log below it.',
           },
@@ -80,17 +81,20 @@ export const PROMISE_FIRST: Chapter = {
           },
         ],
       },
-      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
+      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], autoplay: true },
       until: { noted: { type: 'commit-returned' } },
       hint: 'Press W before R1 sends the new epoch.',
-      out: 'Four segments acknowledged the records, a [[write quorum]], so W replied “committed” after {waited}. W followed the protocol correctly.',
-      figures: { waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' } },
+      outcome:
+        'Four segments acknowledged the records, a [[write quorum]], so W replied “committed” after {waited}. W followed the protocol correctly.',
+      placeholders: {
+        waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' },
+      },
       claims: [
         { noted: { type: 'acked', copies: 4 } },
         { not: { noted: { type: 'refused' } } },
         { not: { noted: { type: 'volume-opened' } } },
       ],
-      notes:
+      presenterNotes:
         'The commit is correct as far as W can tell. No single component has done anything wrong.',
     },
     {
@@ -100,12 +104,13 @@ export const PROMISE_FIRST: Chapter = {
         'R1 continues from the replies that it has. It records the [[truncation range|truncated]], the LSNs to be discarded, and only then sends the segments the new epoch. Run the simulation.',
       view: 'log',
       focus: ['instance:R1', 'group:0'],
-      action: { label: 'Run the simulation', plays: true },
+      action: { label: 'Run the simulation', autoplay: true },
       until: { violated: 'I13' },
       hint: 'Press Space. If no violation appears, the row was written too late: go back one step.',
-      out: 'The row’s records are inside the truncation range, so they are discarded. The checker reports a violation of [[invariant]] I13: an acknowledged commit was lost. This order is harmless if the old writer is dead, but it can lose data if the old writer is still running.',
+      outcome:
+        'The row’s records are inside the truncation range, so they are discarded. The checker reports a violation of [[invariant]] I13: an acknowledged commit was lost. This order is harmless if the old writer is dead, but it can lose data if the old writer is still running.',
       claims: [{ noted: { type: 'range-recorded' } }],
-      notes:
+      presenterNotes:
         'In this model, a committed record is lost in 22 of the 216 possible orders of message arrival. With fencing first, it is lost in none of the 64 possible orders.',
     },
     {
@@ -115,21 +120,22 @@ export const PROMISE_FIRST: Chapter = {
         'Here is the same cluster with the order that Redoscope normally uses, as in chapter 11. R1 raises the [[epoch]] first and includes it in its query. Each segment adopts the new epoch as it replies, and rejects all older epochs from then on.',
       view: 'cluster',
       focus: ['instance:R1', 'group:0'],
-      opening: slowReplica([]),
+      opening: slowReplicaOpening([]),
       action: {
         label: 'Promote R1',
         acts: [{ op: 'promote', target: 'R1' }],
-        plays: true,
+        autoplay: true,
       },
       until: { noted: { type: 'recovery', phase: 'truncating' } },
       hint: 'Select R1, press M for its actions, and choose “Promote R1 to writer”. Then let the simulation run.',
-      out: 'The same six segments replied, and recovery has reached the same stage. But this time every segment adopted the new epoch when it replied. W does not know that yet.',
+      outcome:
+        'The same six segments replied, and recovery has reached the same stage. But this time every segment adopted the new epoch when it replied. W does not know that yet.',
       claims: [
         { noted: { type: 'epoch-adopted' }, times: 6 },
         { check: 'instance', id: 'W', is: 'zombie' },
         { not: { noted: { type: 'fenced' } } },
       ],
-      notes: 'Compare the segments’ epochs with those at the end of the first step.',
+      presenterNotes: 'Compare the segments’ epochs with those at the end of the first step.',
     },
     {
       id: 'refused',
@@ -138,16 +144,17 @@ export const PROMISE_FIRST: Chapter = {
         'Write the same row on W, at the same moment. It needs a [[write quorum]] of four, and any four segments overlap the [[read quorum]] of three that replied to R1. Will it get four acks?',
       view: 'cluster',
       focus: ['instance:W', 'group:0'],
-      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], plays: true },
+      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], autoplay: true },
       until: { noted: { type: 'fenced', instance: 'W' } },
       hint: 'Press W, then let the simulation run.',
-      out: 'No. The segments rejected the records because of their old epoch, which is how W learned that it is [[fenced|fencing]]. Its client was never told “committed”, so no acknowledged commit is lost. The client can check with the new writer.',
+      outcome:
+        'No. The segments rejected the records because of their old epoch, which is how W learned that it is [[fenced|fencing]]. Its client was never told “committed”, so no acknowledged commit is lost. The client can check with the new writer.',
       claims: [
         { noted: { type: 'refused', sender: 'W' } },
         { not: { noted: { type: 'commit-returned' } } },
         { not: { violated: 'I13' } },
       ],
-      notes:
+      presenterNotes:
         'Getting no reply is not the same as getting an error: the client has to find out whether its write committed.',
     },
   ],

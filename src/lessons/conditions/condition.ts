@@ -13,7 +13,7 @@ export interface LowerBound {
 
 /** Fields of a note that a pattern may ask for: those that are one word or number. */
 type Primitive = string | number | boolean | null;
-type FieldsOf<T extends NoteType> = {
+type PatternFields<T extends NoteType> = {
   readonly [K in keyof NoteOf<T>]?: NoteOf<T>[K] extends number
     ? number | LowerBound
     : NoteOf<T>[K] extends Primitive
@@ -22,10 +22,10 @@ type FieldsOf<T extends NoteType> = {
 };
 
 /** A fact that the account of the run tells, with some of its fields given. */
-export type Pattern = { [T in NoteType]: { readonly type: T } & FieldsOf<T> }[NoteType];
+export type NotePattern = { [T in NoteType]: { readonly type: T } & PatternFields<T> }[NoteType];
 
 /** What can be asked of one moment of a run. Groups, segments and instances go by their names on screen. */
-export type MomentQuestion =
+export type StateCondition =
   | { readonly check: 'clock'; readonly atLeastUs: Micros }
   | { readonly check: 'commits'; readonly atLeast: number }
   | { readonly check: 'writes'; readonly group: number; readonly are: 'possible' | 'waiting' }
@@ -38,7 +38,7 @@ export type MomentQuestion =
   | { readonly check: 'write sets'; readonly group: number; readonly count: number }
   | { readonly check: 'healthy'; readonly group: number; readonly copies: number }
   | { readonly check: 'node'; readonly id: string; readonly is: 'up' | 'down' | 'lost' | 'slow' }
-  | { readonly check: 'instance'; readonly id: string; readonly is: InstanceIs }
+  | { readonly check: 'instance'; readonly id: string; readonly is: InstanceRoleOrState }
   | { readonly check: 'groups'; readonly atLeast: number }
   | { readonly check: 'epoch'; readonly atLeast: number }
   /** Transactions that have written and wait for nothing but more statements. */
@@ -63,30 +63,37 @@ export type MomentQuestion =
   | { readonly check: 'complete'; readonly segment: string }
   | { readonly check: 'slow-nodes'; readonly atLeast: number };
 
-type InstanceIs = 'open' | 'recovering' | 'fenced' | 'down' | 'writer' | 'replica' | 'zombie';
+type InstanceRoleOrState =
+  | 'open'
+  | 'recovering'
+  | 'fenced'
+  | 'down'
+  | 'writer'
+  | 'replica'
+  | 'zombie';
 
 /**
  * What a step waits for, as data. `noted` counts from where the step began, the others look at the
- * present moment. `looked` is about the page, never about the run.
+ * present moment. `selected` is about the page, never about the run.
  */
 export type StoryCondition =
-  | MomentQuestion
-  | { readonly noted: Pattern; readonly times?: number }
+  | StateCondition
+  | { readonly noted: NotePattern; readonly times?: number }
   /** Of the durations that notes tell, the one at this rank, from 0 to 1, is so long at most. */
   | {
-      readonly rank: number;
-      readonly of: Pattern;
+      readonly quantile: number;
+      readonly of: NotePattern;
       readonly field: string;
       readonly atMostUs: Micros;
     }
   /** So much time went by since it was told first. */
-  | { readonly since: Pattern; readonly passedUs: Micros }
+  | { readonly since: NotePattern; readonly elapsedUs: Micros }
   /** Of a thousand facts met, at most so many are of the narrower pattern: a percentile, as a count. */
-  | { readonly few: Pattern; readonly among: Pattern; readonly permille: number }
+  | { readonly subset: NotePattern; readonly among: NotePattern; readonly maxPermille: number }
   /** An invariant that the checker found broken. */
   | { readonly violated: string }
   /** As many different things of these kinds were selected since the step began. */
-  | { readonly looked: readonly string[]; readonly different: number }
+  | { readonly selected: readonly string[]; readonly distinct: number }
   | { readonly all: readonly StoryCondition[] }
   | { readonly any: readonly StoryCondition[] }
   | { readonly not: StoryCondition };
@@ -100,13 +107,13 @@ export function needsChecker(condition: StoryCondition): boolean {
 }
 
 /** Every pattern that a condition counts. */
-export function patternsIn(condition: StoryCondition): readonly Pattern[] {
+export function notePatternsOf(condition: StoryCondition): readonly NotePattern[] {
   if ('noted' in condition) return [condition.noted];
-  if ('rank' in condition) return [condition.of];
+  if ('quantile' in condition) return [condition.of];
   if ('since' in condition) return [condition.since];
-  if ('few' in condition) return [condition.few, condition.among];
-  if ('all' in condition) return condition.all.flatMap(patternsIn);
-  if ('any' in condition) return condition.any.flatMap(patternsIn);
-  if ('not' in condition) return patternsIn(condition.not);
+  if ('subset' in condition) return [condition.subset, condition.among];
+  if ('all' in condition) return condition.all.flatMap(notePatternsOf);
+  if ('any' in condition) return condition.any.flatMap(notePatternsOf);
+  if ('not' in condition) return notePatternsOf(condition.not);
   return [];
 }

@@ -3,10 +3,10 @@ import { createWorld } from '../../scenario/open.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { insertOrder } from '../setup/deeds.ts';
-import { quiet } from '../setup/openings.ts';
-import { isTrueAt } from './question.ts';
+import { idleClusterOpening } from '../setup/openings.ts';
+import { evaluateStateCondition } from './question.ts';
 
-const atRest = quiet();
+const atRest = idleClusterOpening();
 const world = createWorld({
   ...atRest.run,
   interventions: [{ at: atRest.at, act: insertOrder(7, 'tea') }],
@@ -24,19 +24,28 @@ function whenTold(type: string): ClusterView {
 
 describe('what can be asked of a moment', () => {
   it('knows how copies are spread over zones', () => {
-    expect(isTrueAt({ check: 'spread', copies: 2 }, before)).toBe(true);
-    expect(isTrueAt({ check: 'spread', copies: 3 }, before)).toBe(false);
+    expect(evaluateStateCondition({ check: 'spread', copies: 2 }, before)).toBe(true);
+    expect(evaluateStateCondition({ check: 'spread', copies: 3 }, before)).toBe(false);
   });
 
   it('knows which commits wait, and whether a replica has heard of all that is durable', () => {
     const waits = { check: 'waiting', atLeast: 1 } as const;
     const knows = { check: 'caught-up', instance: 'R1' } as const;
-    expect([isTrueAt(waits, before), isTrueAt(knows, before)]).toEqual([false, true]);
+    expect([evaluateStateCondition(waits, before), evaluateStateCondition(knows, before)]).toEqual([
+      false,
+      true,
+    ]);
     const queued = whenTold('commit-queued');
-    expect([isTrueAt(waits, queued), isTrueAt(knows, queued)]).toEqual([true, true]);
+    expect([evaluateStateCondition(waits, queued), evaluateStateCondition(knows, queued)]).toEqual([
+      true,
+      true,
+    ]);
     const returned = whenTold('commit-returned');
-    expect([isTrueAt(waits, returned), isTrueAt(knows, returned)]).toEqual([false, false]);
+    expect([
+      evaluateStateCondition(waits, returned),
+      evaluateStateCondition(knows, returned),
+    ]).toEqual([false, false]);
     const heard = whenTold('commit-noticed');
-    expect(isTrueAt(knows, heard)).toBe(true);
+    expect(evaluateStateCondition(knows, heard)).toBe(true);
   });
 });

@@ -1,90 +1,90 @@
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import type { MomentQuestion } from './condition.ts';
+import type { StateCondition } from './condition.ts';
 
 /** The answer to a question about one moment. What is asked about something that is not there is false. */
-export function isTrueAt(question: MomentQuestion, view: ClusterView): boolean {
-  switch (question.check) {
+export function evaluateStateCondition(condition: StateCondition, view: ClusterView): boolean {
+  switch (condition.check) {
     case 'clock':
-      return view.timeUs >= question.atLeastUs;
+      return view.timeUs >= condition.atLeastUs;
     case 'commits':
-      return view.counters.commits >= question.atLeast;
+      return view.counters.commits >= condition.atLeast;
     case 'groups':
-      return view.groups.length >= question.atLeast;
+      return view.groups.length >= condition.atLeast;
     case 'epoch':
-      return view.volume.epoch >= question.atLeast;
+      return view.volume.epoch >= condition.atLeast;
     case 'open transactions':
-      return openTransactions(view) >= question.atLeast;
+      return countOpenTransactions(view) >= condition.atLeast;
     case 'writes':
-      return groupIn(view, question.group)?.writesOk === (question.are === 'possible');
+      return findGroup(view, condition.group)?.writesOk === (condition.are === 'possible');
     case 'reads':
-      return groupIn(view, question.group)?.readsOk === (question.are === 'possible');
+      return findGroup(view, condition.group)?.readsOk === (condition.are === 'possible');
     case 'healthy':
-      return groupIn(view, question.group)?.healthy === question.copies;
+      return findGroup(view, condition.group)?.healthy === condition.copies;
     case 'undone':
-      return instanceIn(view, question.instance)?.undoLeft === 0;
+      return findInstance(view, condition.instance)?.undoLeft === 0;
     case 'failover':
-      return (view.control.failover !== null) === question.inProgress;
+      return (view.control.failover !== null) === condition.inProgress;
     case 'write sets':
-      return writeSets(groupIn(view, question.group)) === question.count;
+      return countWriteSets(findGroup(view, condition.group)) === condition.count;
     case 'gap':
-      return segmentHasGap(view, question.segment) === question.open;
+      return segmentHasGap(view, condition.segment) === condition.open;
     case 'node':
-      return nodeIs(view, question.id, question.is);
+      return nodeHasState(view, condition.id, condition.is);
     case 'instance':
-      return instanceIs(instanceIn(view, question.id), question.is);
+      return instanceHasRoleOrState(findInstance(view, condition.id), condition.is);
     case 'cached':
-      return isCached(instanceIn(view, question.instance), question.page) === question.is;
+      return isCached(findInstance(view, condition.instance), condition.page) === condition.is;
     case 'lag':
-      return (instanceIn(view, question.instance)?.lagUs ?? 0) >= question.atLeastUs;
+      return (findInstance(view, condition.instance)?.lagUs ?? 0) >= condition.atLeastUs;
     case 'spread':
-      return isSpread(view, question.copies);
+      return isEvenlySpread(view, condition.copies);
     case 'caught-up':
-      return instanceIn(view, question.instance)?.readPoint === view.volume.vdl;
+      return findInstance(view, condition.instance)?.readPoint === view.volume.vdl;
     case 'waiting':
-      return waitingCommits(view) >= question.atLeast;
+      return countWaitingCommits(view) >= condition.atLeast;
     case 'commit-waits':
-      return longestWait(view) >= question.atLeastUs;
+      return longestCommitWaitUs(view) >= condition.atLeastUs;
     case 'complete':
-      return isComplete(view, question.segment);
+      return isSegmentComplete(view, condition.segment);
     case 'slow-nodes':
-      return view.hosts.filter(({ slow }) => slow).length >= question.atLeast;
+      return view.hosts.filter(({ slow }) => slow).length >= condition.atLeast;
   }
 }
 
 /** How many lists of members a write has to satisfy: more than one while they change. */
-const writeSets = (group: GroupView | undefined): number | undefined =>
+const countWriteSets = (group: GroupView | undefined): number | undefined =>
   group && ('and' in group.write ? group.write.and.length : 1);
 
-function longestWait({ timeUs, instances }: ClusterView): Micros {
-  const since = instances.flatMap(({ waitingCommits }) =>
+function longestCommitWaitUs({ timeUs, instances }: ClusterView): Micros {
+  const startTimes = instances.flatMap(({ waitingCommits }) =>
     waitingCommits.map((each) => each.sinceUs),
   );
-  return timeUs - Math.min(timeUs, ...since);
+  return timeUs - Math.min(timeUs, ...startTimes);
 }
 
-function isComplete(view: ClusterView, id: string): boolean {
+function isSegmentComplete(view: ClusterView, id: string): boolean {
   const group = view.groups.find(({ segments }) => segments.some((each) => each.id === id));
   const segment = group?.segments.find((each) => each.id === id);
   if (group === undefined || segment === undefined || segment.state !== 'complete') return false;
   return group.segments.every(({ highest }) => segment.scl >= highest);
 }
 
-const groupIn = (view: ClusterView, id: number): GroupView | undefined =>
+const findGroup = (view: ClusterView, id: number): GroupView | undefined =>
   view.groups.find((group) => group.id === id);
 
-const instanceIn = (view: ClusterView, id: string): InstanceView | undefined =>
+const findInstance = (view: ClusterView, id: string): InstanceView | undefined =>
   view.instances.find((instance) => instance.id === id);
 
-const isSpread = ({ groups, zones }: ClusterView, copies: number): boolean =>
+const isEvenlySpread = ({ groups, zones }: ClusterView, copies: number): boolean =>
   groups.every(({ segments }) =>
     zones.every(({ az }) => segments.filter((segment) => segment.az === az).length === copies),
   );
 
-const waitingCommits = ({ instances }: ClusterView): number =>
+const countWaitingCommits = ({ instances }: ClusterView): number =>
   instances.reduce((sum, instance) => sum + instance.waitingCommits.length, 0);
 
-const openTransactions = ({ transactions }: ClusterView): number =>
+const countOpenTransactions = ({ transactions }: ClusterView): number =>
   transactions.filter(({ state }) => state === 'active').length;
 
 function segmentHasGap(view: ClusterView, id: string): boolean | undefined {
@@ -92,14 +92,14 @@ function segmentHasGap(view: ClusterView, id: string): boolean | undefined {
   return segment && segment.ahead.length > 0;
 }
 
-function nodeIs(view: ClusterView, id: string, is: string): boolean {
+function nodeHasState(view: ClusterView, id: string, expected: string): boolean {
   const host = view.hosts.find((each) => each.id === id);
-  if (is === 'slow') return host?.slow === true;
-  return host?.state === is;
+  if (expected === 'slow') return host?.slow === true;
+  return host?.state === expected;
 }
 
-function instanceIs(instance: InstanceView | undefined, is: string): boolean {
-  return instance !== undefined && (instance.role === is || instance.state === is);
+function instanceHasRoleOrState(instance: InstanceView | undefined, expected: string): boolean {
+  return instance !== undefined && (instance.role === expected || instance.state === expected);
 }
 
 const isCached = (instance: InstanceView | undefined, page: number): boolean | undefined =>

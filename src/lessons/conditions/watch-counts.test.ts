@@ -2,9 +2,15 @@ import { expect, it } from 'vitest';
 import { createWorld } from '../../scenario/open.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
-import { quiet } from '../setup/openings.ts';
+import { idleClusterOpening } from '../setup/openings.ts';
 import type { StoryCondition } from './condition.ts';
-import { allPatterns, holds, meets, watched, watchFor } from './watch.ts';
+import {
+  advancePatternWatch,
+  collectNotePatterns,
+  createPatternWatch,
+  evaluateCondition,
+  matchesPattern,
+} from './watch.ts';
 
 const returned = (waitedUs: number): AuroraNote => ({
   type: 'commit-returned',
@@ -16,26 +22,27 @@ const returned = (waitedUs: number): AuroraNote => ({
 
 it('meets a bound with the number itself or a greater one', () => {
   const slow = { type: 'commit-returned', waitedUs: { atLeast: 5_000 } } as const;
-  expect([4_999, 5_000, 5_001].map((waitedUs) => meets(returned(waitedUs), slow))).toEqual([
-    false,
-    true,
-    true,
-  ]);
+  expect([4_999, 5_000, 5_001].map((waitedUs) => matchesPattern(returned(waitedUs), slow))).toEqual(
+    [false, true, true],
+  );
 });
 
 it('counts how few of many are of a kind', () => {
   const few: StoryCondition = {
-    few: { type: 'commit-returned', waitedUs: { atLeast: 5_000 } },
+    subset: { type: 'commit-returned', waitedUs: { atLeast: 5_000 } },
     among: { type: 'commit-returned' },
-    permille: 10,
+    maxPermille: 10,
   };
-  const world = createWorld(quiet().run);
-  const around = { looked: [], violated: [] };
+  const world = createWorld(idleClusterOpening().run);
+  const around = { selected: [], violated: [] };
   const afterSlow = (slow: number): boolean => {
     const notes = Array.from({ length: 200 }, (_, i) => returned(i < slow ? 9_000 : 900));
     const event = { ...world.step(), notes };
-    const watch = watched(watchFor(allPatterns([few])), event as Parameters<typeof watched>[1]);
-    return holds(few, watch, buildClusterView(world), around);
+    const watch = advancePatternWatch(
+      createPatternWatch(collectNotePatterns([few])),
+      event as Parameters<typeof advancePatternWatch>[1],
+    );
+    return evaluateCondition(few, watch, buildClusterView(world), around);
   };
   expect(afterSlow(2)).toBe(true);
   expect(afterSlow(3)).toBe(false);

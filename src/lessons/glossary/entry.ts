@@ -1,4 +1,4 @@
-export interface Source {
+export interface SourceCitation {
   readonly label: string;
   /** Absent where the source is Redoscope itself. */
   readonly url?: string;
@@ -9,22 +9,22 @@ export interface GlossaryEntry {
   readonly acronym?: string;
   /** The definition: two sentences that can be read without any other entry. */
   readonly definition: string;
-  readonly source: Source;
+  readonly source: SourceCitation;
   /** The address, within the app, of a run that shows it. */
-  readonly showMe: `#${string}`;
+  readonly demoLink: `#${string}`;
 }
 
-export const paper2017 = (section: string): Source => ({
+export const citeSigmod2017 = (section: string): SourceCitation => ({
   label: `SIGMOD 2017 §${section}`,
   url: 'https://doi.org/10.1145/3035918.3056101',
 });
 
-export const paper2018 = (section: string): Source => ({
+export const citeSigmod2018 = (section: string): SourceCitation => ({
   label: `SIGMOD 2018 §${section}`,
   url: 'https://doi.org/10.1145/3183713.3196937',
 });
 
-export const userGuide = (title: string, page: string): Source => ({
+export const citeUserGuide = (title: string, page: string): SourceCitation => ({
   label: `Aurora User Guide: ${title}`,
   url: `https://docs.aws.amazon.com/AmazonRDS/latest/AuroraUserGuide/${page}.html`,
 });

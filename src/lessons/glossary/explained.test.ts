@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { splitAtTerms } from '../../text/terms.ts';
 import { CHAPTERS } from '../chapters/chapters.ts';
-import { QUESTIONS } from '../questions/words.ts';
+import { QUESTION_SUMMARIES } from '../questions/words.ts';
 import { prerequisiteTerms } from './chapter-terms.ts';
-import { explainedPieces, termsUsedIn } from './explained.ts';
+import { glossaryTermsUsedIn, parseProseWithAutoTerms } from './explained.ts';
 import { GLOSSARY, type GlossaryEntry } from './glossary.ts';
-import { plainText, prosePieces } from './prose.ts';
-import { termsIn, textsOf } from './step-texts.ts';
+import { parseProse, proseToPlainText } from './prose.ts';
+import { markedTermsIn, stepTexts } from './step-texts.ts';
 
 const marked = (text: string, after?: string): readonly string[] =>
-  explainedPieces(text, after).flatMap((piece) =>
+  parseProseWithAutoTerms(text, after).flatMap((piece) =>
     piece.kind === 'term' ? [`${piece.text} → ${piece.term}`] : [],
   );
 
-const plain = (text: string): string => plainText(text, new Map());
+const plain = (text: string): string => proseToPlainText(text, new Map());
 
 describe('automatic term marks', () => {
   it('mark the first use of each term', () => {
@@ -42,10 +42,10 @@ describe('automatic term marks', () => {
   });
 
   it('change no word of the story', () => {
-    for (const text of CHAPTERS.flatMap(({ steps }) => steps.flatMap(textsOf))) {
-      const words = (pieces: ReturnType<typeof prosePieces>): string =>
+    for (const text of CHAPTERS.flatMap(({ steps }) => steps.flatMap(stepTexts))) {
+      const words = (pieces: ReturnType<typeof parseProse>): string =>
         pieces.map((piece) => (piece.kind === 'figure' ? piece.name : piece.text)).join('');
-      expect(words(explainedPieces(text))).toBe(words(prosePieces(text)));
+      expect(words(parseProseWithAutoTerms(text))).toBe(words(parseProse(text)));
     }
   });
 });
@@ -58,22 +58,25 @@ it('lists no prerequisite terms for the first chapter, and only earlier terms fo
   expect(failover).not.toContain('scrub');
 });
 
-const LINKED = QUESTIONS.flatMap(({ name, chapter }) =>
+const LINKED = QUESTION_SUMMARIES.flatMap(({ name, chapter }) =>
   chapter ? [[name, CHAPTERS.find(({ id }) => id === chapter)!] as const] : [],
 );
 
 describe.each(LINKED)('the chapter that question "%s" links to', (_, chapter) => {
-  const texts = chapter.steps.flatMap(textsOf);
+  const texts = chapter.steps.flatMap(stepTexts);
 
   it('lists or introduces every term that it uses', () => {
-    const defined = new Set([...prerequisiteTerms(chapter, CHAPTERS), ...texts.flatMap(termsIn)]);
-    expect(texts.flatMap(termsUsedIn).filter((term) => !defined.has(term))).toEqual([]);
+    const defined = new Set([
+      ...prerequisiteTerms(chapter, CHAPTERS),
+      ...texts.flatMap(markedTermsIn),
+    ]);
+    expect(texts.flatMap(glossaryTermsUsedIn).filter((term) => !defined.has(term))).toEqual([]);
   });
 
   it('lets every key term explain itself in each step', () => {
-    for (const { intro, out } of chapter.steps) {
-      const explained = [...termsUsedIn(intro), ...termsUsedIn(out)];
-      const used = splitAtTerms(plain(`${intro} ${out}`)).flatMap(({ term }) => term ?? []);
+    for (const { intro, outcome } of chapter.steps) {
+      const explained = [...glossaryTermsUsedIn(intro), ...glossaryTermsUsedIn(outcome)];
+      const used = splitAtTerms(plain(`${intro} ${outcome}`)).flatMap(({ term }) => term ?? []);
       // "Membership epoch" and "geometry epoch" have their own entries.
       const isExplained = (term: string): boolean => explained.some((key) => key.endsWith(term));
       expect(used.filter((term) => !isExplained(term))).toEqual([]);
@@ -82,7 +85,7 @@ describe.each(LINKED)('the chapter that question "%s" links to', (_, chapter) =>
 });
 
 describe.each(CHAPTERS)('chapter $id', ({ steps }) => {
-  const text = plain(steps.flatMap(textsOf).join(' ')).toLowerCase();
+  const text = plain(steps.flatMap(stepTexts).join(' ')).toLowerCase();
 
   it('spells out the consistency points where it first uses them', () => {
     for (const key of ['SCL', 'PGCL', 'VCL', 'VDL'] as const) {

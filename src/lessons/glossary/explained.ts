@@ -1,6 +1,6 @@
 import { splitAtTerms } from '../../text/terms.ts';
 import { GLOSSARY, type GlossaryEntry, type TermKey } from './glossary.ts';
-import { type ProsePiece, prosePieces } from './prose.ts';
+import { type ProseToken, parseProse } from './prose.ts';
 
 /** Spellings that neither a glossary entry's name nor the captions' spellings cover. */
 const OTHER_SPELLINGS: Partial<Record<TermKey, RegExp>> = {
@@ -18,24 +18,24 @@ const OTHER_SPELLINGS: Partial<Record<TermKey, RegExp>> = {
 
 const escapeRegExp = (text: string): string => text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
 
-const FINDERS = (Object.keys(GLOSSARY) as readonly TermKey[]).map((key) => {
+const TERM_PATTERNS = (Object.keys(GLOSSARY) as readonly TermKey[]).map((key) => {
   const { term, acronym }: GlossaryEntry = GLOSSARY[key];
   const names = [term, ...(acronym ? [acronym] : [])].map(escapeRegExp);
   const other = OTHER_SPELLINGS[key];
   const spellings = [...names, ...(other ? [other.source] : [])].join('|');
-  return { key, finder: new RegExp(`(?<![\\w-])(?:${spellings})s?(?![\\w-])`, 'gi') };
+  return { key, pattern: new RegExp(`(?<![\\w-])(?:${spellings})s?(?![\\w-])`, 'gi') };
 });
 
-interface Match {
+interface TermMatch {
   readonly term: TermKey;
   readonly start: number;
   readonly end: number;
 }
 
 /** Every glossary term in plain text, from left to right. Where two overlap, the longer one comes first. */
-function matchesIn(text: string): readonly Match[] {
-  const matches: Match[] = FINDERS.flatMap(({ key, finder }) =>
-    [...text.matchAll(finder)].map(({ 0: found, index }) => ({
+function findTermMatches(text: string): readonly TermMatch[] {
+  const matches: TermMatch[] = TERM_PATTERNS.flatMap(({ key, pattern }) =>
+    [...text.matchAll(pattern)].map(({ 0: found, index }) => ({
       term: key,
       start: index,
       end: index + found.length,
@@ -50,35 +50,41 @@ function matchesIn(text: string): readonly Match[] {
 }
 
 /** Splits plain text at the first use of each term that is not in `seen`, and adds those terms to it. */
-function markTerms(text: string, seen: Set<string>): readonly ProsePiece[] {
-  const pieces: ProsePiece[] = [];
-  let copied = 0;
-  let matched = 0;
-  for (const { term, start, end } of matchesIn(text)) {
+function markTerms(text: string, seen: Set<string>): readonly ProseToken[] {
+  const pieces: ProseToken[] = [];
+  let copiedEnd = 0;
+  let matchedEnd = 0;
+  for (const { term, start, end } of findTermMatches(text)) {
     // Skips "page" in "page version", even if the longer term is left unmarked.
-    if (start < matched) continue;
-    matched = end;
+    if (start < matchedEnd) continue;
+    matchedEnd = end;
     if (seen.has(term)) continue;
     seen.add(term);
-    if (start > copied) pieces.push({ kind: 'text', text: text.slice(copied, start) });
+    if (start > copiedEnd) pieces.push({ kind: 'text', text: text.slice(copiedEnd, start) });
     pieces.push({ kind: 'term', text: text.slice(start, end), term, automatic: true });
-    copied = end;
+    copiedEnd = end;
   }
-  return copied < text.length ? [...pieces, { kind: 'text', text: text.slice(copied) }] : pieces;
+  return copiedEnd < text.length
+    ? [...pieces, { kind: 'text', text: text.slice(copiedEnd) }]
+    : pieces;
 }
 
-const termsOf = (pieces: readonly ProsePiece[]): readonly string[] =>
+const termKeysOf = (pieces: readonly ProseToken[]): readonly string[] =>
   pieces.flatMap((piece) => (piece.kind === 'term' ? [piece.term] : []));
 
 /**
- * Like `prosePieces`, but also marks the first use of each glossary term that the author left unmarked, so a step can
- * be read without the ones before it. Terms that `after`, a text shown above this one, explains are not marked again.
+ * Like `parseProse`, but also marks the first use of each glossary term that the author left unmarked, so a step can
+ * be read without the ones before it. Terms that `precedingText`, a text shown above this one, explains are not marked again.
  */
-export function explainedPieces(text: string, after = ''): readonly ProsePiece[] {
-  const pieces = prosePieces(text);
-  const seen = new Set([...termsOf(pieces), ...(after === '' ? [] : termsUsedIn(after))]);
+export function parseProseWithAutoTerms(text: string, precedingText = ''): readonly ProseToken[] {
+  const pieces = parseProse(text);
+  const seen = new Set([
+    ...termKeysOf(pieces),
+    ...(precedingText === '' ? [] : glossaryTermsUsedIn(precedingText)),
+  ]);
   return pieces.flatMap((piece) => (piece.kind === 'text' ? markTerms(piece.text, seen) : [piece]));
 }
 
 /** The glossary terms that a text uses, marked or not. */
-export const termsUsedIn = (text: string): readonly string[] => termsOf(explainedPieces(text));
+export const glossaryTermsUsedIn = (text: string): readonly string[] =>
+  termKeysOf(parseProseWithAutoTerms(text));

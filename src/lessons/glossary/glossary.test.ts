@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { CAPTION_TERMS } from '../../text/terms.ts';
 import { CHAPTERS } from '../chapters/chapters.ts';
-import { stopNamed } from '../questions/names.ts';
-import { anchorOf, GLOSSARY, isTerm } from './glossary.ts';
+import { parseQuestionScreenName } from '../questions/names.ts';
+import { GLOSSARY, glossaryAnchor, isTermKey } from './glossary.ts';
 
 const STEPS = CHAPTERS.flatMap(({ id, steps }) => steps.map((step) => `#ch=${id}.${step.id}`));
 
@@ -22,16 +22,16 @@ describe.each(Object.entries(GLOSSARY))('the entry "%s"', (_, entry) => {
   });
 
   it('links to an existing question or step', () => {
-    const isQuestion = stopNamed(entry.showMe.replace('#q=', '')) !== null;
-    expect(isQuestion || STEPS.includes(entry.showMe)).toBe(true);
+    const isQuestion = parseQuestionScreenName(entry.demoLink.replace('#q=', '')) !== null;
+    expect(isQuestion || STEPS.includes(entry.demoLink)).toBe(true);
   });
 });
 
 it('defines every term that captions mark', () => {
-  expect(CAPTION_TERMS.filter((term) => !isTerm(term))).toEqual([]);
+  expect(CAPTION_TERMS.filter((term) => !isTermKey(term))).toEqual([]);
 });
 
 it('gives every term its own anchor', () => {
-  const keys = Object.keys(GLOSSARY).filter(isTerm);
-  expect(new Set(keys.map(anchorOf)).size).toBe(keys.length);
+  const keys = Object.keys(GLOSSARY).filter(isTermKey);
+  expect(new Set(keys.map(glossaryAnchor)).size).toBe(keys.length);
 });

@@ -10,8 +10,8 @@ export const GLOSSARY = { ...LOG_TERMS, ...STORAGE_TERMS, ...INSTANCE_TERMS, ...
 
 export type TermKey = keyof typeof GLOSSARY;
 
-export const isTerm = (term: string): term is TermKey => Object.hasOwn(GLOSSARY, term);
+export const isTermKey = (term: string): term is TermKey => Object.hasOwn(GLOSSARY, term);
 
 /** A term's anchor on the glossary page. */
-export const anchorOf = (term: TermKey): string =>
+export const glossaryAnchor = (term: TermKey): string =>
   `word-${term.toLowerCase().replace(/[^a-z0-9]+/g, '-')}`;

@@ -1,4 +1,4 @@
-import { type GlossaryEntry, paper2017, paper2018, userGuide } from './entry.ts';
+import { citeSigmod2017, citeSigmod2018, citeUserGuide, type GlossaryEntry } from './entry.ts';
 
 /** Database instances, failover, and what MySQL does differently. */
 export const INSTANCE_TERMS = {
@@ -6,127 +6,127 @@ export const INSTANCE_TERMS = {
     term: 'Writer',
     definition:
       'The one database instance in a cluster that can change data. It runs the SQL and sends the resulting redo records to the storage nodes.',
-    source: paper2017('3.2'),
-    showMe: '#ch=s01.database',
+    source: citeSigmod2017('3.2'),
+    demoLink: '#ch=s01.database',
   },
   replica: {
     term: 'Read replica',
     definition:
       'A read-only database instance that shares the writer’s storage and keeps its own cache current from the writer’s redo records. A cluster can have up to 15, and one is promoted if the writer fails.',
-    source: paper2017('4.2.4'),
-    showMe: '#q=reader',
+    source: citeSigmod2017('4.2.4'),
+    demoLink: '#q=reader',
   },
   'replica lag': {
     term: 'Replica lag',
     definition:
       'The time between a commit on the writer and the moment it becomes visible on a read replica. It is typically 20 ms or less, and the writer never waits for it.',
-    source: paper2017('4.2.4'),
-    showMe: '#ch=s08.lag',
+    source: citeSigmod2017('4.2.4'),
+    demoLink: '#ch=s08.lag',
   },
   'log stream': {
     term: 'Redo stream',
     definition:
       'The redo records, durable points and commit notices that the writer sends to each read replica. The stream is asynchronous, so a slow replica does not delay commits.',
-    source: paper2018('3.4'),
-    showMe: '#ch=s08.write',
+    source: citeSigmod2018('3.4'),
+    demoLink: '#ch=s08.write',
   },
   'buffer cache': {
     term: 'Buffer cache',
     definition:
       'The pages that a database instance holds in memory; MySQL calls it the buffer pool. Each instance has its own, and reads from storage only when a page is not in it.',
-    source: paper2017('4.2.3'),
-    showMe: '#ch=s07.miss',
+    source: citeSigmod2017('4.2.3'),
+    demoLink: '#ch=s07.miss',
   },
   miss: {
     term: 'Cache miss',
     definition:
       'A query needs a page that is not in the instance’s buffer cache. The instance reads the page from one up-to-date storage node.',
-    source: paper2017('4.2.3'),
-    showMe: '#ch=s07.miss',
+    source: citeSigmod2017('4.2.3'),
+    demoLink: '#ch=s07.miss',
   },
   eviction: {
     term: 'Eviction',
     definition:
       'Dropping a page from the buffer cache to make room. Aurora never writes the page out, so it evicts only pages whose redo records are already durable.',
-    source: paper2018('3.1'),
-    showMe: '#ch=s07.evict',
+    source: citeSigmod2018('3.1'),
+    demoLink: '#ch=s07.evict',
   },
   failover: {
     term: 'Failover',
     definition:
       'When the writer fails, a read replica is promoted to replace it and clients reconnect. No committed write is lost, because both instances use the same storage.',
-    source: paper2018('3.2'),
-    showMe: '#q=writer',
+    source: citeSigmod2018('3.2'),
+    demoLink: '#q=writer',
   },
   recovery: {
     term: 'Crash recovery',
     definition:
       'A new writer asks a read quorum (3 of 6) of every protection group how far the log is complete, and truncates it there. It then opens the database without replaying the log.',
-    source: paper2017('4.3'),
-    showMe: '#ch=s11.ask',
+    source: citeSigmod2017('4.3'),
+    demoLink: '#ch=s11.ask',
   },
   epoch: {
     term: 'Epoch',
     definition:
       'A counter that every request to storage carries, and that each new writer increases. Storage nodes reject requests with an older epoch, so the old writer can no longer write.',
-    source: paper2018('2.4'),
-    showMe: '#q=writer',
+    source: citeSigmod2018('2.4'),
+    demoLink: '#q=writer',
   },
   fencing: {
     term: 'Fencing',
     definition:
       'Preventing a replaced writer from changing data, even if it is still running. The new writer records a higher epoch on the storage nodes, which then reject the old writer’s requests.',
-    source: paper2018('2.4'),
-    showMe: '#ch=s12.zombie',
+    source: citeSigmod2018('2.4'),
+    demoLink: '#ch=s12.zombie',
   },
   zombie: {
     term: 'Zombie writer',
     definition:
       'A writer that is still running after it has been replaced, for example because of a network partition. Storage rejects its writes, so it cannot commit anything.',
-    source: paper2018('2.4'),
-    showMe: '#ch=s12.zombie',
+    source: citeSigmod2018('2.4'),
+    demoLink: '#ch=s12.zombie',
   },
   undo: {
     term: 'Background undo',
     definition:
       'Rolling back the changes of transactions that did not commit. After a crash, Aurora does this in the background while the database already accepts queries.',
-    source: paper2017('4.3'),
-    showMe: '#ch=s11.undo',
+    source: citeSigmod2017('4.3'),
+    demoLink: '#ch=s11.undo',
   },
   'control plane': {
     term: 'Control plane',
     definition:
       'The AWS services that monitor instances and storage nodes and record where each segment is. They start failovers and repairs, but take no part in normal reads and writes.',
-    source: paper2017('5'),
-    showMe: '#ch=s10.suspect',
+    source: citeSigmod2017('5'),
+    demoLink: '#ch=s10.suspect',
   },
   endpoint: {
     term: 'Cluster endpoint',
     definition:
       'The DNS name that clients use to connect to the writer. After a failover, it points to the new writer.',
-    source: userGuide('High availability', 'Concepts.AuroraHighAvailability'),
-    showMe: '#ch=s12.endpoint',
+    source: citeUserGuide('High availability', 'Concepts.AuroraHighAvailability'),
+    demoLink: '#ch=s12.endpoint',
   },
   tier: {
     term: 'Promotion tier',
     definition:
       'On AWS, a failover promotes the read replica with the lowest tier (0 to 15). Redoscope has no tiers and promotes the lowest-numbered replica.',
-    source: userGuide('High availability', 'Concepts.AuroraHighAvailability'),
-    showMe: '#ch=s12.crash',
+    source: citeUserGuide('High availability', 'Concepts.AuroraHighAvailability'),
+    demoLink: '#ch=s12.crash',
   },
   binlog: {
     term: 'Binary log',
     acronym: 'binlog',
     definition:
       'The binary log (binlog) is MySQL’s record of statements or row changes, used for replication and point-in-time restore. Mirrored MySQL writes it at every commit, in addition to the redo log.',
-    source: paper2017('3.1'),
-    showMe: '#q=mysql',
+    source: citeSigmod2017('3.1'),
+    demoLink: '#q=mysql',
   },
   'double-write': {
     term: 'Double-write',
     definition:
       'MySQL writes each changed page to disk twice, so that a crash during one write leaves an intact copy. Aurora does not need this, because its instances never write pages.',
-    source: paper2017('3.1'),
-    showMe: '#ch=s14.same',
+    source: citeSigmod2017('3.1'),
+    demoLink: '#ch=s14.same',
   },
 } as const satisfies Readonly<Record<string, GlossaryEntry>>;

@@ -3,18 +3,18 @@ import { literally } from '../../literally.testkit.ts';
 import { CHAPTERS } from '../chapters/chapters.ts';
 import type { Chapter, StoryStep } from '../steps/step.ts';
 import { GLOSSARY, type GlossaryEntry, type TermKey } from './glossary.ts';
-import { introducedIn } from './introduced.ts';
-import { prosePieces } from './prose.ts';
-import { termsIn, textsOf } from './step-texts.ts';
+import { findTermIntroduction } from './introduced.ts';
+import { parseProse } from './prose.ts';
+import { markedTermsIn, stepTexts } from './step-texts.ts';
 
 const TERMS = Object.keys(GLOSSARY) as readonly TermKey[];
 const STEPS = CHAPTERS.flatMap(({ steps }) => steps);
-const MARKED = new Set(STEPS.flatMap(textsOf).flatMap(termsIn));
+const MARKED = new Set(STEPS.flatMap(stepTexts).flatMap(markedTermsIn));
 
 /** The words by which a step marks a term. */
 const wordsFor = (term: TermKey, step: StoryStep): readonly string[] =>
-  textsOf(step)
-    .flatMap(prosePieces)
+  stepTexts(step)
+    .flatMap(parseProse)
     .flatMap((piece) => (piece.kind === 'term' && piece.term === term ? [piece.text] : []));
 
 /** Finds any of these words by itself, or as more than one. */
@@ -23,7 +23,7 @@ const finder = (words: readonly string[], flags: string): RegExp =>
 
 /** What a text says beside the words it marks: those are of the terms they are marked as. */
 const unmarked = (text: string): string =>
-  prosePieces(text)
+  parseProse(text)
     .map((piece) => (piece.kind === 'text' ? piece.text : '…'))
     .join('');
 
@@ -38,7 +38,7 @@ function readBefore(chapter: Chapter, step: StoryStep): readonly Said[] {
     ...(each === chapter ? [] : saidBy(each.id, [each.title, each.question])),
     ...each.steps.flatMap((one) => [
       ...(each === chapter ? [] : saidBy(`${each.id}.${one.id}`, [one.title])),
-      ...saidBy(`${each.id}.${one.id}`, textsOf(one)),
+      ...saidBy(`${each.id}.${one.id}`, stepTexts(one)),
     ]),
   ]);
   return all.slice(
@@ -54,7 +54,7 @@ const EVERYTHING = { chapter: CHAPTERS.at(-1)!, step: CHAPTERS.at(-1)!.steps.at(
 
 /** Where a term is said before it is introduced. */
 function saidBefore(term: TermKey): readonly Said[] {
-  const introduced = introducedIn(term);
+  const introduced = findTermIntroduction(term);
   const { acronym }: GlossaryEntry = GLOSSARY[term];
   const { chapter, step } = introduced ?? EVERYTHING;
   const found = [
@@ -65,9 +65,12 @@ function saidBefore(term: TermKey): readonly Said[] {
 }
 
 it('finds the step that introduces every term that the story marks, and no other', () => {
-  const introduced = TERMS.filter((term) => introducedIn(term) !== null);
+  const introduced = TERMS.filter((term) => findTermIntroduction(term) !== null);
   expect(introduced).toEqual(TERMS.filter((term) => MARKED.has(term)));
-  expect(introducedIn('gossip')).toMatchObject({ chapter: { id: 's04' }, step: { id: 'gossip' } });
+  expect(findTermIntroduction('gossip')).toMatchObject({
+    chapter: { id: 's04' },
+    step: { id: 'gossip' },
+  });
 });
 
 describe('no word of the glossary is said before the step that introduces it', () => {

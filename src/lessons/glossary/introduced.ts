@@ -1,17 +1,19 @@
 import { CHAPTERS } from '../chapters/chapters.ts';
 import type { Chapter, StoryStep } from '../steps/step.ts';
 import type { TermKey } from './glossary.ts';
-import { termsIn, textsOf } from './step-texts.ts';
+import { markedTermsIn, stepTexts } from './step-texts.ts';
 
-interface Introduction {
+interface TermIntroduction {
   readonly chapter: Chapter;
   readonly step: StoryStep;
 }
 
 /** The first step of the story that marks a word of the glossary; null for a word that the story does without. */
-export function introducedIn(term: TermKey): Introduction | null {
+export function findTermIntroduction(term: TermKey): TermIntroduction | null {
   for (const chapter of CHAPTERS) {
-    const step = chapter.steps.find((each) => textsOf(each).flatMap(termsIn).includes(term));
+    const step = chapter.steps.find((each) =>
+      stepTexts(each).flatMap(markedTermsIn).includes(term),
+    );
     if (step) return { chapter, step };
   }
   return null;

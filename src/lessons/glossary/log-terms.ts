@@ -1,4 +1,4 @@
-import { type GlossaryEntry, paper2017, paper2018 } from './entry.ts';
+import { citeSigmod2017, citeSigmod2018, type GlossaryEntry } from './entry.ts';
 
 /** The redo log, quorums and consistency points. */
 export const LOG_TERMS = {
@@ -6,142 +6,142 @@ export const LOG_TERMS = {
     term: 'Redo record',
     definition:
       'A log entry that describes one change to one page, usually in far fewer bytes than the page itself. Redo records are the only thing that the writer writes to storage.',
-    source: paper2017('3.2'),
-    showMe: '#q=write',
+    source: citeSigmod2017('3.2'),
+    demoLink: '#q=write',
   },
   LSN: {
     term: 'Log sequence number',
     acronym: 'LSN',
     definition:
       'A log sequence number (LSN) is a redo record’s position in the log. The writer assigns LSNs in increasing order, so every node can apply the records in the same order.',
-    source: paper2017('4.1'),
-    showMe: '#q=write',
+    source: citeSigmod2017('4.1'),
+    demoLink: '#q=write',
   },
   acknowledgement: {
     term: 'Acknowledgment',
     acronym: 'ack',
     definition:
       'An acknowledgment (ack) is a storage node’s reply that it has written a batch of redo records to disk. A write is durable after acks from 4 of the 6 nodes.',
-    source: paper2018('2.3'),
-    showMe: '#q=write',
+    source: citeSigmod2018('2.3'),
+    demoLink: '#q=write',
   },
   'write quorum': {
     term: 'Write quorum',
     definition:
       'A write is durable once 4 of the 6 storage nodes have acknowledged it. Any two sets of four overlap, and four nodes remain even if a whole Availability Zone fails.',
-    source: paper2017('2.1'),
-    showMe: '#ch=s05.count',
+    source: citeSigmod2017('2.1'),
+    demoLink: '#ch=s05.count',
   },
   'read quorum': {
     term: 'Read quorum',
     definition:
       'Any 3 of the 6 storage nodes, which always include one that has each durable write. Crash recovery and repair need a read quorum, but a normal read asks just one up-to-date node.',
-    source: paper2017('2.1'),
-    showMe: '#q=writer',
+    source: citeSigmod2017('2.1'),
+    demoLink: '#q=writer',
   },
   SCL: {
     term: 'Segment complete LSN',
     acronym: 'SCL',
     definition:
       'The segment complete LSN (SCL) is the log sequence number up to which one segment (a storage node’s copy of the data) has received every redo record, with no gaps. Each ack reports it to the writer.',
-    source: paper2018('2.3'),
-    showMe: '#q=write',
+    source: citeSigmod2018('2.3'),
+    demoLink: '#q=write',
   },
   PGCL: {
     term: 'Protection group complete LSN',
     acronym: 'PGCL',
     definition:
       'The protection group complete LSN (PGCL) is the highest log sequence number up to which 4 of a group’s 6 segments have every redo record. The writer computes it from their acks.',
-    source: paper2018('2.3'),
-    showMe: '#ch=s17.drawn',
+    source: citeSigmod2018('2.3'),
+    demoLink: '#ch=s17.drawn',
   },
   VCL: {
     term: 'Volume complete LSN',
     acronym: 'VCL',
     definition:
       'The volume complete LSN (VCL) is the log sequence number up to which every redo record has reached its write quorum (4 of 6). After a crash, the new writer recomputes it and discards all later records.',
-    source: paper2017('4.1'),
-    showMe: '#q=writer',
+    source: citeSigmod2017('4.1'),
+    demoLink: '#q=writer',
   },
   VDL: {
     term: 'Volume durable LSN',
     acronym: 'VDL',
     definition:
       'The volume durable LSN (VDL) is the log sequence number up to which the log is durable and ends on a complete mini-transaction (an atomic group of records). A commit returns once the VDL reaches its commit record.',
-    source: paper2017('4.1'),
-    showMe: '#q=write',
+    source: citeSigmod2017('4.1'),
+    demoLink: '#q=write',
   },
   LAL: {
     term: 'LSN allocation limit',
     acronym: 'LAL',
     definition:
       'The LSN allocation limit (LAL) stops the writer from assigning log sequence numbers more than 10 million beyond the durable point. If storage falls that far behind, new writes wait.',
-    source: paper2017('4.2.1'),
-    showMe: '#ch=s11.cut',
+    source: citeSigmod2017('4.2.1'),
+    demoLink: '#ch=s11.cut',
   },
   MTR: {
     term: 'Mini-transaction',
     acronym: 'MTR',
     definition:
       'A mini-transaction (MTR) is a group of consecutive redo records that must be applied together or not at all, such as a B-tree page split. A transaction consists of one or more of them.',
-    source: paper2017('4.1'),
-    showMe: '#ch=s02.change',
+    source: citeSigmod2017('4.1'),
+    demoLink: '#ch=s02.change',
   },
   batch: {
     term: 'Batch',
     definition:
       'Redo records for one protection group that travel in one message. A batch leaves as soon as the network can take it, so it never waits to fill up.',
-    source: paper2018('2.2'),
-    showMe: '#ch=s02.send',
+    source: citeSigmod2018('2.2'),
+    demoLink: '#ch=s02.send',
   },
   'previous record': {
     term: 'Backlink',
     definition:
       'Each redo record holds the log sequence number of the previous record in its protection group. A segment follows these links to detect missing records.',
-    source: paper2017('4.2.1'),
-    showMe: '#ch=s04.gossip',
+    source: citeSigmod2017('4.2.1'),
+    demoLink: '#ch=s04.gossip',
   },
   gap: {
     term: 'Gap',
     definition:
       'A redo record that a segment is missing although it has later ones, usually because a message was lost. The segment fetches the missing record from a peer.',
-    source: paper2018('2.3'),
-    showMe: '#ch=s06.gap',
+    source: citeSigmod2018('2.3'),
+    demoLink: '#ch=s06.gap',
   },
   'commit record': {
     term: 'Commit record',
     definition:
       'The last redo record of a transaction. The commit returns to the client once this record and all earlier ones are durable.',
-    source: paper2018('2.3'),
-    showMe: '#ch=s02.durable',
+    source: citeSigmod2018('2.3'),
+    demoLink: '#ch=s02.durable',
   },
   'commit queue': {
     term: 'Commit queue',
     definition:
       'The writer’s list of commits that are waiting to become durable. Worker threads move on to other requests, and one dedicated thread replies to the clients.',
-    source: paper2017('4.2.2'),
-    showMe: '#ch=s05.three',
+    source: citeSigmod2017('4.2.2'),
+    demoLink: '#ch=s05.three',
   },
   'read point': {
     term: 'Read point',
     definition:
       'The log sequence number as of which a page is read, normally the durable point when the read began. Storage returns the page with all changes up to that point applied.',
-    source: paper2017('4.2.3'),
-    showMe: '#ch=s07.rebuild',
+    source: citeSigmod2017('4.2.3'),
+    demoLink: '#ch=s07.rebuild',
   },
   PGMRPL: {
     term: 'Minimum read point',
     acronym: 'PGMRPL',
     definition:
       'The protection group minimum read point LSN (PGMRPL) is the oldest point in the log that any instance may still read. Storage can garbage-collect the records and page versions that only earlier reads would need.',
-    source: paper2017('4.2.3'),
-    showMe: '#ch=s04.back-up',
+    source: citeSigmod2017('4.2.3'),
+    demoLink: '#ch=s04.back-up',
   },
   truncated: {
     term: 'Truncation range',
     definition:
       'The range of log sequence numbers above the durable point, which crash recovery annuls. Records in it are ignored even if they arrive later, and their numbers are never reused.',
-    source: paper2017('4.3'),
-    showMe: '#ch=s11.cut',
+    source: citeSigmod2017('4.3'),
+    demoLink: '#ch=s11.cut',
   },
 } as const satisfies Readonly<Record<string, GlossaryEntry>>;

@@ -11,7 +11,7 @@ export const MEASUREMENT_TERMS = {
       label: 'Amazon CloudWatch statistics definitions',
       url: 'https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/Statistics-definitions.html',
     },
-    showMe: '#ch=s05.pace',
+    demoLink: '#ch=s05.pace',
   },
   p99: {
     term: '99th percentile',
@@ -22,13 +22,13 @@ export const MEASUREMENT_TERMS = {
       label: 'Amazon CloudWatch statistics definitions',
       url: 'https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/Statistics-definitions.html',
     },
-    showMe: '#ch=s05.pace',
+    demoLink: '#ch=s05.pace',
   },
   invariant: {
     term: 'Invariant',
     definition:
       'A rule that must always hold, such as “an acknowledged commit is never lost.” Redoscope checks its invariants after every event, against an independent copy of the data.',
     source: { label: 'Redoscope’s checker' },
-    showMe: '#ch=s16.evict',
+    demoLink: '#ch=s16.evict',
   },
 } as const satisfies Readonly<Record<string, GlossaryEntry>>;

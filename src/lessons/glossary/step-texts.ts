@@ -1,16 +1,22 @@
 import type { StoryStep } from '../steps/step.ts';
-import { prosePieces } from './prose.ts';
+import { parseProse } from './prose.ts';
 
 /** The texts of a step in reading order, without its title. */
-export const textsOf = ({ intro, out, hint, predict, action }: StoryStep): readonly string[] => [
+export const stepTexts = ({
   intro,
-  ...(predict ? [predict.question] : []),
-  ...(predict?.choices.flatMap(({ text, feedback }) => [text, feedback]) ?? []),
+  outcome,
+  hint,
+  prediction,
+  action,
+}: StoryStep): readonly string[] => [
+  intro,
+  ...(prediction ? [prediction.question] : []),
+  ...(prediction?.choices.flatMap(({ text, feedback }) => [text, feedback]) ?? []),
   action.label,
   hint,
-  out,
+  outcome,
 ];
 
 /** The glossary terms that a text marks explicitly. */
-export const termsIn = (text: string): readonly string[] =>
-  prosePieces(text).flatMap((piece) => (piece.kind === 'term' ? [piece.term] : []));
+export const markedTermsIn = (text: string): readonly string[] =>
+  parseProse(text).flatMap((piece) => (piece.kind === 'term' ? [piece.term] : []));

@@ -1,4 +1,4 @@
-interface Source {
+interface SourceLink {
   readonly label: string;
   readonly url: string;
 }
@@ -10,7 +10,7 @@ export interface SystemComparison {
   readonly title: string;
   readonly text: string;
   /** Sources for the other system. What the text says of Aurora comes from the two papers. */
-  readonly sources: readonly Source[];
+  readonly sources: readonly SourceLink[];
 }
 
 export const SYSTEM_COMPARISONS: readonly SystemComparison[] = [

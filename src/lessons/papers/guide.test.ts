@@ -6,11 +6,11 @@ import { decodeLink } from '../../scenario/links/link.ts';
 import { findPresetRun, type PositionedRun } from '../../scenario/openings.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
-import { printPlace } from '../steps/place.ts';
+import { formatStepRef } from '../steps/place.ts';
 import { SYSTEM_COMPARISONS } from './comparisons.ts';
 import { PAPER_GUIDE } from './guide.ts';
 import { sectionAnchor } from './papers.ts';
-import { ONLINE_DDL, ZERO_DOWNTIME_PATCH } from './scripts.ts';
+import { ONLINE_DDL_RUN, ZERO_DOWNTIME_PATCH_RUN } from './scripts.ts';
 
 /** The section of each paper that introduces each figure and table. */
 const EXHIBIT_SECTIONS: Readonly<Record<number, Readonly<Record<string, string>>>> = {
@@ -65,7 +65,7 @@ describe('the guide to the papers', () => {
       expect(store.getState()).toMatchObject({ isLanding: true, question: target.question });
     } else if ('step' in target) {
       const place = await vi.waitUntil(() => store.getState().story, 30_000);
-      expect(printPlace(place)).toBe(target.step);
+      expect(formatStepRef(place)).toBe(target.step);
     } else if ('lab' in target) {
       expect(store.getState()).toMatchObject({ isLanding: false, tab: 'lab', lab: target.lab });
       expect(validateExperimentQuery(target.lab)).toEqual([]);
@@ -97,7 +97,7 @@ describe('the runs that only the guide uses', () => {
   }
 
   it('add a column, and upgrade only the page that is written', async () => {
-    const notes = await playedTo(ONLINE_DDL, 30);
+    const notes = await playedTo(ONLINE_DDL_RUN, 30);
     const changes = notes.flatMap((note) =>
       note.type === 'mtr-closed'
         ? (note['records'] as readonly LogRecord[]).map(({ delta }) => delta.kind)
@@ -109,7 +109,7 @@ describe('the runs that only the guide uses', () => {
   });
 
   it('patch the writer and keep its sessions', async () => {
-    const notes = await playedTo(ZERO_DOWNTIME_PATCH, 250);
+    const notes = await playedTo(ZERO_DOWNTIME_PATCH_RUN, 250);
     const done = { type: 'writer-patch', state: 'done', sessions: 4 };
     expect(notes).toContainEqual(expect.objectContaining(done));
   });

@@ -7,11 +7,11 @@ import { DEFAULT_LINK, encodeLink } from '../../scenario/links/link.ts';
 import { findPresetRun } from '../../scenario/openings.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { type PaperYear, sectionAnchor } from './papers.ts';
-import type { Claim, RunTarget } from './row.ts';
-import { CLAIMS_2017 } from './sigmod-2017.ts';
-import { CLAIMS_2018 } from './sigmod-2018.ts';
+import type { GuideLinkTarget, PaperClaim } from './row.ts';
+import { SIGMOD_2017_CLAIMS } from './sigmod-2017.ts';
+import { SIGMOD_2018_CLAIMS } from './sigmod-2018.ts';
 
-export interface GuideRow extends Claim {
+export interface PaperGuideRow extends PaperClaim {
   /** Its anchor in `papers.html`. */
   readonly id: string;
   readonly paper: PaperYear;
@@ -19,7 +19,7 @@ export interface GuideRow extends Claim {
   readonly fragment: string;
 }
 
-function fragmentOf(target: RunTarget): string {
+function urlFragmentFor(target: GuideLinkTarget): string {
   if ('question' in target) return `#q=${target.question}`;
   if ('step' in target) return `#ch=${target.step}`;
   if ('lab' in target) return encodeLink({ ...DEFAULT_LINK, ui: { view: 'lab', lab: target.lab } });
@@ -30,18 +30,21 @@ function fragmentOf(target: RunTarget): string {
   return encodeLink({ ...DEFAULT_LINK, ...opening, play: !paused, ui });
 }
 
-const rowsOf = (paper: PaperYear, claims: readonly Claim[]): readonly GuideRow[] =>
+const buildGuideRows = (
+  paper: PaperYear,
+  claims: readonly PaperClaim[],
+): readonly PaperGuideRow[] =>
   claims.map((claim) => ({
     ...claim,
     id: sectionAnchor(paper, claim.section) + (claim.name ? `-${claim.name}` : ''),
     paper,
     // Compressing a link takes time, and Search needs only the one that the user picks.
     get fragment() {
-      return fragmentOf(claim.target);
+      return urlFragmentFor(claim.target);
     },
   }));
 
-export const PAPER_GUIDE: readonly GuideRow[] = [
-  ...rowsOf(2017, CLAIMS_2017),
-  ...rowsOf(2018, CLAIMS_2018),
+export const PAPER_GUIDE: readonly PaperGuideRow[] = [
+  ...buildGuideRows(2017, SIGMOD_2017_CLAIMS),
+  ...buildGuideRows(2018, SIGMOD_2018_CLAIMS),
 ];

@@ -1,10 +1,10 @@
 import type { PositionedRun } from '../../scenario/openings.ts';
-import type { StepName } from '../articles/verdict.ts';
+import type { QualifiedStepId } from '../articles/verdict.ts';
 
 /** What a row of the guide opens in the app. */
-export type RunTarget =
+export type GuideLinkTarget =
   | { readonly question: string }
-  | { readonly step: StepName }
+  | { readonly step: QualifiedStepId }
   /** An experiment with its settings, as in `throughput?load=reads`. */
   | { readonly lab: string }
   | {
@@ -18,14 +18,14 @@ export type RunTarget =
     };
 
 /** The small picture beside a row. The first twelve are those of the questions. */
-export type GuideGlyph =
+export type GuideGlyphName =
   | ('copies' | 'write' | 'page' | 'reader' | 'writer' | 'zone')
   | ('repair' | 'growth' | 'row' | 'mysql' | 'odds' | 'three')
   | ('tiers' | 'bars' | 'curve' | 'batch' | 'acks' | 'gap')
   | ('fence' | 'one' | 'rebuilt' | 'tails' | 'versions');
 
 /** A claim of one paper, and the run that shows it. */
-export interface Claim {
+export interface PaperClaim {
   /** As numbered in the paper: `3.2`. */
   readonly section: string;
   /** Ends the anchor of each row after the first of its section. */
@@ -35,6 +35,6 @@ export interface Claim {
   readonly claim: string;
   /** How the run differs from the paper. */
   readonly caveat?: string;
-  readonly glyph: GuideGlyph;
-  readonly target: RunTarget;
+  readonly glyph: GuideGlyphName;
+  readonly target: GuideLinkTarget;
 }

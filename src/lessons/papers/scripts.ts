@@ -14,12 +14,12 @@ import type { PositionedRun } from '../../scenario/openings.ts';
 import { seconds } from '../../sim/engine/time.ts';
 
 /** Runs for sections that no preset covers. Their links carry the whole script. */
-function opening(script: DemonstrationScript): PositionedRun {
+function runFromScript(script: DemonstrationScript): PositionedRun {
   const { at, ...run } = buildDemonstration(IDLE_CONFIG, script);
   return { run, at };
 }
 
-export const ONLINE_DDL = opening({
+export const ONLINE_DDL_RUN = runFromScript({
   id: 'online-ddl',
   title: 'Online schema change',
   says: 'ALTER TABLE adds a column without rewriting the table. An UPDATE then upgrades only the page it writes.',
@@ -42,7 +42,7 @@ export const ONLINE_DDL = opening({
   lengthUs: seconds(1),
 });
 
-export const ZERO_DOWNTIME_PATCH = opening({
+export const ZERO_DOWNTIME_PATCH_RUN = runFromScript({
   id: 'zero-downtime-patch',
   title: 'Zero-downtime patching',
   says: 'The writer waits until no transaction is open, then restarts with new software. Clients stay connected.',

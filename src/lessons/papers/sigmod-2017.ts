@@ -1,10 +1,10 @@
 import { PAPER_LOAD_DEMO } from '../../scenario/comparison/paper-load.ts';
-import type { Claim } from './row.ts';
-import { ONLINE_DDL, ZERO_DOWNTIME_PATCH } from './scripts.ts';
+import type { PaperClaim } from './row.ts';
+import { ONLINE_DDL_RUN, ZERO_DOWNTIME_PATCH_RUN } from './scripts.ts';
 
-const CALIBRATED = 'The run is calibrated to the paper, so it is not a benchmark.';
+const CALIBRATION_CAVEAT = 'The run is calibrated to the paper, so it is not a benchmark.';
 
-export const CLAIMS_2017: readonly Claim[] = [
+export const SIGMOD_2017_CLAIMS: readonly PaperClaim[] = [
   {
     section: '1',
     exhibits: ['Figure 1'],
@@ -186,7 +186,7 @@ export const CLAIMS_2017: readonly Claim[] = [
     section: '6.1.1',
     exhibits: ['Figure 6'],
     claim: 'Read throughput doubles with each instance size.',
-    caveat: CALIBRATED,
+    caveat: CALIBRATION_CAVEAT,
     glyph: 'curve',
     target: { lab: 'throughput?load=reads' },
   },
@@ -195,7 +195,7 @@ export const CLAIMS_2017: readonly Claim[] = [
     name: 'writes',
     exhibits: ['Figure 7'],
     claim: 'Write throughput doubles with each instance size.',
-    caveat: CALIBRATED,
+    caveat: CALIBRATION_CAVEAT,
     glyph: 'curve',
     target: { lab: 'throughput' },
   },
@@ -225,13 +225,13 @@ export const CLAIMS_2017: readonly Claim[] = [
     section: '7.3',
     claim: 'A schema change upgrades each page only when it is next written.',
     glyph: 'versions',
-    target: { scenario: ONLINE_DDL },
+    target: { scenario: ONLINE_DDL_RUN },
   },
   {
     section: '7.4',
     exhibits: ['Figure 12'],
     claim: 'The writer is patched without dropping client sessions.',
     glyph: 'writer',
-    target: { scenario: ZERO_DOWNTIME_PATCH, speedMs: 5 },
+    target: { scenario: ZERO_DOWNTIME_PATCH_RUN, speedMs: 5 },
   },
 ];

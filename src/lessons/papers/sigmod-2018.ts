@@ -1,6 +1,6 @@
-import type { Claim } from './row.ts';
+import type { PaperClaim } from './row.ts';
 
-export const CLAIMS_2018: readonly Claim[] = [
+export const SIGMOD_2018_CLAIMS: readonly PaperClaim[] = [
   {
     section: '1',
     exhibits: ['Figure 1'],

@@ -2,23 +2,23 @@ import type { PositionedRun } from '../../scenario/openings.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { isInstanceId, isReplicaId } from '../../sim/aurora/volume/topology.ts';
 import type { StoryCondition } from '../conditions/condition.ts';
-import type { Timed } from '../setup/openings.ts';
+import type { TimedActs } from '../setup/openings.ts';
 
 /** What an act is done to. A tear in the network is done to everybody at its edges. */
-type Kind = 'node' | 'instance' | 'replica';
+type TargetKind = 'node' | 'instance' | 'replica';
 
 /** Some of the acts that there are: of these kinds, and, where it says so, done to something of this kind. */
-export interface Acts {
+export interface ActFilter {
   readonly ops: readonly Act['op'][];
-  readonly to?: Kind;
+  readonly targetKind?: TargetKind;
 }
 
 /** What may not be. Each has a sentence for whoever breaks it. */
 export type PuzzleRule = { readonly id: string; readonly message: string } & (
   | { readonly never: StoryCondition }
   /** Other acts than these are not allowed; reading and writing rows always are. */
-  | { readonly only: readonly Acts[] }
-  | { readonly atMost: number; readonly of: readonly Acts[] }
+  | { readonly only: readonly ActFilter[] }
+  | { readonly atMost: number; readonly of: readonly ActFilter[] }
 );
 
 /** Something to bring about by one's own means, which the run alone can tell to be done. */
@@ -29,34 +29,39 @@ export interface Puzzle {
   /** What is to be brought about, in words. */
   readonly goal: string;
   readonly opening: PositionedRun;
-  readonly solved: StoryCondition;
+  readonly solvedWhen: StoryCondition;
   readonly rules: readonly PuzzleRule[];
   /** Each says more than the one before. */
   readonly hints: readonly [string, string, string];
   /** One way to do it: acts and when, in milliseconds. */
-  readonly solution: Timed;
+  readonly solution: TimedActs;
   /** Ways that look right; with the rule that each breaks, or null where it leads nowhere. */
-  readonly nearMisses: readonly { readonly acts: Timed; readonly breaks: string | null }[];
+  readonly nearMisses: readonly { readonly acts: TimedActs; readonly violates: string | null }[];
 }
 
 /** Whether an act is one of these. */
-export function isOneOf(act: Act, { ops, to }: Acts): boolean {
+export function matchesActFilter(act: Act, { ops, targetKind }: ActFilter): boolean {
   if (!ops.includes(act.op)) return false;
   // A zone is everybody's.
-  return to === undefined || 'az' in act || targetsOf(act).some((target) => isKind(target, to));
+  return (
+    targetKind === undefined ||
+    'az' in act ||
+    targetsOf(act).some((target) => isTargetOfKind(target, targetKind))
+  );
 }
 
 /** What everybody may do at any time: it breaks nothing. */
-export const isUse = ({ op }: Act): boolean => op === 'sql' || op === 'write' || op === 'read';
+export const isClientAct = ({ op }: Act): boolean =>
+  op === 'sql' || op === 'write' || op === 'read';
 
 function targetsOf(act: Act): readonly string[] {
   if ('from' in act) return [...act.from, ...act.to];
   return 'target' in act && act.target !== null ? [act.target] : [];
 }
 
-function isKind(target: string, kind: Kind): boolean {
-  if (kind === 'node') return NODE.test(target);
+function isTargetOfKind(target: string, kind: TargetKind): boolean {
+  if (kind === 'node') return NODE_ID_PATTERN.test(target);
   return kind === 'replica' ? isReplicaId(target) : isInstanceId(target);
 }
 
-const NODE = /^[ABC]\d+$/;
+const NODE_ID_PATTERN = /^[ABC]\d+$/;

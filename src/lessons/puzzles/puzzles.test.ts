@@ -3,21 +3,21 @@ import { DEFAULT_LINK, decodeLink, encodeLink } from '../../scenario/links/link.
 import type { Run } from '../../scenario/run.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { wordCount } from '../glossary/prose.ts';
-import type { Timed } from '../setup/openings.ts';
-import { type Judgement, judging } from './judge.ts';
+import type { TimedActs } from '../setup/openings.ts';
+import { judgePuzzleRun, type PuzzleVerdict } from './judge.ts';
 import type { Puzzle } from './puzzle.ts';
 import { PUZZLES } from './puzzles.ts';
 
 /** Longer than any solution takes. */
 const END = endOfInstant(millis(1_500));
 
-function judge(puzzle: Puzzle, run: Run, upTo = END): Judgement {
-  const judged = judging(puzzle, run, upTo);
+function judge(puzzle: Puzzle, run: Run, upTo = END): PuzzleVerdict {
+  const judged = judgePuzzleRun(puzzle, run, upTo);
   for (let next = judged.next(); ; next = judged.next()) if (next.done) return next.value;
 }
 
 /** The run of a puzzle in which somebody did these. */
-function played({ opening: { run } }: Puzzle, acts: Timed): Run {
+function played({ opening: { run } }: Puzzle, acts: TimedActs): Run {
   const own = acts.map(([ms, act]) => ({ at: endOfInstant(Math.round(millis(ms))), act }));
   return { ...run, interventions: [...run.interventions, ...own] };
 }
@@ -29,25 +29,25 @@ it('gives every puzzle a name of its own', () => {
 describe.each(PUZZLES.map((puzzle) => [puzzle.id, puzzle] as const))('puzzle %s', (_, puzzle) => {
   it('can be solved, and its solution be shared', () => {
     const run = played(puzzle, puzzle.solution);
-    const { solved, broken } = judge(puzzle, run);
-    expect(broken).toBeNull();
-    expect(solved).not.toBeNull();
+    const { solvedAt, violation } = judge(puzzle, run);
+    expect(violation).toBeNull();
+    expect(solvedAt).not.toBeNull();
     const opened = decodeLink(encodeLink({ ...DEFAULT_LINK, run, at: END }));
     if (!opened.ok) throw new Error(opened.problem);
     expect(opened.value.adjusted).toEqual([]);
-    expect(judge(puzzle, opened.value.link.run)).toEqual({ solved, broken: null });
+    expect(judge(puzzle, opened.value.link.run)).toEqual({ solvedAt, violation: null });
   });
 
-  it.each(puzzle.nearMisses)('is not solved by what breaks $breaks', ({ acts, breaks }) => {
-    const { solved, broken } = judge(puzzle, played(puzzle, acts));
-    expect(solved).toBeNull();
-    expect(broken?.rule ?? null).toBe(breaks);
+  it.each(puzzle.nearMisses)('is not solved by what breaks $breaks', ({ acts, violates }) => {
+    const { solvedAt, violation } = judge(puzzle, played(puzzle, acts));
+    expect(solvedAt).toBeNull();
+    expect(violation?.rule ?? null).toBe(violates);
   });
 
   it('is not solved by nothing, nor before its solution has shown', () => {
-    expect(judge(puzzle, puzzle.opening.run).solved).toBeNull();
+    expect(judge(puzzle, puzzle.opening.run).solvedAt).toBeNull();
     const early = judge(puzzle, played(puzzle, puzzle.solution), puzzle.opening.at);
-    expect(early).toEqual({ solved: null, broken: null });
+    expect(early).toEqual({ solvedAt: null, violation: null });
   });
 
   it('is told shortly and plainly', () => {
@@ -74,6 +74,6 @@ describe('a run that is not of the puzzle', () => {
     ],
     ['an act before it opens', played({ ...puzzle! }, [[1, { op: 'crash', target: 'A1' }]])],
   ])('is not judged: %s', (_, other) => {
-    expect(judge(puzzle!, other).broken).toMatchObject({ rule: null });
+    expect(judge(puzzle!, other).violation).toMatchObject({ rule: null });
   });
 });

@@ -7,15 +7,15 @@ import {
   userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { crashAll, insertOrder, keepApart } from '../setup/deeds.ts';
-import { prepared, type Timed } from '../setup/openings.ts';
+import { crashAllActs, insertOrder, partitionActs } from '../setup/deeds.ts';
+import { openingWithTimedActs, type TimedActs } from '../setup/openings.ts';
 import type { Puzzle } from './puzzle.ts';
 
 /** Every act by which something gets through or does not. */
-const ON_THE_NETWORK = Object.keys(NETWORK_ACTS) as readonly Act['op'][];
+const NETWORK_OPS = Object.keys(NETWORK_ACTS) as readonly Act['op'][];
 
 /** One group on a few nodes, and nothing that happens unasked. */
-const ONE_GROUP = {
+const SINGLE_GROUP_CONFIG = {
   ...NO_FAILURE_DETECTION,
   replicas: 0,
   groups: 1,
@@ -26,26 +26,27 @@ const ONE_GROUP = {
   scrubEveryUs: 0,
 };
 
-const at = (ms: number, acts: readonly Timed[number][1][]): Timed => acts.map((act) => [ms, act]);
+const scheduleAt = (ms: number, acts: readonly TimedActs[number][1][]): TimedActs =>
+  acts.map((act) => [ms, act]);
 
-const slow = (...targets: readonly string[]): readonly Timed[number][1][] =>
+const slowDownActs = (...targets: readonly string[]): readonly TimedActs[number][1][] =>
   targets.map((target) => ({ op: 'slow', target, on: true }));
 
 const STOP_COMMITS: Puzzle = {
   id: 'stop-commits',
   title: 'Stop all commits',
   goal: 'Stall all commits for at least half a second by killing as few storage nodes as you can. Three are enough.',
-  opening: prepared(
+  opening: openingWithTimedActs(
     { ...NO_FAILURE_DETECTION, workload: steadyWorkload(200, { readPermille: 0 }) },
     [],
     50,
   ),
-  solved: { check: 'commit-waits', atLeastUs: 500_000 },
+  solvedWhen: { check: 'commit-waits', atLeastUs: 500_000 },
   rules: [
     {
       id: 'nodes-only',
       message: 'You may only kill individual storage nodes, not Availability Zones or instances.',
-      only: [{ ops: ['crash'], to: 'node' }],
+      only: [{ ops: ['crash'], targetKind: 'node' }],
     },
     { id: 'three', message: 'Kill at most three nodes.', atMost: 3, of: [{ ops: ['crash'] }] },
   ],
@@ -54,28 +55,28 @@ const STOP_COMMITS: Puzzle = {
     'Select a node: the Inspect panel lists its protection groups under Details. Find three nodes that share a group.',
     'Kill A1, B1, and C1. That leaves PG 0 and PG 2 with three segments each, and every later commit waits for them.',
   ],
-  solution: at(60, crashAll(['A1', 'B1', 'C1'])),
+  solution: scheduleAt(60, crashAllActs(['A1', 'B1', 'C1'])),
   nearMisses: [
-    { acts: at(60, crashAll(['A1', 'B2', 'C3'])), breaks: null },
-    { acts: at(60, crashAll(['A1', 'B2', 'C3', 'C1'])), breaks: 'three' },
-    { acts: at(60, crashAll(['W'])), breaks: 'nodes-only' },
-    { acts: [[60, { op: 'crash-zone', az: 'C' }]], breaks: 'nodes-only' },
+    { acts: scheduleAt(60, crashAllActs(['A1', 'B2', 'C3'])), violates: null },
+    { acts: scheduleAt(60, crashAllActs(['A1', 'B2', 'C3', 'C1'])), violates: 'three' },
+    { acts: scheduleAt(60, crashAllActs(['W'])), violates: 'nodes-only' },
+    { acts: [[60, { op: 'crash-zone', az: 'C' }]], violates: 'nodes-only' },
   ],
 };
 
-const WITHOUT_THE_ZONE: Puzzle = {
+const RECOVER_FROM_AZ_PLUS_ONE: Puzzle = {
   id: 'without-the-zone',
   title: 'Recover from AZ+1',
   goal: 'Availability Zone C is down, and node B1 has been destroyed. Commit a row without restarting AZ C.',
-  opening: prepared(
-    { ...ONE_GROUP, hostsPerZone: 3, copyMbps: 1_000_000 },
+  opening: openingWithTimedActs(
+    { ...SINGLE_GROUP_CONFIG, hostsPerZone: 3, copyMbps: 1_000_000 },
     [
       [100, { op: 'crash-zone', az: 'C' }],
       [120, { op: 'lose', target: 'B1' }],
     ],
     150,
   ),
-  solved: {
+  solvedWhen: {
     all: [{ noted: { type: 'commit-returned' } }, { check: 'writes', group: 0, are: 'possible' }],
   },
   rules: [
@@ -95,22 +96,22 @@ const WITHOUT_THE_ZONE: Puzzle = {
     [300, insertOrder(7, 'tea')],
   ],
   nearMisses: [
-    { acts: [[200, { op: 'restore-zone', az: 'C' }]], breaks: 'zone-stays-down' },
+    { acts: [[200, { op: 'restore-zone', az: 'C' }]], violates: 'zone-stays-down' },
     {
       acts: [
         [200, { op: 'restore', target: 'B1' }],
         [300, insertOrder(7, 'tea')],
       ],
-      breaks: null,
+      violates: null,
     },
   ],
 };
 
-const A_LATE_REPLICA: Puzzle = {
+const LAGGING_REPLICA: Puzzle = {
   id: 'late-replica',
   title: 'A lagging replica',
   goal: 'Push R1’s replica lag above 100 ms without touching any replica. All latencies in this puzzle are 20 times higher than usual.',
-  opening: prepared(
+  opening: openingWithTimedActs(
     {
       ...NO_FAILURE_DETECTION,
       replicas: 1,
@@ -120,13 +121,13 @@ const A_LATE_REPLICA: Puzzle = {
     [],
     200,
   ),
-  solved: { check: 'lag', instance: 'R1', atLeastUs: 100_000 },
+  solvedWhen: { check: 'lag', instance: 'R1', atLeastUs: 100_000 },
   rules: [
     {
       id: 'no-replica',
       message: 'Do not kill, restart, or slow down a replica, or interfere with its network links.',
       atMost: 0,
-      of: [{ ops: ['crash', 'restore', 'slow', ...ON_THE_NETWORK], to: 'replica' }],
+      of: [{ ops: ['crash', 'restore', 'slow', ...NETWORK_OPS], targetKind: 'replica' }],
     },
     {
       id: 'one-writer',
@@ -140,28 +141,28 @@ const A_LATE_REPLICA: Puzzle = {
     'Replicas do not learn the VDL from storage. Killing or slowing storage nodes delays commits, but adds no replica lag.',
     'Slow down the writer. Its redo stream then reaches R1 late, so R1 falls behind.',
   ],
-  solution: at(250, slow('W')),
+  solution: scheduleAt(250, slowDownActs('W')),
   nearMisses: [
-    { acts: at(250, crashAll(['A1', 'B1', 'C1'])), breaks: null },
-    { acts: at(250, slow('A1', 'B1', 'C1')), breaks: null },
-    { acts: at(250, slow('R1')), breaks: 'no-replica' },
-    { acts: at(250, keepApart(['W'], ['R1'])), breaks: 'no-replica' },
+    { acts: scheduleAt(250, crashAllActs(['A1', 'B1', 'C1'])), violates: null },
+    { acts: scheduleAt(250, slowDownActs('A1', 'B1', 'C1')), violates: null },
+    { acts: scheduleAt(250, slowDownActs('R1')), violates: 'no-replica' },
+    { acts: scheduleAt(250, partitionActs(['W'], ['R1'])), violates: 'no-replica' },
   ],
 };
 
-const THREE_RECORDS: Puzzle = {
+const TRUNCATE_THREE_RECORDS: Puzzle = {
   id: 'three-records',
   title: 'Exactly three records',
   goal: 'Kill the writer so that crash recovery truncates exactly three redo records.',
-  opening: prepared(ONE_GROUP, [], 5),
-  solved: { noted: { type: 'recovery-points', annulled: 3 } },
+  opening: openingWithTimedActs(SINGLE_GROUP_CONFIG, [], 5),
+  solvedWhen: { noted: { type: 'recovery-points', annulled: 3 } },
   rules: [
     {
       id: 'nodes-stay',
       message: 'All storage nodes and Availability Zones must stay up.',
       atMost: 0,
       of: [
-        { ops: ['crash', 'lose'], to: 'node' },
+        { ops: ['crash', 'lose'], targetKind: 'node' },
         { ops: ['crash-zone', 'extended-loss', 'patch'] },
       ],
     },
@@ -169,7 +170,7 @@ const THREE_RECORDS: Puzzle = {
       id: 'one-crash',
       message: 'Kill the writer only once.',
       atMost: 1,
-      of: [{ ops: ['crash'], to: 'instance' }],
+      of: [{ ops: ['crash'], targetKind: 'instance' }],
     },
   ],
   hints: [
@@ -178,7 +179,7 @@ const THREE_RECORDS: Puzzle = {
     'Select each of the six nodes and press D. Write two rows, then kill the writer immediately.',
   ],
   solution: [
-    ...at(
+    ...scheduleAt(
       10,
       [...'abcdef'].map((slot) => ({ op: 'drop-next', target: `0/${slot}` })),
     ),
@@ -194,9 +195,9 @@ const THREE_RECORDS: Puzzle = {
         [10.5, { op: 'crash', target: 'W' }],
         [20, { op: 'restore', target: 'W' }],
       ],
-      breaks: null,
+      violates: null,
     },
-    { acts: at(10, crashAll(['A1'])), breaks: 'nodes-stay' },
+    { acts: scheduleAt(10, crashAllActs(['A1'])), violates: 'nodes-stay' },
   ],
 };
 
@@ -204,18 +205,18 @@ const TWO_SLOW_NODES: Puzzle = {
   id: 'two-slow-nodes',
   title: 'Two slow nodes',
   goal: 'Node C1 is down. Slow down two other nodes at the same time, and keep p99 commit latency under 5 ms for 300 commits.',
-  opening: prepared(
+  opening: openingWithTimedActs(
     { ...NO_FAILURE_DETECTION, replicas: 0, workload: steadyWorkload(400, { readPermille: 0 }) },
-    at(10, crashAll(['C1'])),
+    scheduleAt(10, crashAllActs(['C1'])),
     50,
   ),
-  solved: {
+  solvedWhen: {
     all: [
       { noted: { type: 'commit-returned' }, times: 300 },
       {
-        few: { type: 'commit-returned', waitedUs: { atLeast: 5_000 } },
+        subset: { type: 'commit-returned', waitedUs: { atLeast: 5_000 } },
         among: { type: 'commit-returned' },
-        permille: 10,
+        maxPermille: 10,
       },
     ],
   },
@@ -223,7 +224,7 @@ const TWO_SLOW_NODES: Puzzle = {
     {
       id: 'slow-only',
       message: 'You may only slow down storage nodes.',
-      only: [{ ops: ['slow'], to: 'node' }],
+      only: [{ ops: ['slow'], targetKind: 'node' }],
     },
     {
       id: 'two-slow',
@@ -238,33 +239,33 @@ const TWO_SLOW_NODES: Puzzle = {
     'A protection group that has lost C1 can tolerate one slow segment, but not two. Pick nodes that share no group.',
     'Slow down A1 and A3. No protection group has a segment on both, so every group keeps at least four fast segments.',
   ],
-  solution: at(60, slow('A1', 'A3')),
+  solution: scheduleAt(60, slowDownActs('A1', 'A3')),
   nearMisses: [
-    { acts: at(60, slow('A1', 'B1')), breaks: null },
-    { acts: [], breaks: 'two-slow' },
-    { acts: at(60, [{ op: 'restore', target: 'C1' }]), breaks: 'slow-only' },
+    { acts: scheduleAt(60, slowDownActs('A1', 'B1')), violates: null },
+    { acts: [], violates: 'two-slow' },
+    { acts: scheduleAt(60, [{ op: 'restore', target: 'C1' }]), violates: 'slow-only' },
   ],
 };
 
 /** All nodes but those of zone C. */
-const FAR = ['A1', 'A2', 'B1', 'B2'];
+const NODES_OUTSIDE_ZONE_C = ['A1', 'A2', 'B1', 'B2'];
 
-const WITHOUT_THE_WRITER: Puzzle = {
+const CATCH_UP_WITHOUT_WRITER: Puzzle = {
   id: 'without-the-writer',
   title: 'Catch up without a writer',
   goal: 'The writer is down. Node C1 missed two rows and cannot reach any node outside its Availability Zone. Bring its segment up to date anyway.',
-  opening: prepared(
-    ONE_GROUP,
+  opening: openingWithTimedActs(
+    SINGLE_GROUP_CONFIG,
     [
-      ...at(1, keepApart(['C1'], FAR)),
-      ...at(5, crashAll(['C1', 'C2'])),
+      ...scheduleAt(1, partitionActs(['C1'], NODES_OUTSIDE_ZONE_C)),
+      ...scheduleAt(5, crashAllActs(['C1', 'C2'])),
       [10, insertOrder(7, 'tea')],
       [12, sqlAct(userSessionId(2), 'cluster', insertOrderStatement(8, 'pot'))],
       [30, { op: 'crash', target: 'W' }],
     ],
     50,
   ),
-  solved: { check: 'complete', segment: '0/e' },
+  solvedWhen: { check: 'complete', segment: '0/e' },
   rules: [
     {
       id: 'writer-off',
@@ -281,7 +282,7 @@ const WITHOUT_THE_WRITER: Puzzle = {
       id: 'network-stays',
       message: 'Do not change the network.',
       atMost: 0,
-      of: [{ ops: ON_THE_NETWORK }],
+      of: [{ ops: NETWORK_OPS }],
     },
   ],
   hints: [
@@ -289,23 +290,26 @@ const WITHOUT_THE_WRITER: Puzzle = {
     'Segments fill their gaps by gossip. C1 can reach only one peer, so that peer must get the rows first.',
     'Restart C2 and C1. C2 gets the rows from AZs A and B by gossip, and C1 then gets them from C2.',
   ],
-  solution: at(60, [
+  solution: scheduleAt(60, [
     { op: 'restore', target: 'C2' },
     { op: 'restore', target: 'C1' },
   ]),
   nearMisses: [
-    { acts: at(60, [{ op: 'restore', target: 'C1' }]), breaks: null },
-    { acts: at(60, [{ op: 'restore', target: 'W' }]), breaks: 'writer-off' },
-    { acts: at(60, keepApart(['C1'], FAR, false)), breaks: 'network-stays' },
+    { acts: scheduleAt(60, [{ op: 'restore', target: 'C1' }]), violates: null },
+    { acts: scheduleAt(60, [{ op: 'restore', target: 'W' }]), violates: 'writer-off' },
+    {
+      acts: scheduleAt(60, partitionActs(['C1'], NODES_OUTSIDE_ZONE_C, false)),
+      violates: 'network-stays',
+    },
   ],
 };
 
 /** The puzzles, in the order in which they are offered. */
 export const PUZZLES: readonly Puzzle[] = [
   STOP_COMMITS,
-  WITHOUT_THE_ZONE,
-  A_LATE_REPLICA,
-  THREE_RECORDS,
+  RECOVER_FROM_AZ_PLUS_ONE,
+  LAGGING_REPLICA,
+  TRUNCATE_THREE_RECORDS,
   TWO_SLOW_NODES,
-  WITHOUT_THE_WRITER,
+  CATCH_UP_WITHOUT_WRITER,
 ];

@@ -15,8 +15,8 @@ export function describeNodeStatuses(nodes: readonly NodeOrInstanceView[]): stri
   const nameOf = ({ id }: NodeOrInstanceView): string =>
     id === 'W' && isReplaced ? 'the old writer' : nodeDisplayName(id);
   const up = nodes.filter(isNodeReachable).map(nameOf);
-  const others = nodes
+  const downTexts = nodes
     .filter((node) => !isNodeReachable(node))
     .map((node) => `${capitalize(nameOf(node))}: ${nodeStatus(node).label}.`);
-  return [...others, ...(up.length > 0 ? [`Running: ${formatList(up)}.`] : [])].join(' ');
+  return [...downTexts, ...(up.length > 0 ? [`Running: ${formatList(up)}.`] : [])].join(' ');
 }

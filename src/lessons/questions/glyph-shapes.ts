@@ -3,22 +3,22 @@ import type { QuestionName } from './names.ts';
 
 /** What a part of a small picture is: the colours and strokes that the large ones have. */
 export type GlyphStyle = 'line' | 'full' | 'dead' | 'empty' | 'change' | 'trips' | 'page';
-type Part = readonly [style: GlyphStyle, path: string, transform?: string];
+type GlyphPart = readonly [style: GlyphStyle, path: string, transform?: string];
 
-interface Glyph {
+interface GlyphShape {
   /** Where it begins: it is drawn around (0, 0), from -40 to 40. */
   readonly left: number;
-  readonly parts: readonly Part[];
+  readonly parts: readonly GlyphPart[];
 }
 
 export const segmentSectorsPath = (slots: string, r = 31): string =>
   [...slots].map((slot) => sectorPath(slot, { r, hole: 0.46, gap: 2, pairGap: 3.6 })).join('');
 
-export const box = (x: number, y: number, w: number, h: number): string =>
+export const rectPath = (x: number, y: number, w: number, h: number): string =>
   `M${x} ${y}h${w}v${h}h${-w}z`;
 
 /** Where the six small squares lie that travel, and what the groups of a volume that grows are. */
-const SENT = [
+const REDO_MARKER_POSITIONS = [
   [-13.5, -23.5],
   [13.5, -23.5],
   [27, 0],
@@ -26,7 +26,7 @@ const SENT = [
   [-13.5, 23.5],
   [-27, 0],
 ] as const;
-const HEX_GRID_CELLS: readonly (readonly [GlyphStyle, at: string])[] = [
+const HEX_GRID_CELLS: readonly (readonly [GlyphStyle, offset: string])[] = [
   ['full', '0 0'],
   ['full', '10.2 -17.8'],
   ['change', '20.5 0'],
@@ -37,7 +37,7 @@ const HEX_GRID_CELLS: readonly (readonly [GlyphStyle, at: string])[] = [
 ];
 
 /** One small picture for each question, of the same shapes as its large one. */
-export const GLYPHS: Readonly<Record<QuestionName, Glyph>> = {
+export const QUESTION_GLYPHS: Readonly<Record<QuestionName, GlyphShape>> = {
   copies: {
     left: -27,
     parts: [
@@ -49,21 +49,21 @@ export const GLYPHS: Readonly<Record<QuestionName, Glyph>> = {
     left: -31,
     parts: [
       ['line', hexagonPath(11)],
-      ['change', SENT.map(([x, y]) => box(x - 4, y - 4, 8, 8)).join('')],
+      ['change', REDO_MARKER_POSITIONS.map(([x, y]) => rectPath(x - 4, y - 4, 8, 8)).join('')],
     ],
   },
   page: {
     left: -21,
     parts: [
       ['line', 'M-21 -28h31l11 11v45h-42z'],
-      ['change', box(-15, -8, 30, 7) + box(-15, 10, 30, 7)],
+      ['change', rectPath(-15, -8, 30, 7) + rectPath(-15, 10, 30, 7)],
     ],
   },
   reader: {
     left: -34,
     parts: [
       ['line', 'M-34 14h68M-28 14v-9M-16 14v-9M-4 14v-9M-4 -18v14M24 -18v14'],
-      ['change', [5.5, 13.5, 21.5].map((x) => box(x, -1, 5, 15)).join('')],
+      ['change', [5.5, 13.5, 21.5].map((x) => rectPath(x, -1, 5, 15)).join('')],
     ],
   },
   writer: {
@@ -91,7 +91,11 @@ export const GLYPHS: Readonly<Record<QuestionName, Glyph>> = {
   },
   growth: {
     left: -30,
-    parts: HEX_GRID_CELLS.map(([style, at]) => [style, hexagonPath(10.4), `translate(${at})`]),
+    parts: HEX_GRID_CELLS.map(([style, offset]) => [
+      style,
+      hexagonPath(10.4),
+      `translate(${offset})`,
+    ]),
   },
   row: {
     left: -27,

@@ -9,49 +9,54 @@ import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 
 /** So many events back a change is looked for. */
-const FARTHEST = 5_000;
+const MAX_LOOKBACK_EVENTS = 5_000;
 
-type Update = Extract<Statement, { readonly kind: 'update' }>;
+type UpdateStatement = Extract<Statement, { readonly kind: 'update' }>;
 
 /** A row that was changed lately, on a page that a replica does not have: to read it there, a copy has to build the page. */
-export interface LackedRow {
+export interface UncachedRow {
   readonly page: PageNo;
   readonly replica: ActorId;
-  readonly where: Update['where'];
-  readonly read: Act;
+  readonly where: UpdateStatement['where'];
+  readonly readAct: Act;
 }
 
 /** The page that a row is in which a change has put there. */
-const pageOf = (note: AuroraNote): number | null =>
+const writtenRowPage = (note: AuroraNote): number | null =>
   note.type === 'mtr-closed'
     ? (note.records.find(({ delta }) => delta.kind === 'put-row')?.page ?? null)
     : null;
 
-/** The newest first. `back`: what happened, the newest first. */
-export function* lackedRows(
+/** The newest first. `eventsNewestFirst`: what happened, the newest first. */
+export function* findUncachedRows(
   replica: InstanceView,
-  back: Iterable<AuroraEvent>,
-): Iterable<LackedRow> {
-  const isLacked = (no: PageNo | null): boolean =>
+  eventsNewestFirst: Iterable<AuroraEvent>,
+): Iterable<UncachedRow> {
+  const isUncached = (no: PageNo | null): boolean =>
     no !== null && !replica.cache.some((cached) => cached.page === no);
-  let left = FARTHEST;
+  let remaining = MAX_LOOKBACK_EVENTS;
   let page: PageNo | null = null;
-  for (const { envelope, notes } of back) {
-    if (left-- === 0) return;
-    page = notes.map(pageOf).find(isLacked) ?? page;
+  for (const { envelope, notes } of eventsNewestFirst) {
+    if (remaining-- === 0) return;
+    page = notes.map(writtenRowPage).find(isUncached) ?? page;
     if (envelope.type !== 'QUERY') continue;
     const { statement } = envelope.message;
-    if (page !== null && statement.kind === 'update') yield rowOf(statement, page, replica.id);
+    if (page !== null && statement.kind === 'update')
+      yield toUncachedRow(statement, page, replica.id);
     page = null;
   }
 }
 
-function rowOf({ table, where }: Update, page: PageNo, replica: ActorId): LackedRow {
+function toUncachedRow(
+  { table, where }: UpdateStatement,
+  page: PageNo,
+  replica: ActorId,
+): UncachedRow {
   const statement = { kind: 'select', table, columns: 'all', where, limit: null } as const;
   const text = printStatement(statement);
-  const read: Act = {
+  const readAct: Act = {
     ...{ op: 'sql', session: FIRST_CONSOLE_SESSION, endpoint: replica },
     ...{ statements: [statement], text },
   };
-  return { page, replica, where, read };
+  return { page, replica, where, readAct };
 }

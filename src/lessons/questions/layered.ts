@@ -4,26 +4,31 @@ import type { HitTarget } from '../../graphics/scene/drawing/picture.ts';
 import type { LandingDisplayOptions } from '../../graphics/scene/landing/simple-moment.ts';
 import { sceneColors } from '../../graphics/scene/theme/shades.ts';
 import type { QuestionViewport } from '../../graphics/scene/world/question-room.ts';
-import type { DrawMoment, Moment, WorldPicture } from './question.ts';
+import type { QuestionMoment, QuestionPicture, QuestionRenderer } from './question.ts';
 
 /** The parts of a picture, each made only when what it depends on has changed. */
-interface Parts<Layout> {
+interface LayerCallbacks<Layout> {
   /** Where everything stands at this moment. */
-  layout(moment: Moment, viewport: QuestionViewport): Layout;
+  layout(moment: QuestionMoment, viewport: QuestionViewport): Layout;
   /** What stays as long as nothing moves to another place. */
-  ground(pen: Pen, layout: Layout, viewport: QuestionViewport): void;
+  drawGround(pen: Pen, layout: Layout, viewport: QuestionViewport): void;
   /** What an event may change. */
-  actors(pen: Pen, layout: Layout, moment: Moment, viewport: QuestionViewport): void;
+  drawActors(pen: Pen, layout: Layout, moment: QuestionMoment, viewport: QuestionViewport): void;
   /** What moves with time. */
-  front(pen: Pen, layout: Layout, moment: Moment, display: LandingDisplayOptions): void;
-  hitTargets(layout: Layout, moment: Moment, viewport: QuestionViewport): readonly HitTarget[];
-  places(layout: Layout, moment: Moment): Readonly<Record<string, Rect>>;
+  drawFront(pen: Pen, layout: Layout, moment: QuestionMoment, display: LandingDisplayOptions): void;
+  hitTargets(
+    layout: Layout,
+    moment: QuestionMoment,
+    viewport: QuestionViewport,
+  ): readonly HitTarget[];
+  boxes(layout: Layout, moment: QuestionMoment): Readonly<Record<string, Rect>>;
   /** For those who do not see it. */
-  describe(moment: Moment, layout: Layout): string;
+  describe(moment: QuestionMoment, layout: Layout): string;
 }
 
-interface Made<Layout> extends Pick<WorldPicture, 'hitTargets' | 'description' | 'places'> {
-  readonly moment: Moment;
+interface CachedLayers<Layout>
+  extends Pick<QuestionPicture, 'hitTargets' | 'description' | 'boxes'> {
+  readonly moment: QuestionMoment;
   readonly viewport: QuestionViewport;
   readonly theme: LandingDisplayOptions['theme'];
   readonly layout: Layout;
@@ -32,67 +37,77 @@ interface Made<Layout> extends Pick<WorldPicture, 'hitTargets' | 'description' |
 }
 
 /** Draws a picture in three layers, bottom first. */
-export function layered<Layout>(measure: MeasureText, parts: Parts<Layout>): DrawMoment {
-  let made: Made<Layout> | null = null;
-  const make = (
-    moment: Moment,
+export function createLayeredRenderer<Layout>(
+  measure: MeasureText,
+  callbacks: LayerCallbacks<Layout>,
+): QuestionRenderer {
+  let cached: CachedLayers<Layout> | null = null;
+  const buildLayers = (
+    moment: QuestionMoment,
     viewport: QuestionViewport,
     display: LandingDisplayOptions,
-  ): Made<Layout> => {
+  ): CachedLayers<Layout> => {
     const { theme } = display;
     const colors = sceneColors(theme);
-    const layout = parts.layout(moment, viewport);
-    const isSame = made?.viewport === viewport && made.theme === theme;
+    const layout = callbacks.layout(moment, viewport);
+    const isSameDisplay = cached?.viewport === viewport && cached.theme === theme;
     const ground = new Pen(colors, measure);
-    parts.ground(ground, layout, viewport);
+    callbacks.drawGround(ground, layout, viewport);
     const actors = new Pen(colors, measure);
-    parts.actors(actors, layout, moment, viewport);
+    callbacks.drawActors(actors, layout, moment, viewport);
     return {
       moment,
       viewport,
       theme,
       layout,
       // Most events leave it as it was, and what is the same object is not painted again.
-      ground: made && isSame && areAlike(made.ground, ground.items) ? made.ground : ground.items,
+      ground:
+        cached && isSameDisplay && isDeepEqual(cached.ground, ground.items)
+          ? cached.ground
+          : ground.items,
       actors: actors.items,
-      hitTargets: parts.hitTargets(layout, moment, viewport),
-      places: parts.places(layout, moment),
-      description: parts.describe(moment, layout),
+      hitTargets: callbacks.hitTargets(layout, moment, viewport),
+      boxes: callbacks.boxes(layout, moment),
+      description: callbacks.describe(moment, layout),
     };
   };
   return (moment, viewport, display) => {
-    const before = made;
+    const previous = cached;
     if (
-      before?.moment !== moment ||
-      before.viewport !== viewport ||
-      before.theme !== display.theme
+      previous?.moment !== moment ||
+      previous.viewport !== viewport ||
+      previous.theme !== display.theme
     ) {
-      made = make(moment, viewport, display);
+      cached = buildLayers(moment, viewport, display);
     }
-    const now = made ?? make(moment, viewport, display);
+    const current = cached ?? buildLayers(moment, viewport, display);
     const colors = sceneColors(display.theme);
     const front = new Pen(colors, measure);
-    parts.front(front, now.layout, moment, display);
-    const { ground, actors, hitTargets, places, description } = now;
+    callbacks.drawFront(front, current.layout, moment, display);
+    const { ground, actors, hitTargets, boxes, description } = current;
     const size = { width: viewport.widthPx, height: viewport.heightPx, background: colors.stage };
     return {
       scene: { ...size, ground, actors, front: front.items },
-      dirty: { ground: ground !== before?.ground, actors: actors !== before?.actors, front: true },
+      dirty: {
+        ground: ground !== previous?.ground,
+        actors: actors !== previous?.actors,
+        front: true,
+      },
       hitTargets,
-      places,
+      boxes,
       description: description ?? '',
     };
   };
 }
 
 /** What is the same object is not looked into. */
-function areAlike(a: unknown, b: unknown): boolean {
+function isDeepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return false;
   const entries = Object.entries(a);
   const others = new Map(Object.entries(b));
   return (
     entries.length === others.size &&
-    entries.every(([name, value]) => areAlike(value, others.get(name)))
+    entries.every(([name, value]) => isDeepEqual(value, others.get(name)))
   );
 }

@@ -1,24 +1,24 @@
-import type { StopName } from './names.ts';
+import type { QuestionScreenName } from './names.ts';
 import type { Question } from './question.ts';
 
-export { outcomeOf } from './outcome.ts';
+export { pauseConditionForAct } from './outcome.ts';
 
 /** Each is loaded when it is asked for, or a moment before. */
-const LOADED: Partial<Record<StopName, () => Promise<Question>>> = {
-  reader: async () => (await import('./reader/reader.ts')).reader,
+const QUESTION_LOADERS: Partial<Record<QuestionScreenName, () => Promise<Question>>> = {
+  reader: async () => (await import('./reader/reader.ts')).replicaLagQuestion,
   own: async () => (await import('./own/own.ts')).sandboxQuestion,
-  write: async () => (await import('./write/write.ts')).write,
-  page: async () => (await import('./page/page.ts')).page,
-  writer: async () => (await import('./writer/writer.ts')).writer,
-  zone: async () => (await import('./zone/zone.ts')).zone,
-  odds: async () => (await import('./odds/odds.ts')).odds,
-  growth: async () => (await import('./growth/growth.ts')).growth,
-  row: async () => (await import('./row/row.ts')).row,
-  mysql: async () => (await import('./mysql/mysql.ts')).mysql,
-  three: async () => (await import('./three/three.ts')).three,
-  repair: async () => (await import('./repair/repair.ts')).repair,
+  write: async () => (await import('./write/write.ts')).writePathQuestion,
+  page: async () => (await import('./page/page.ts')).pageQuestion,
+  writer: async () => (await import('./writer/writer.ts')).writerCrashQuestion,
+  zone: async () => (await import('./zone/zone.ts')).zoneFailureQuestion,
+  odds: async () => (await import('./odds/odds.ts')).oddsQuestion,
+  growth: async () => (await import('./growth/growth.ts')).growthQuestion,
+  row: async () => (await import('./row/row.ts')).rowLocationQuestion,
+  mysql: async () => (await import('./mysql/mysql.ts')).mysqlQuestion,
+  three: async () => (await import('./three/three.ts')).quorumOfThreeQuestion,
+  repair: async () => (await import('./repair/repair.ts')).segmentRepairQuestion,
 };
 
 /** The question of this name; null for what is drawn elsewhere. */
-export const loadQuestion = async (name: StopName): Promise<Question | null> =>
-  (await LOADED[name]?.()) ?? null;
+export const loadQuestion = async (name: QuestionScreenName): Promise<Question | null> =>
+  (await QUESTION_LOADERS[name]?.()) ?? null;

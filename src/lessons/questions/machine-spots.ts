@@ -9,7 +9,7 @@ import { nodeDisplayName } from './describe-machines.ts';
 /** Fingers need so much. */
 const MIN_TOUCH_TARGET_PX = 44;
 
-const large = ({ x, y, w, h }: Rect): Rect => {
+const expandToTouchSize = ({ x, y, w, h }: Rect): Rect => {
   const [dx, dy] = [
     Math.max(0, MIN_TOUCH_TARGET_PX - w) / 2,
     Math.max(0, MIN_TOUCH_TARGET_PX - h) / 2,
@@ -18,13 +18,13 @@ const large = ({ x, y, w, h }: Rect): Rect => {
 };
 
 /** What has power; null for all else that has a place. */
-function kindOf(view: ClusterView, id: string): EntityKind | null {
+function killableKindOf(view: ClusterView, id: string): EntityKind | null {
   if (findZoneView(view, id)) return 'zone';
   if (findInstanceView(view, id)) return 'instance';
   return findHostView(view, id) ? 'node' : null;
 }
 
-function nameOf(view: ClusterView, kind: EntityKind, id: string): string {
+function entityLabel(view: ClusterView, kind: EntityKind, id: string): string {
   if (kind === 'zone') return `Availability Zone ${id}`;
   return id === 'W' && currentWriter(view)?.id !== id ? 'the old writer' : nodeDisplayName(id);
 }
@@ -32,12 +32,14 @@ function nameOf(view: ClusterView, kind: EntityKind, id: string): string {
 /** Everything in a picture that has power can be killed and brought back where it stands. */
 export const powerHitTargets = (
   view: ClusterView,
-  places: Readonly<Record<string, Rect>>,
+  boxes: Readonly<Record<string, Rect>>,
 ): readonly HitTarget[] =>
-  Object.entries(places).flatMap(([id, rect]) => {
-    const kind = kindOf(view, id);
+  Object.entries(boxes).flatMap(([id, rect]) => {
+    const kind = killableKindOf(view, id);
     if (kind === null) return [];
     const action = clickActionFor(view, id);
-    const name = `${action.on ? 'Restart' : 'Kill'} ${nameOf(view, kind, id)}`;
-    return [{ id, name, entity: { kind, id }, action, isDeferred: true, ...large(rect) }];
+    const name = `${action.on ? 'Restart' : 'Kill'} ${entityLabel(view, kind, id)}`;
+    return [
+      { id, name, entity: { kind, id }, action, isDeferred: true, ...expandToTouchSize(rect) },
+    ];
   });

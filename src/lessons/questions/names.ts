@@ -7,21 +7,23 @@ const QUESTION_NAMES = [
 export type QuestionName = (typeof QUESTION_NAMES)[number];
 
 /** What stands where a question stands: after the last come all answers on one card, and a cluster to try things on. */
-export type StopName = QuestionName | 'answers' | 'own';
+export type QuestionScreenName = QuestionName | 'answers' | 'own';
 
 /** In the order in which they follow each other. */
-const STOPS: readonly StopName[] = [...QUESTION_NAMES, 'answers', 'own'];
+const SCREEN_ORDER: readonly QuestionScreenName[] = [...QUESTION_NAMES, 'answers', 'own'];
 
 /** The number of a question, from 1; null for what is none. */
-export function numberOf(name: StopName): number | null {
-  const number = STOPS.indexOf(name) + 1;
+export function questionNumber(name: QuestionScreenName): number | null {
+  const number = SCREEN_ORDER.indexOf(name) + 1;
   return number > QUESTION_NAMES.length ? null : number;
 }
 
 /** The stop with this name, or the question with this number. */
-export const stopNamed = (text: unknown): StopName | null =>
-  STOPS.find((name) => name === text || `${numberOf(name) ?? ''}` === text) ?? null;
+export const parseQuestionScreenName = (text: unknown): QuestionScreenName | null =>
+  SCREEN_ORDER.find((name) => name === text || `${questionNumber(name) ?? ''}` === text) ?? null;
 
 /** The one that follows, or comes before; null at the ends. */
-export const stopBeside = (name: StopName, by: 1 | -1): StopName | null =>
-  STOPS[STOPS.indexOf(name) + by] ?? null;
+export const adjacentQuestionScreen = (
+  name: QuestionScreenName,
+  direction: 1 | -1,
+): QuestionScreenName | null => SCREEN_ORDER[SCREEN_ORDER.indexOf(name) + direction] ?? null;

@@ -3,15 +3,18 @@ import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { segmentContentsView } from '../../sim/aurora/view/view-copy.ts';
 import { applyDelta } from '../../sim/database/pages/delta.ts';
 import type { Page } from '../../sim/database/pages/page.ts';
-import type { Moment } from './question.ts';
+import type { QuestionMoment } from './question.ts';
 
 /** The group that a page belongs to: its number tells. */
-export const groupOfPage = ({ view }: Pick<Moment, 'view'>, no: number): GroupView | undefined =>
+export const groupOfPage = (
+  { view }: Pick<QuestionMoment, 'view'>,
+  no: number,
+): GroupView | undefined =>
   view.groups.find(({ firstPage, lastPage }) => no >= firstPage && no <= lastPage);
 
 /** A page as the copy would make it that has most of the log. */
-export function newestPage(
-  moment: Pick<Moment, 'view'>,
+export function reconstructLatestPage(
+  moment: Pick<QuestionMoment, 'view'>,
   world: World,
   no: number,
 ): Page | undefined {

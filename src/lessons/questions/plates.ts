@@ -18,18 +18,18 @@ import { layoutSixNodes, sixNodeBoxes } from '../../graphics/scene/world/six-pla
 import { drawZoneLabels, zoneLabelsBetweenNodes } from '../../graphics/scene/world/zone-names.ts';
 import { currentWriter, findRecoveringInstance } from '../../status/components/machines.ts';
 import { downZoneIds } from '../../status/components/zones.ts';
-import { layered } from './layered.ts';
+import { createLayeredRenderer } from './layered.ts';
 import { powerHitTargets } from './machine-spots.ts';
-import type { DrawMoment, Moment } from './question.ts';
+import type { QuestionMoment, QuestionRenderer } from './question.ts';
 
 /** Where time has hurried, tails are no longer than at this pace. */
-const TAILS_US = 700;
+const MAX_TRAIL_RATE_US = 700;
 
 /** The part of its way on which a question lies upon its client. */
-const HIDDEN = 0.2;
+const QUERY_HIDDEN_FRACTION = 0.2;
 
 /** A moment as six plates show it. */
-export function toLandingMoment({ view, group, write }: Moment): LandingMoment {
+export function toLandingMoment({ view, group, write }: QuestionMoment): LandingMoment {
   const { writeQuorum, isWriteStalled } = groupQuorumStatus(view, group, write);
   return {
     view,
@@ -43,70 +43,81 @@ export function toLandingMoment({ view, group, write }: Moment): LandingMoment {
 }
 
 /** What one question shows besides, and otherwise. */
-interface Besides {
-  shown?(moment: Moment): LandingMoment;
+interface SixNodeOptions {
+  mapMoment?(moment: QuestionMoment): LandingMoment;
   draw?(pen: Pen, moment: LandingMoment, layout: LandingLayout): void;
-  places?(layout: LandingLayout): Readonly<Record<string, Rect>>;
+  boxes?(layout: LandingLayout): Readonly<Record<string, Rect>>;
   /** What the tags of messages in flight must not cover. */
   obstacles?(layout: LandingLayout): readonly Rect[];
 }
 
 /** The six machines of the first stage around their quorum; a zone without power is dark. */
-export function createSixNodeRenderer(measure: MeasureText, besides: Besides = {}): DrawMoment {
-  const { shown = toLandingMoment, draw, places, obstacles } = besides;
-  const placesOf = ({ view, group }: Moment, layout: LandingLayout) => ({
+export function createSixNodeRenderer(
+  measure: MeasureText,
+  options: SixNodeOptions = {},
+): QuestionRenderer {
+  const { mapMoment = toLandingMoment, draw, boxes, obstacles } = options;
+  const boxesOf = ({ view, group }: QuestionMoment, layout: LandingLayout) => ({
     ...sixNodeBoxes(
       layout,
       hostsInSlotOrder({ group }),
       (findRecoveringInstance(view) ?? currentWriter(view))?.id,
     ),
-    ...places?.(layout),
+    ...boxes?.(layout),
   });
-  return layered(measure, {
+  return createLayeredRenderer(measure, {
     layout: (moment, viewport) => {
       const layout = layoutSixNodes(viewport);
-      const burnt = downZoneIds(moment.view);
-      return { layout, routes: buildLandingRoutes(layout), burnt, now: shown(moment) };
+      const failedZones = downZoneIds(moment.view);
+      return {
+        layout,
+        routes: buildLandingRoutes(layout),
+        failedZones,
+        landingMoment: mapMoment(moment),
+      };
     },
-    ground: (pen, { layout, burnt }) => {
+    drawGround: (pen, { layout, failedZones }) => {
       drawZones(pen, { ...layout, zones: [] });
-      for (const az of burnt) drawFailedZone(pen, layout, az);
+      for (const az of failedZones) drawFailedZone(pen, layout, az);
     },
-    actors: (pen, { layout, routes, now }, { view }, viewport) => {
+    drawActors: (pen, { layout, routes, landingMoment }, { view }, viewport) => {
       drawZoneLabels(pen, view.zones, zoneLabelsBetweenNodes(layout, viewport));
-      buildActorLayer(now, layout, routes, pen);
-      draw?.(pen, now, layout);
+      buildActorLayer(landingMoment, layout, routes, pen);
+      draw?.(pen, landingMoment, layout);
     },
-    front: (pen, { layout, routes, now }, { view }, display) => {
-      const rateUs = Math.min(display.rateUs, TAILS_US);
+    drawFront: (pen, { layout, routes, landingMoment }, { view }, display) => {
+      const rateUs = Math.min(display.rateUs, MAX_TRAIL_RATE_US);
       // Copies ask each other all the time: that is another story. What a client asks comes out from under it.
       const flights = view.flights.filter(
         (flight) =>
           flight.kind !== 'gossip' &&
-          !(flight.kind === 'query' && flightPathFraction(flight, display.shownUs) < HIDDEN),
+          !(
+            flight.kind === 'query' &&
+            flightPathFraction(flight, display.shownUs) < QUERY_HIDDEN_FRACTION
+          ),
       );
-      const filteredMoment = { ...now, view: { ...view, flights } };
-      drawVisibleFlights(pen, filteredMoment, hostsInSlotOrder(now), routes, layout, {
+      const filteredMoment = { ...landingMoment, view: { ...view, flights } };
+      drawVisibleFlights(pen, filteredMoment, hostsInSlotOrder(landingMoment), routes, layout, {
         ...display,
         rateUs,
       });
-      if (!now.stepping) return;
+      if (!landingMoment.stepping) return;
       drawMessageTags(
         pen,
         filteredMoment,
-        hostsInSlotOrder(now),
+        hostsInSlotOrder(landingMoment),
         routes,
         layout,
         display,
         obstacles?.(layout),
       );
     },
-    places: ({ layout }, moment) => placesOf(moment, layout),
+    boxes: ({ layout }, moment) => boxesOf(moment, layout),
     hitTargets: ({ layout }, moment, viewport) =>
       powerHitTargets(moment.view, {
         ...zoneLabelsBetweenNodes(layout, viewport),
-        ...placesOf(moment, layout),
+        ...boxesOf(moment, layout),
       }),
-    describe: (moment) => describeLandingScene(shown(moment), hostsInSlotOrder(moment)),
+    describe: (moment) => describeLandingScene(mapMoment(moment), hostsInSlotOrder(moment)),
   });
 }

@@ -5,17 +5,17 @@ import {
 } from '../../analysis/history/write-tale.ts';
 import { findNewWriter } from '../../sim/aurora/narration/handover.ts';
 import { type Micros, seconds } from '../../sim/engine/time.ts';
-import type { Until } from './question.ts';
+import type { PauseCondition } from './question.ts';
 
 /** So many commits are answered. */
-export function commits(count: number, withinUs: Micros): Until {
-  let left = count;
+export function untilCommits(count: number, timeoutUs: Micros): PauseCondition {
+  let remaining = count;
   return {
-    comes: ({ notes }) => {
-      left -= notes.filter(({ type }) => type === 'commit-returned').length;
-      return left <= 0;
+    matches: ({ notes }) => {
+      remaining -= notes.filter(({ type }) => type === 'commit-returned').length;
+      return remaining <= 0;
     },
-    withinUs,
+    timeoutUs,
   };
 }
 
@@ -23,27 +23,27 @@ export function commits(count: number, withinUs: Micros): Until {
  * Somebody begins to take over from a writer that has been silent for some seconds. Others are busy meanwhile: only a
  * pace of its own makes that short.
  */
-export const CLAIMED: Until = {
-  comes: (event) => findNewWriter(event) !== null,
-  withinUs: seconds(30),
+export const UNTIL_NEW_WRITER: PauseCondition = {
+  matches: (event) => findNewWriter(event) !== null,
+  timeoutUs: seconds(30),
   rateUs: seconds(3.2),
 };
 
-export const isOpened: Until['comes'] = ({ notes }) =>
+export const isVolumeOpenedEvent: PauseCondition['matches'] = ({ notes }) =>
   notes.some(({ type }) => type === 'volume-opened');
 
 /** A write passes a station: the one at hand, or the next that is asked for. */
-export function writePasses(
+export function untilWriteStage(
   stage: (typeof WRITE_STAGES)[number],
-  from: WriteLifecycle | null,
-  withinUs: Micros,
-): Until {
-  let lifecycle = from;
+  initial: WriteLifecycle | null,
+  timeoutUs: Micros,
+): PauseCondition {
+  let lifecycle = initial;
   return {
-    comes: (event) => {
+    matches: (event) => {
       lifecycle = advanceWriteLifecycle(lifecycle, event);
       return lifecycle !== null && lifecycle.stages.length > WRITE_STAGES.indexOf(stage);
     },
-    withinUs,
+    timeoutUs,
   };
 }

@@ -16,24 +16,24 @@ import type { GroupView } from '../../sim/aurora/view/view.ts';
 import { countFreePages } from '../../sim/database/pages/layout.ts';
 import { formatCount, formatNumber } from '../../text/format.ts';
 import { groupHitTargets } from './group-spots.ts';
-import { layered } from './layered.ts';
+import { createLayeredRenderer } from './layered.ts';
 import { powerHitTargets } from './machine-spots.ts';
-import { newestPage } from './newest-page.ts';
-import type { DrawMoment, Moment } from './question.ts';
+import { reconstructLatestPage } from './newest-page.ts';
+import type { QuestionMoment, QuestionRenderer } from './question.ts';
 
-const limit = VOLUME_SIZE_LIMITS.at(-1);
-if (!limit) throw new Error('there is no published volume limit');
+const latestLimit = VOLUME_SIZE_LIMITS.at(-1);
+if (!latestLimit) throw new Error('there is no published volume limit');
 
 /** The current published limit. The picture draws one cell for each protection group that it allows. */
-export const VOLUME_LIMIT: VolumeSizeLimit = limit;
+export const CURRENT_VOLUME_LIMIT: VolumeSizeLimit = latestLimit;
 
 /** How each group is: its first page says which of its pages are taken. */
-const looksOf = (moment: Moment): readonly GroupAppearance[] =>
-  moment.see((world) => {
+const groupAppearances = (moment: QuestionMoment): readonly GroupAppearance[] =>
+  moment.inspect((world) => {
     const { view, run } = moment;
     const layout = run.scenario.config;
     return view.groups.map(({ id, firstPage }) => {
-      const body = newestPage(moment, world, firstPage)?.body;
+      const body = reconstructLatestPage(moment, world, firstPage)?.body;
       if (body?.kind === 'space' && countFreePages(layout, body.used) === 0) return 'full';
       // The one that was added last is being filled.
       return id >= layout.groups && id === view.groups.length - 1 ? 'change' : 'rest';
@@ -41,32 +41,33 @@ const looksOf = (moment: Moment): readonly GroupAppearance[] =>
   });
 
 /** Machines lie above the group that they carry. */
-function volumeHitTargets(volume: VolumeLayout, { view }: Moment): readonly HitTarget[] {
-  const places = volumeBoxes(volume, view);
-  return [...groupHitTargets(places), ...powerHitTargets(view, places)];
+function volumeHitTargets(volume: VolumeLayout, { view }: QuestionMoment): readonly HitTarget[] {
+  const boxes = volumeBoxes(volume, view);
+  return [...groupHitTargets(boxes), ...powerHitTargets(view, boxes)];
 }
 
 /**
- * The whole volume of any run: the group that `largeOf` picks as large as in other pictures, the others around it, and
+ * The whole volume of any run: the group that `focusGroupOf` picks as large as in other pictures, the others around it, and
  * the room that is left.
  */
-export const volumePicture = (
+export const createVolumeRenderer = (
   measure: MeasureText,
-  largeOf: (moment: Moment) => GroupView = ({ group }) => group,
-): DrawMoment =>
-  layered(measure, {
+  focusGroupOf: (moment: QuestionMoment) => GroupView = ({ group }) => group,
+): QuestionRenderer =>
+  createLayeredRenderer(measure, {
     layout: (moment, viewport) =>
       layoutVolume(
-        { view: moment.view, large: largeOf(moment), maxGroups: VOLUME_LIMIT.groups },
+        { view: moment.view, large: focusGroupOf(moment), maxGroups: CURRENT_VOLUME_LIMIT.groups },
         viewport,
       ),
-    ground: drawVolumeCapacity,
-    actors: (pen, volume, moment) => drawVolumeGroups(pen, volume, moment.view, looksOf(moment)),
-    front: () => {},
-    places: (volume, { view }) => volumeBoxes(volume, view),
+    drawGround: drawVolumeCapacity,
+    drawActors: (pen, volume, moment) =>
+      drawVolumeGroups(pen, volume, moment.view, groupAppearances(moment)),
+    drawFront: () => {},
+    boxes: (volume, { view }) => volumeBoxes(volume, view),
     hitTargets: volumeHitTargets,
     describe: ({ view }) => {
       const { length } = view.groups;
-      return `A volume of ${formatCount(length, 'protection group')}, with room for ${formatNumber(VOLUME_LIMIT.groups - length)} more.`;
+      return `A volume of ${formatCount(length, 'protection group')}, with room for ${formatNumber(CURRENT_VOLUME_LIMIT.groups - length)} more.`;
     },
   });

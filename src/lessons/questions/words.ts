@@ -1,5 +1,5 @@
 import { QUESTION_TITLES } from '../../scenario/asks.ts';
-import type { QuestionName, StopName } from './names.ts';
+import type { QuestionName, QuestionScreenName } from './names.ts';
 
 interface QuestionSummary {
   readonly name: QuestionName;
@@ -10,7 +10,7 @@ interface QuestionSummary {
 }
 
 /** The twelve questions in their order: what is asked, and the answer to keep. */
-export const QUESTIONS: readonly QuestionSummary[] = [
+export const QUESTION_SUMMARIES: readonly QuestionSummary[] = [
   {
     name: 'copies',
     question: 'How many nodes can fail?',
@@ -83,13 +83,16 @@ export const QUESTIONS: readonly QuestionSummary[] = [
   },
 ];
 
-const OTHERS = { answers: 'All 12 answers', own: 'Try your own' } as const;
+const EXTRA_SCREEN_TITLES = { answers: 'All 12 answers', own: 'Try your own' } as const;
 
-const findSummary = (name: StopName): QuestionSummary | undefined =>
-  QUESTIONS.find((each) => each.name === name);
+const findSummary = (name: QuestionScreenName): QuestionSummary | undefined =>
+  QUESTION_SUMMARIES.find((each) => each.name === name);
 
 /** What leads there. */
-export const titleOf = (name: StopName): string =>
-  name === 'answers' || name === 'own' ? OTHERS[name] : (findSummary(name)?.question ?? '');
+export const questionScreenTitle = (name: QuestionScreenName): string =>
+  name === 'answers' || name === 'own'
+    ? EXTRA_SCREEN_TITLES[name]
+    : (findSummary(name)?.question ?? '');
 
-export const chapterAbout = (name: StopName): string | null => findSummary(name)?.chapter ?? null;
+export const relatedChapterId = (name: QuestionScreenName): string | null =>
+  findSummary(name)?.chapter ?? null;

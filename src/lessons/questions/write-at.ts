@@ -5,14 +5,14 @@ import { printStatement } from '../../sim/database/statements/print-statement.ts
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { millis } from '../../sim/engine/time.ts';
-import type { Until } from './question.ts';
-import { commits } from './until.ts';
+import type { PauseCondition } from './question.ts';
+import { untilCommits } from './until.ts';
 
 /** A row that every volume of the questions has. */
-const ROW = 1_000;
-const ORDERS = { database: 'shop', table: 'orders' } as const;
+const SAMPLE_ROW_ID = 1_000;
+const ORDERS_TABLE = { database: 'shop', table: 'orders' } as const;
 
-const typed = (endpoint: ActorId, ...statements: readonly Statement[]): Act => ({
+const consoleSqlAct = (endpoint: ActorId, ...statements: readonly Statement[]): Act => ({
   op: 'sql',
   session: FIRST_CONSOLE_SESSION,
   endpoint,
@@ -22,34 +22,44 @@ const typed = (endpoint: ActorId, ...statements: readonly Statement[]): Act => (
 });
 
 /** Changes a row through one instance, and shows how it is committed. */
-export function writeAt(endpoint: ActorId, { interventions }: Run): { acts: [Act]; until: Until } {
+export function updateRowAction(
+  endpoint: ActorId,
+  { interventions }: Run,
+): { acts: [Act]; until: PauseCondition } {
   // The same item once more would write nothing.
-  const before = interventions.filter(({ act }) => act.op === 'sql').length;
-  const item = before === 0 ? 'tea' : `tea ${before + 1}`;
-  const act = typed(endpoint, {
+  const priorStatements = interventions.filter(({ act }) => act.op === 'sql').length;
+  const item = priorStatements === 0 ? 'tea' : `tea ${priorStatements + 1}`;
+  const act = consoleSqlAct(endpoint, {
     kind: 'update',
-    table: ORDERS,
+    table: ORDERS_TABLE,
     set: [{ column: 'item', value: item }],
-    where: [{ column: 'id', is: '=', value: ROW }],
+    where: [{ column: 'id', is: '=', value: SAMPLE_ROW_ID }],
   });
-  return { acts: [act], until: commits(1, millis(20)) };
+  return { acts: [act], until: untilCommits(1, millis(20)) };
 }
 
-const inserts = (first: number, items: readonly string[]): Statement => ({
+const insertStatement = (firstId: number, items: readonly string[]): Statement => ({
   kind: 'insert',
-  table: ORDERS,
+  table: ORDERS_TABLE,
   columns: null,
-  rows: items.map((item, i) => [first + i, item]),
+  rows: items.map((item, i) => [firstId + i, item]),
   onDuplicate: [],
 });
 
 /** Puts new rows into the same table, one number after another. */
-export const insertAt = (endpoint: ActorId, first: number, items: readonly string[]): Act =>
-  typed(endpoint, inserts(first, items));
+export const insertRowsAct = (endpoint: ActorId, firstId: number, items: readonly string[]): Act =>
+  consoleSqlAct(endpoint, insertStatement(firstId, items));
 
 /** Puts many into it, so many at a time. */
-export function fillAt(endpoint: ActorId, first: number, times: number, rows: number): Act {
-  const items = Array.from({ length: rows }, () => 'tea');
-  const all = Array.from({ length: times }, (_, i) => inserts(first + i * rows, items));
-  return typed(endpoint, ...all);
+export function bulkInsertAct(
+  endpoint: ActorId,
+  firstId: number,
+  statementCount: number,
+  rowsPerStatement: number,
+): Act {
+  const items = Array.from({ length: rowsPerStatement }, () => 'tea');
+  const statements = Array.from({ length: statementCount }, (_, i) =>
+    insertStatement(firstId + i * rowsPerStatement, items),
+  );
+  return consoleSqlAct(endpoint, ...statements);
 }

@@ -12,20 +12,22 @@ import type { WhereCondition } from '../../sim/database/statements/select.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 
 /** The reader's own connection: the first console. */
-export const YOURS = userSessionId(1);
+export const USER_SESSION = userSessionId(1);
 
 /** A row for the table of orders, on the reader's own connection. */
 export const insertOrder = (id: number, item: string): Act =>
-  sqlAct(YOURS, 'cluster', insertOrderStatement(id, item));
+  sqlAct(USER_SESSION, 'cluster', insertOrderStatement(id, item));
 
 /** Several rows, each in a transaction of its own, one after the other. */
 export const insertOrders = (orders: readonly (readonly [id: number, item: string])[]): Act =>
-  sqlAct(YOURS, 'cluster', ...orders.map(([id, item]) => insertOrderStatement(id, item)));
+  sqlAct(USER_SESSION, 'cluster', ...orders.map(([id, item]) => insertOrderStatement(id, item)));
 
 /** Several rows in one transaction. */
-export const insertTogether = (orders: readonly (readonly [id: number, item: string])[]): Act =>
+export const insertOrdersInTransaction = (
+  orders: readonly (readonly [id: number, item: string])[],
+): Act =>
   sqlAct(
-    YOURS,
+    USER_SESSION,
     'cluster',
     BEGIN,
     ...orders.map(([id, item]) => insertOrderStatement(id, item)),
@@ -41,30 +43,30 @@ export const readOneOrder = (id: number, instance: string): Act =>
   sqlAct(userSessionId(3), instance, selectOrder(id));
 
 /** A range of orders, read at an instance: enough of them fill a small cache. */
-export const readOrders = (from: number, to: number, instance: string): Act =>
-  sqlAct(userSessionId(3), instance, orders(from, to));
+export const readOrderRange = (from: number, to: number, instance: string): Act =>
+  sqlAct(userSessionId(3), instance, selectOrderRange(from, to));
 
 /** Changes an order, reads others until its page is evicted, and reads it again: all on one connection. */
-export const updateEvictRead = (id: number, item: string, from: number, to: number): Act =>
+export const updateEvictAndReread = (id: number, item: string, from: number, to: number): Act =>
   sqlAct(
     userSessionId(4),
     'cluster',
     updateOrderStatement(id, item),
-    orders(from, to),
+    selectOrderRange(from, to),
     selectOrder(id),
   );
 
 /** One order, by its number. */
 export const selectOrder = (id: number): Statement =>
-  select([{ column: 'id', is: '=', value: id }]);
+  selectOrdersWhere([{ column: 'id', is: '=', value: id }]);
 
-const orders = (from: number, to: number): Statement =>
-  select([
+const selectOrderRange = (from: number, to: number): Statement =>
+  selectOrdersWhere([
     { column: 'id', is: '>=', value: from },
     { column: 'id', is: '<=', value: to },
   ]);
 
-const select = (where: readonly WhereCondition[]): Statement => ({
+const selectOrdersWhere = (where: readonly WhereCondition[]): Statement => ({
   kind: 'select',
   table: { database: 'shop', table: 'orders' },
   columns: 'all',
@@ -73,25 +75,25 @@ const select = (where: readonly WhereCondition[]): Statement => ({
 });
 
 /** The application writes and reads at a steady rate. */
-export const steadyLoad = (perSecond: number): Act => ({
+export const steadyLoadAct = (perSecond: number): Act => ({
   op: 'workload',
   workload: steadyWorkload(perSecond),
 });
 
 /** The next message to each of these is lost on its way. */
-export const loseNext = (...targets: readonly string[]): readonly Act[] =>
+export const dropNextMessageTo = (...targets: readonly string[]): readonly Act[] =>
   targets.map((target) => ({ op: 'drop-next', target }));
 
 /** Nodes or instances that go down together. */
-export const crashAll = (targets: readonly string[]): readonly Act[] =>
+export const crashAllActs = (targets: readonly string[]): readonly Act[] =>
   targets.map((target) => ({ op: 'crash', target }));
 
 /** Two sides that hear nothing of each other, or hear each other again. */
-export const keepApart = (
-  one: readonly string[],
-  other: readonly string[],
+export const partitionActs = (
+  sideA: readonly string[],
+  sideB: readonly string[],
   on = true,
 ): readonly [Act, Act] => [
-  { op: 'partition', from: one, to: other, on },
-  { op: 'partition', from: other, to: one, on },
+  { op: 'partition', from: sideA, to: sideB, on },
+  { op: 'partition', from: sideB, to: sideA, on },
 ];

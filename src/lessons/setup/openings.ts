@@ -6,13 +6,16 @@ import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { endOfInstant, millis, START_POSITION } from '../../sim/engine/time.ts';
 
 /** A cluster at rest: nothing happens until somebody does something. */
-export const quiet = (changes: Partial<ClusterConfig> = {}, seed = 1): PositionedRun => ({
+export const idleClusterOpening = (
+  overrides: Partial<ClusterConfig> = {},
+  seed = 1,
+): PositionedRun => ({
   run: {
     scenario: {
       id: 'quiet',
       title: 'Quiet',
       says: '',
-      config: { ...IDLE_CONFIG, ...changes },
+      config: { ...IDLE_CONFIG, ...overrides },
       lengthUs: 1_000_000,
     },
     seed,
@@ -22,7 +25,7 @@ export const quiet = (changes: Partial<ClusterConfig> = {}, seed = 1): Positione
 });
 
 /** A cluster at work: one small write after another, with some of them on their way. */
-export const working = (seed = 1): PositionedRun => ({
+export const busyClusterOpening = (seed = 1): PositionedRun => ({
   run: {
     scenario: {
       id: 'first-write',
@@ -38,7 +41,7 @@ export const working = (seed = 1): PositionedRun => ({
 });
 
 /** An opening some time later, after something was done in it at its beginning. */
-export const openingLater = (
+export const openingAfterActs = (
   { run, at }: PositionedRun,
   acts: readonly Act[],
   ms: number,
@@ -48,16 +51,16 @@ export const openingLater = (
 });
 
 /** Something done to a cluster, and when, in milliseconds. */
-export type Timed = readonly (readonly [ms: number, act: Act])[];
+export type TimedActs = readonly (readonly [ms: number, act: Act])[];
 
 /** A quiet cluster to which something was done before the moment at which it opens. */
-export function prepared(
-  changes: Partial<ClusterConfig>,
-  acts: Timed,
+export function openingWithTimedActs(
+  overrides: Partial<ClusterConfig>,
+  acts: TimedActs,
   atMs: number,
   seed = 1,
 ): PositionedRun {
-  const { run } = quiet(changes, seed);
+  const { run } = idleClusterOpening(overrides, seed);
   const interventions = acts.map(([ms, act]) => ({
     at: endOfInstant(Math.round(millis(ms))),
     act,

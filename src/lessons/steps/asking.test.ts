@@ -6,17 +6,17 @@ import {
   userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
 import { millis } from '../../sim/engine/time.ts';
-import { CRASH_RECOVERY } from '../chapters/s11-crash-recovery.ts';
-import type { Pattern, StoryCondition } from '../conditions/condition.ts';
-import { holds } from '../conditions/watch.ts';
+import { CRASH_RECOVERY_CHAPTER } from '../chapters/s11-crash-recovery.ts';
+import type { NotePattern, StoryCondition } from '../conditions/condition.ts';
+import { evaluateCondition } from '../conditions/watch.ts';
 import { insertOrder } from '../setup/deeds.ts';
-import { quiet } from '../setup/openings.ts';
-import { figuresOf } from './figures.ts';
+import { idleClusterOpening } from '../setup/openings.ts';
+import { resolvePlaceholders } from './figures.ts';
 import type { Chapter, StoryStep } from './step.ts';
-import { type Walked, walk } from './walk.ts';
+import { type SimulatedStep, simulateChapter } from './walk.ts';
 
 /** A step that does something to a quiet cluster, as it goes. */
-function walked(changes: Pick<StoryStep, 'action' | 'until'> & Partial<StoryStep>): Walked {
+function walked(changes: Pick<StoryStep, 'action' | 'until'> & Partial<StoryStep>): SimulatedStep {
   const step: StoryStep = {
     id: 'one',
     title: '',
@@ -24,9 +24,9 @@ function walked(changes: Pick<StoryStep, 'action' | 'until'> & Partial<StoryStep
     view: 'cluster',
     focus: [],
     hint: '',
-    out: '',
+    outcome: '',
     claims: [],
-    notes: '',
+    presenterNotes: '',
     ...changes,
   };
   const chapter: Chapter = {
@@ -34,47 +34,51 @@ function walked(changes: Pick<StoryStep, 'action' | 'until'> & Partial<StoryStep
     title: '',
     minutes: 1,
     question: '',
-    opening: quiet(),
+    opening: idleClusterOpening(),
     corrections: [],
     steps: [step],
   };
-  return walk(chapter)[0]!;
+  return simulateChapter(chapter)[0]!;
 }
 
-const returned: Pattern = { type: 'commit-returned' };
-const queued: Pattern = { type: 'commit-queued' };
-const write = { label: '', acts: [insertOrder(7, 'tea')], plays: true };
+const returned: NotePattern = { type: 'commit-returned' };
+const queued: NotePattern = { type: 'commit-queued' };
+const write = { label: '', acts: [insertOrder(7, 'tea')], autoplay: true };
 
 it('a step can wait until some time has passed since something happened, whenever that was', () => {
-  const later: StoryCondition = { since: returned, passedUs: millis(5) };
+  const later: StoryCondition = { since: returned, elapsedUs: millis(5) };
   const { done, end, watch, view } = walked({ action: write, until: later });
   expect(done).toBe(true);
   const [met] = watch;
   expect(end.at.timeUs - met!.firstUs).toBeGreaterThanOrEqual(millis(5));
-  const around = { looked: [], violated: [] };
-  expect(holds({ since: returned, passedUs: millis(500) }, [], view, around)).toBe(false);
+  const around = { selected: [], violated: [] };
+  expect(evaluateCondition({ since: returned, elapsedUs: millis(500) }, [], view, around)).toBe(
+    false,
+  );
 });
 
 it('a figure can tell how long something took, and nothing until it is over', () => {
-  const figures = { took: { from: queued, to: returned } } as const;
-  const { watch, step } = walked({ action: write, until: { noted: returned }, figures });
+  const placeholders = { took: { from: queued, to: returned } } as const;
+  const { watch, step } = walked({ action: write, until: { noted: returned }, placeholders });
   const commit = watch.find(({ pattern }) => pattern === returned)!.last;
   const waited = commit?.type === 'commit-returned' ? commit.waitedUs : 0;
-  expect(figuresOf(step, watch).get('took')).toBe(`${waited} µs`);
-  const early = walked({ action: write, until: { noted: queued }, figures });
-  expect(figuresOf(early.step, early.watch).has('took')).toBe(false);
+  expect(resolvePlaceholders(step, watch).get('took')).toBe(`${waited} µs`);
+  const early = walked({ action: write, until: { noted: queued }, placeholders });
+  expect(resolvePlaceholders(early.step, early.watch).has('took')).toBe(false);
 });
 
 it('a write has two lists of members to satisfy while a copy is being replaced', () => {
   const action = {
     label: '',
-    plays: true,
+    autoplay: true,
     acts: [{ op: 'replace', target: '0/d', reason: 'hot' } as const],
   };
   const { watch, view } = walked({ action, until: { check: 'write sets', group: 0, count: 2 } });
   expect(view.groups[0]?.write).toHaveProperty('and.length', 2);
-  const around = { looked: [], violated: [] };
-  expect(holds({ check: 'write sets', group: 1, count: 1 }, watch, view, around)).toBe(true);
+  const around = { selected: [], violated: [] };
+  expect(evaluateCondition({ check: 'write sets', group: 1, count: 1 }, watch, view, around)).toBe(
+    true,
+  );
 });
 
 it('a transaction is open that has written and was not told to commit', () => {
@@ -86,8 +90,8 @@ it('a transaction is open that has written and was not told to commit', () => {
   };
   expect(walked({ action: left, until: { all: [replied, open] } }).done).toBe(true);
   const committed = walked({ action: write, until: { noted: returned } });
-  const around = { looked: [], violated: [] };
-  expect(holds(open, committed.watch, committed.view, around)).toBe(false);
+  const around = { selected: [], violated: [] };
+  expect(evaluateCondition(open, committed.watch, committed.view, around)).toBe(false);
 });
 
 it('a failover is under way from the first heartbeat that is missed', () => {
@@ -99,10 +103,12 @@ it('a failover is under way from the first heartbeat that is missed', () => {
 
 it('what a crash cut off is undone some time after the volume is open', () => {
   const undone: StoryCondition = { check: 'undone', instance: 'W' };
-  const around = { looked: [], violated: [] };
+  const around = { selected: [], violated: [] };
   const isUndoneAfter = (id: string): boolean => {
-    const { watch, view } = walk(CRASH_RECOVERY).find(({ step }) => step.id === id)!;
-    return holds(undone, watch, view, around);
+    const { watch, view } = simulateChapter(CRASH_RECOVERY_CHAPTER).find(
+      ({ step }) => step.id === id,
+    )!;
+    return evaluateCondition(undone, watch, view, around);
   };
   expect(isUndoneAfter('cut')).toBe(false);
   expect(isUndoneAfter('undo')).toBe(true);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { printPlace, readPlace } from './place.ts';
+import { formatStepRef, parseStepRef } from './place.ts';
 
 it.each([
   ['s05.count', { chapter: 's05', step: 'count' }],
@@ -13,6 +13,6 @@ it.each([
   [undefined, null],
   [{}, null],
 ])('reads %j', (text, place) => {
-  expect(readPlace(text)).toEqual(place);
-  if (place) expect(printPlace(place)).toBe(text);
+  expect(parseStepRef(text)).toEqual(place);
+  if (place) expect(formatStepRef(place)).toBe(text);
 });

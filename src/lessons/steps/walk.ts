@@ -4,16 +4,16 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
-import { hasReached } from '../conditions/has-reached.ts';
+import { hasReachedPosition } from '../conditions/has-reached.ts';
 import {
-  type Around,
-  allPatterns,
-  holds,
-  type Watch,
-  watched,
-  watchFor,
+  advancePatternWatch,
+  type ConditionContext,
+  collectNotePatterns,
+  createPatternWatch,
+  evaluateCondition,
+  type PatternWatch,
 } from '../conditions/watch.ts';
-import { figurePatterns } from './figures.ts';
+import { placeholderPatterns } from './figures.ts';
 import type { Chapter, StoryStep } from './step.ts';
 import { runWithStepActs, type StoryStepRange } from './way.ts';
 
@@ -21,9 +21,9 @@ import { runWithStepActs, type StoryStepRange } from './way.ts';
 const MAX_EVENTS_PER_STEP = 200_000;
 
 /** A step as it goes when nobody does anything but what the step asks for. */
-export interface Walked extends StoryStepRange {
+export interface SimulatedStep extends StoryStepRange {
   readonly step: StoryStep;
-  readonly watch: Watch;
+  readonly watch: PatternWatch;
   readonly view: ClusterView;
   /** Invariants found broken by then. */
   readonly violated: readonly string[];
@@ -32,59 +32,69 @@ export interface Walked extends StoryStepRange {
 }
 
 /** Looks on at a run, event by event: what finds broken rules, for the steps that wait for one. */
-export interface Onlooker {
+export interface InvariantObserver {
   see(event: AuroraEvent, world: World): void;
   readonly violated: readonly string[];
 }
 
 /** Makes an onlooker for a run that begins. */
-export type Onlooking = (world: World) => Onlooker;
+export type InvariantObserverFactory = (world: World) => InvariantObserver;
 
-const NOBODY: Onlooking = () => ({ see: () => undefined, violated: [] });
+const NO_OBSERVER: InvariantObserverFactory = () => ({ see: () => undefined, violated: [] });
 
 /** Walks a chapter as "Show me" does. */
-export function walk(chapter: Chapter, onlooking: Onlooking = NOBODY): readonly Walked[] {
-  const walked: Walked[] = [];
-  let at = chapter.opening;
+export function simulateChapter(
+  chapter: Chapter,
+  createObserver: InvariantObserverFactory = NO_OBSERVER,
+): readonly SimulatedStep[] {
+  const results: SimulatedStep[] = [];
+  let opening = chapter.opening;
   for (const step of chapter.steps) {
-    const one = walkStep(step, step.opening ?? at, onlooking);
-    walked.push(one);
-    at = one.end;
+    const result = simulateStep(step, step.opening ?? opening, createObserver);
+    results.push(result);
+    opening = result.end;
   }
-  return walked;
+  return results;
 }
 
 /** All that has to be watched while somebody is at a step. */
-export const watchStep = (step: StoryStep): Watch =>
-  watchFor([...allPatterns([step.until, ...step.claims]), ...figurePatterns(step)]);
+export const createStepWatch = (step: StoryStep): PatternWatch =>
+  createPatternWatch([
+    ...collectNotePatterns([step.until, ...step.claims]),
+    ...placeholderPatterns(step),
+  ]);
 
-function walkStep(step: StoryStep, begin: PositionedRun, onlooking: Onlooking): Walked {
+function simulateStep(
+  step: StoryStep,
+  start: PositionedRun,
+  createObserver: InvariantObserverFactory,
+): SimulatedStep {
   const { action, until } = step;
-  const run = runWithStepActs(begin, step);
+  const run = runWithStepActs(start, step);
   const world = createWorld(run);
-  const onlooker = onlooking(world);
+  const observer = createObserver(world);
   const next = (): AuroraEvent | null => {
     const event = world.step();
-    if (event) onlooker.see(event, world);
+    if (event) observer.see(event, world);
     return event;
   };
-  while (!hasReached(world, begin.at)) next();
-  let watch = watchStep(step);
+  while (!hasReachedPosition(world, start.at)) next();
+  let watch = createStepWatch(step);
   const isDone = (): boolean => {
-    const { violated } = onlooker;
-    const around: Around = { looked: action.looks ?? [], violated };
-    return holds(until, watch, () => buildClusterView(world), around);
+    const { violated } = observer;
+    const context: ConditionContext = { selected: action.selects ?? [], violated };
+    return evaluateCondition(until, watch, () => buildClusterView(world), context);
   };
-  const acts = action.acts?.length ?? 0;
-  const maxEvents = action.plays ? MAX_EVENTS_PER_STEP : acts;
-  let done = acts === 0 && isDone();
+  const actCount = action.acts?.length ?? 0;
+  const maxEvents = action.autoplay ? MAX_EVENTS_PER_STEP : actCount;
+  let done = actCount === 0 && isDone();
   for (let events = 1; !done && events <= maxEvents; events++) {
     const event = next();
     if (event === null) break;
-    watch = watched(watch, event);
-    done = events >= acts && isDone();
+    watch = advancePatternWatch(watch, event);
+    done = events >= actCount && isDone();
   }
   const end: PositionedRun = { run, at: world.position };
-  const { violated } = onlooker;
-  return { step, begin, end, watch, view: buildClusterView(world), violated, done };
+  const { violated } = observer;
+  return { step, start, end, watch, view: buildClusterView(world), violated, done };
 }

@@ -3,27 +3,27 @@ import type { PositionedRun } from '../../scenario/openings.ts';
 import { interventionsUpTo, type Run } from '../../scenario/run.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import ENDS from './ends.json' with { type: 'json' };
-import { printPlace } from './place.ts';
+import { formatStepRef } from './place.ts';
 import type { Chapter, StoryStep } from './step.ts';
 
 /** Where a step begins, and where its condition comes true, when nobody does anything but what the steps ask for. */
 export interface StoryStepRange {
-  readonly begin: PositionedRun;
+  readonly start: PositionedRun;
   readonly end: PositionedRun;
 }
 
 /** When each step comes true, as tests find it by walking the story: that takes a page too long. */
-const ENDS_AT: Readonly<Record<string, Position>> = ENDS;
+const STEP_END_POSITIONS: Readonly<Record<string, Position>> = ENDS;
 
 /** The way of the step of that number; null when there is none. */
-export function stepRangeOf(chapter: Chapter, number: number): StoryStepRange | null {
-  if (!chapter.steps[number]) return null;
+export function stepRangeOf(chapter: Chapter, stepIndex: number): StoryStepRange | null {
+  if (!chapter.steps[stepIndex]) return null;
   let range: StoryStepRange | null = null;
-  for (const step of chapter.steps.slice(0, number + 1)) {
-    const begin: PositionedRun = step.opening ?? range?.end ?? chapter.opening;
-    const at = ENDS_AT[printPlace({ chapter: chapter.id, step: step.id })];
+  for (const step of chapter.steps.slice(0, stepIndex + 1)) {
+    const start: PositionedRun = step.opening ?? range?.end ?? chapter.opening;
+    const at = STEP_END_POSITIONS[formatStepRef({ chapter: chapter.id, step: step.id })];
     if (!at) return null;
-    range = { begin, end: { run: runWithStepActs(begin, step), at } };
+    range = { start, end: { run: runWithStepActs(start, step), at } };
   }
   return range;
 }

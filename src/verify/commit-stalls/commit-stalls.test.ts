@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { loadQuestion } from '../../lessons/questions/load.ts';
-import { type StopName, stopBeside } from '../../lessons/questions/names.ts';
+import { adjacentQuestionScreen, type QuestionScreenName } from '../../lessons/questions/names.ts';
 import { BASE_CONFIG } from '../../scenario/demonstrations/base-config.ts';
 import { PRESETS } from '../../scenario/presets.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
@@ -21,7 +21,11 @@ import { measureLongestStall } from './stall-run.ts';
 const EXHAUSTIVE_US = millis(Number(process.env['COMMIT_STALLS_MS'] ?? 0));
 
 const configs = new Map(PRESETS.map(({ id, config }) => [id, config]));
-for (let name: StopName | null = 'copies'; name !== null; name = stopBeside(name, 1)) {
+for (
+  let name: QuestionScreenName | null = 'copies';
+  name !== null;
+  name = adjacentQuestionScreen(name, 1)
+) {
   const opening = (await loadQuestion(name))?.opening();
   if (opening) configs.set(`question ${name}`, opening.run.scenario.config);
 }

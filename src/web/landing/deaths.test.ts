@@ -52,7 +52,7 @@ describe.each(DEAD.map((dead) => [dead]))('with %j dead', (dead) => {
   it('a page that nobody has in memory is read as long as one copy lives, and that is said', () => {
     const player = without(dead);
     const says = told(player);
-    const question = lackedRow(player)?.read;
+    const question = lackedRow(player)?.readAct;
     if (!question) throw new Error('a replica has every page');
     player.intervene(question);
     const isRead = until(player, millis(60)).includes('page-admitted');

@@ -121,7 +121,7 @@ it.each(SIZES.map((size) => [size]))(
 
 it('whoever asks for a page is in the picture, by the name in the sentence', () => {
   const player = runAt(millis(12));
-  const question = lackedRow(player)?.read;
+  const question = lackedRow(player)?.readAct;
   if (!question) throw new Error('a replica has every page');
   player.intervene(question);
   player.seek({ timeUs: millis(13), n: 0 });

@@ -1,8 +1,8 @@
-import { LIST_TITLES } from '../../lessons/contents.ts';
+import { APPENDIX_TITLES } from '../../lessons/contents.ts';
 
 const PAGES = [
-  ['papers.html', LIST_TITLES.papers],
-  ['glossary.html', LIST_TITLES.glossary],
+  ['papers.html', APPENDIX_TITLES.papers],
+  ['glossary.html', APPENDIX_TITLES.glossary],
 ] as const;
 
 type PageFile = (typeof PAGES)[number][0];

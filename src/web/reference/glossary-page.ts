@@ -1,21 +1,26 @@
 import { escapeXml } from '../../graphics/render/escaped.ts';
-import { anchorOf, GLOSSARY, type GlossaryEntry, isTerm } from '../../lessons/glossary/glossary.ts';
+import {
+  GLOSSARY,
+  type GlossaryEntry,
+  glossaryAnchor,
+  isTermKey,
+} from '../../lessons/glossary/glossary.ts';
 import { framed } from './frame.ts';
 import { sourceLink } from './source-link.ts';
 
 const ENTRIES: readonly (GlossaryEntry & { readonly anchor: string })[] = Object.keys(GLOSSARY)
-  .filter(isTerm)
-  .map((key) => ({ ...GLOSSARY[key], anchor: anchorOf(key) }))
+  .filter(isTermKey)
+  .map((key) => ({ ...GLOSSARY[key], anchor: glossaryAnchor(key) }))
   .toSorted((a, b) => a.term.localeCompare(b.term, 'en'));
 
 type Entry = (typeof ENTRIES)[number];
 
-function entryHtml({ anchor, term, acronym, definition, source, showMe }: Entry): string {
+function entryHtml({ anchor, term, acronym, definition, source, demoLink }: Entry): string {
   const short = acronym ? ` <abbr>(${escapeXml(acronym)})</abbr>` : '';
   return `<div id="${anchor}">
 <dt>${escapeXml(term)}${short}</dt>
 <dd>${escapeXml(definition)}</dd>
-<dd class="source"><a class="run" href="./${showMe}" aria-label="Show me: ${escapeXml(term)}">Show me</a> <span>Source: ${sourceLink(source)}</span></dd>
+<dd class="source"><a class="run" href="./${demoLink}" aria-label="Show me: ${escapeXml(term)}">Show me</a> <span>Source: ${sourceLink(source)}</span></dd>
 </div>`;
 }
 

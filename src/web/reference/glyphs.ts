@@ -1,8 +1,8 @@
-import type { GuideGlyph } from '../../lessons/papers/row.ts';
+import type { GuideGlyphName } from '../../lessons/papers/row.ts';
 import {
-  box,
-  GLYPHS,
   type GlyphStyle,
+  QUESTION_GLYPHS,
+  rectPath,
   segmentSectorsPath,
 } from '../../lessons/questions/glyph-shapes.ts';
 import type { QuestionName } from '../../lessons/questions/names.ts';
@@ -15,17 +15,17 @@ const pill = (x: number, y: number, w: number, r = 8): string =>
 const ring = (x: number, y: number, r: number): string => pill(x - r, y - r, 2 * r, r);
 
 const squares = (y: number, side: number, xs: readonly number[]): string =>
-  xs.map((x) => box(x, y, side, side)).join('');
+  xs.map((x) => rectPath(x, y, side, side)).join('');
 
 /** The glyphs that no question has, on the same grid from -40 to 40. */
-const EXTRA: Readonly<Record<Exclude<GuideGlyph, QuestionName>, readonly Part[]>> = {
+const EXTRA: Readonly<Record<Exclude<GuideGlyphName, QuestionName>, readonly Part[]>> = {
   tiers: [
     ['line', `${pill(-34, -31, 30)}${pill(4, -31, 30)}M-19 -15L-11 -5M19 -15L11 -5`],
     ['full', segmentSectorsPath('abcdef', 19), 'translate(0 14)'],
   ],
   bars: [
-    ['gray', box(-32, -19, 64, 14)],
-    ['change', box(-32, 5, 9, 14)],
+    ['gray', rectPath(-32, -19, 64, 14)],
+    ['change', rectPath(-32, 5, 9, 14)],
     ['line', 'M-33 -27v54'],
   ],
   curve: [
@@ -45,7 +45,7 @@ const EXTRA: Readonly<Record<Exclude<GuideGlyph, QuestionName>, readonly Part[]>
   ],
   gap: [
     ['change', squares(-9, 13, [-33, -15.5, 20])],
-    ['dead', box(2, -9, 13, 13)],
+    ['dead', rectPath(2, -9, 13, 13)],
     ['line', 'M-35 12h70'],
   ],
   fence: [
@@ -67,15 +67,15 @@ const EXTRA: Readonly<Record<Exclude<GuideGlyph, QuestionName>, readonly Part[]>
   ],
   versions: [
     ['line', 'M-8 -21v-8h34v42h-8M-16 -13v-8h34v42h-8'],
-    ['page', box(-24, -13, 34, 42)],
+    ['page', rectPath(-24, -13, 34, 42)],
   ],
 };
 
-const isExtra = (name: GuideGlyph): name is keyof typeof EXTRA => name in EXTRA;
+const isExtra = (name: GuideGlyphName): name is keyof typeof EXTRA => name in EXTRA;
 
 /** A decorative picture, colored by the classes in `papers.css`. */
-export function glyphSvg(name: GuideGlyph): string {
-  const parts: readonly Part[] = isExtra(name) ? EXTRA[name] : GLYPHS[name].parts;
+export function glyphSvg(name: GuideGlyphName): string {
+  const parts: readonly Part[] = isExtra(name) ? EXTRA[name] : QUESTION_GLYPHS[name].parts;
   const paths = parts.map(
     ([className, path, transform]) =>
       `<path class="${className}" d="${path}"${transform ? ` transform="${transform}"` : ''}/>`,

@@ -1,13 +1,13 @@
 import { escapeXml } from '../../graphics/render/escaped.ts';
-import { CORRECTIONS, type Correction } from '../../lessons/articles/corrections.ts';
+import { MISCONCEPTIONS, type Misconception } from '../../lessons/articles/corrections.ts';
 import { VERDICT_LABELS } from '../../lessons/articles/verdict.ts';
 
 /** The list of common misconceptions. `hrefOf` gives the address of the step that shows each one. */
-export function misconceptionList(hrefOf: (correction: Correction) => string): string {
-  const items = CORRECTIONS.map((correction) => {
-    const { id, read, verdict, correction: says, source } = correction;
+export function misconceptionList(hrefOf: (correction: Misconception) => string): string {
+  const items = MISCONCEPTIONS.map((correction) => {
+    const { id, claim, verdict, correction: says, source } = correction;
     return `<li id="read-${id}" data-verdict="${verdict}">
-<p class="said">“${escapeXml(read)}”</p>
+<p class="said">“${escapeXml(claim)}”</p>
 <p><strong>${VERDICT_LABELS[verdict]}.</strong> ${escapeXml(says)}</p>
 <p class="source"><a class="run" href="${hrefOf(correction)}" aria-label="Show me: misconception ${id}">Show me</a> <span>Source: ${escapeXml(source)}</span></p>
 </li>`;

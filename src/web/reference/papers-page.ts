@@ -1,7 +1,7 @@
 import { escapeXml } from '../../graphics/render/escaped.ts';
-import { LIST_TITLES, MISCONCEPTIONS_INTRO } from '../../lessons/contents.ts';
+import { APPENDIX_TITLES, MISCONCEPTIONS_INTRO } from '../../lessons/contents.ts';
 import { SYSTEM_COMPARISONS, type SystemComparison } from '../../lessons/papers/comparisons.ts';
-import { type GuideRow, PAPER_GUIDE } from '../../lessons/papers/guide.ts';
+import { PAPER_GUIDE, type PaperGuideRow } from '../../lessons/papers/guide.ts';
 import { PAPERS, type PaperYear } from '../../lessons/papers/papers.ts';
 import { plural } from '../../text/format.ts';
 import { framed } from './frame.ts';
@@ -14,7 +14,7 @@ const COMPARISONS_TITLE = 'Aurora compared with other systems';
 
 type Linker = ReturnType<typeof termLinker>;
 
-function rowHtml(row: GuideRow, linkTerms: Linker): string {
+function rowHtml(row: PaperGuideRow, linkTerms: Linker): string {
   const { id, section, exhibits = [], claim, caveat, glyph, fragment } = row;
   const note = caveat ? `<p class="caveat">${escapeXml(caveat)}</p>` : '';
   return `<li id="${id}">${glyphSvg(glyph)}
@@ -49,14 +49,14 @@ export const papersPage = () =>
     `<div class="intro">
 <h1>Read the papers with Redoscope</h1>
 <p>Find the section you’re reading, then watch it run.</p>
-<nav aria-label="On this page"><a href="#sigmod-2017">SIGMOD 2017</a> <a href="#sigmod-2018">SIGMOD 2018</a> <a href="#misconceptions">${LIST_TITLES.read}</a> <a href="#other-systems">Other systems</a></nav>
+<nav aria-label="On this page"><a href="#sigmod-2017">SIGMOD 2017</a> <a href="#sigmod-2018">SIGMOD 2018</a> <a href="#misconceptions">${APPENDIX_TITLES.read}</a> <a href="#other-systems">Other systems</a></nav>
 </div>
 <div class="papers">
 ${paperHtml(2017)}
 ${paperHtml(2018)}
 </div>
 <section id="misconceptions" aria-labelledby="misconceptions-title">
-<h2 id="misconceptions-title">${LIST_TITLES.read}</h2>
+<h2 id="misconceptions-title">${APPENDIX_TITLES.read}</h2>
 <p class="subtitle">${MISCONCEPTIONS_INTRO}</p>
 ${misconceptionList(({ shownIn }) => `./#ch=${shownIn}`)}
 </section>

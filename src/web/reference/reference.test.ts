@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { escapeXml } from '../../graphics/render/escaped.ts';
-import { CORRECTIONS } from '../../lessons/articles/corrections.ts';
-import { anchorOf, GLOSSARY, isTerm } from '../../lessons/glossary/glossary.ts';
+import { MISCONCEPTIONS } from '../../lessons/articles/corrections.ts';
+import { GLOSSARY, glossaryAnchor, isTermKey } from '../../lessons/glossary/glossary.ts';
 import { SYSTEM_COMPARISONS } from '../../lessons/papers/comparisons.ts';
 import { PAPER_GUIDE } from '../../lessons/papers/guide.ts';
 import { glossaryPage } from './glossary-page.ts';
@@ -44,21 +44,21 @@ it('shows each row of the guide with a link to its run', () => {
 });
 
 it('shows each misconception and each comparison with its sources', () => {
-  for (const { id, read, correction, source, shownIn } of CORRECTIONS)
-    expectEntry(papers, `read-${id}`, [read, correction, source, `./#ch=${shownIn}`]);
+  for (const { id, claim, correction, source, shownIn } of MISCONCEPTIONS)
+    expectEntry(papers, `read-${id}`, [claim, correction, source, `./#ch=${shownIn}`]);
   for (const { id, title, text, sources } of SYSTEM_COMPARISONS)
     expectEntry(papers, id, [title, text, ...sources.map(({ url }) => url)]);
 });
 
 it('links terms in the guide to their glossary entries', () => {
   const linked = captures(papers, /href="\.\/glossary\.html#([^"]*)"/g);
-  expect(linked).toEqual(expect.arrayContaining([anchorOf('SCL'), anchorOf('PGCL')]));
+  expect(linked).toEqual(expect.arrayContaining([glossaryAnchor('SCL'), glossaryAnchor('PGCL')]));
   expect(linked.filter((id) => elementOf(glossary, id) === '')).toEqual([]);
 });
 
 it('shows each glossary entry at its anchor, with its source and its run', () => {
-  for (const key of Object.keys(GLOSSARY).filter(isTerm)) {
-    const { term, definition, source, showMe } = GLOSSARY[key];
-    expectEntry(glossary, anchorOf(key), [term, definition, source.label, `./${showMe}`]);
+  for (const key of Object.keys(GLOSSARY).filter(isTermKey)) {
+    const { term, definition, source, demoLink } = GLOSSARY[key];
+    expectEntry(glossary, glossaryAnchor(key), [term, definition, source.label, `./${demoLink}`]);
   }
 });

@@ -1,5 +1,5 @@
 import { escapeXml } from '../../graphics/render/escaped.ts';
-import { anchorOf, GLOSSARY } from '../../lessons/glossary/glossary.ts';
+import { GLOSSARY, glossaryAnchor } from '../../lessons/glossary/glossary.ts';
 import { type CaptionTerm, splitAtTerms } from '../../text/terms.ts';
 
 /** Returns a function that turns text into HTML, and links each term to the glossary the first time it appears. */
@@ -9,7 +9,7 @@ export function termLinker(): (text: string) => string {
     splitAtTerms(fullText, seen)
       .map(({ text, term }) =>
         term
-          ? `<a class="term" href="./glossary.html#${anchorOf(term)}" title="${escapeXml(GLOSSARY[term].definition)}">${escapeXml(text)}</a>`
+          ? `<a class="term" href="./glossary.html#${glossaryAnchor(term)}" title="${escapeXml(GLOSSARY[term].definition)}">${escapeXml(text)}</a>`
           : escapeXml(text),
       )
       .join('');

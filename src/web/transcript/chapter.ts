@@ -1,12 +1,12 @@
 import { VIEWS } from '../../app/store/views.ts';
 import { escapeXml } from '../../graphics/render/escaped.ts';
 import type { SharedSvgContent } from '../../graphics/render/svg-painter.ts';
-import { CORRECTIONS, type Correction } from '../../lessons/articles/corrections.ts';
+import { MISCONCEPTIONS, type Misconception } from '../../lessons/articles/corrections.ts';
 import { VERDICT_LABELS } from '../../lessons/articles/verdict.ts';
-import { numberOf } from '../../lessons/chapters/chapter-number.ts';
-import { figuresOf } from '../../lessons/steps/figures.ts';
-import { printPlace } from '../../lessons/steps/place.ts';
-import type { Chapter, Prediction } from '../../lessons/steps/step.ts';
+import { chapterNumberOf } from '../../lessons/chapters/chapter-number.ts';
+import { resolvePlaceholders } from '../../lessons/steps/figures.ts';
+import { formatStepRef } from '../../lessons/steps/place.ts';
+import type { Chapter, PredictionQuiz } from '../../lessons/steps/step.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../text/format.ts';
 import type { ThemeVariables } from './inks.ts';
@@ -21,7 +21,8 @@ export interface Paint {
 }
 
 /** Where a step of the story opens on the page that runs it. */
-const openAt = (chapter: string, step: string): string => `./#ch=${printPlace({ chapter, step })}`;
+const openAt = (chapter: string, step: string): string =>
+  `./#ch=${formatStepRef({ chapter, step })}`;
 
 /** A chapter as markup, its figures and pictures taken from its run. */
 export function chapterHtml(chapter: Chapter, paint: Paint): string {
@@ -29,10 +30,10 @@ export function chapterHtml(chapter: Chapter, paint: Paint): string {
   const walked = recordChapter(chapter);
   return `<section class="chapter" id="${id}" aria-labelledby="${id}-title">
 <header>
-<p class="number">Chapter ${numberOf(chapter)}</p>
+<p class="number">Chapter ${chapterNumberOf(chapter)}</p>
 <h2 id="${id}-title">${escapeXml(title)}</h2>
 <p class="asks">${escapeXml(question)}</p>
-<p class="open"><a href="${openAt(id, steps[0].id)}">Run chapter ${numberOf(chapter)} yourself</a> (about ${formatCount(minutes, 'minute')})</p>
+<p class="open"><a href="${openAt(id, steps[0].id)}">Run chapter ${chapterNumberOf(chapter)} yourself</a> (about ${formatCount(minutes, 'minute')})</p>
 </header>
 ${walked.map((one) => stepHtml(chapter, one, paint)).join('\n')}
 </section>`;
@@ -41,24 +42,24 @@ ${walked.map((one) => stepHtml(chapter, one, paint)).join('\n')}
 function stepHtml({ id }: Chapter, one: RecordedStep, paint: Paint): string {
   const { step, watch } = one;
   const anchor = `${id}-${step.id}`;
-  const place = printPlace({ chapter: id, step: step.id });
-  const shown = CORRECTIONS.filter(({ shownIn }) => shownIn === place);
+  const place = formatStepRef({ chapter: id, step: step.id });
+  const shown = MISCONCEPTIONS.filter(({ shownIn }) => shownIn === place);
   return `<article class="step" id="${anchor}" aria-labelledby="${anchor}-title">
 <h3 id="${anchor}-title">${escapeXml(step.title)}</h3>
 <p>${prose(step.intro)}</p>
-${step.predict ? guess(step.predict) : ''}
+${step.prediction ? guess(step.prediction) : ''}
 <p class="deed"><span>Action</span> ${prose(step.action.label)}.</p>
-<p class="out">${prose(step.out, figuresOf(step, watch))}</p>
+<p class="out">${prose(step.outcome, resolvePlaceholders(step, watch))}</p>
 ${figure(id, one, paint)}
 ${corrections(shown)}
 </article>`;
 }
 
-function guess({ question, choices }: Prediction): string {
+function guess({ question, choices }: PredictionQuiz): string {
   const options = choices.map(({ text }) => `<li>${prose(text)}</li>`).join('');
   const answers = choices.map(
-    ({ text, feedback, right }) =>
-      `<dt${right ? ' class="right"' : ''}>${prose(text)}${right ? ' <em>Correct.</em>' : ''}</dt><dd>${prose(feedback)}</dd>`,
+    ({ text, feedback, correct }) =>
+      `<dt${correct ? ' class="right"' : ''}>${prose(text)}${correct ? ' <em>Correct.</em>' : ''}</dt><dd>${prose(feedback)}</dd>`,
   );
   return `<div class="guess">
 <p class="question">${prose(question)}</p>
@@ -80,10 +81,10 @@ function figure(chapter: string, one: RecordedStep, { variables, shared }: Paint
 }
 
 /** What the words above put right, each with a link to the whole of it. */
-const corrections = (shown: readonly Correction[]): string =>
+const corrections = (shown: readonly Misconception[]): string =>
   shown
     .map(
-      ({ id, read, verdict }) =>
-        `<p class="corrects" data-verdict="${verdict}">Common misconception: “${escapeXml(read)}” <a href="#read-${id}">${VERDICT_LABELS[verdict]}: see why</a></p>`,
+      ({ id, claim, verdict }) =>
+        `<p class="corrects" data-verdict="${verdict}">Common misconception: “${escapeXml(claim)}” <a href="#read-${id}">${VERDICT_LABELS[verdict]}: see why</a></p>`,
     )
     .join('\n');

@@ -1,8 +1,8 @@
-import type { Onlooking } from '../../lessons/steps/walk.ts';
+import type { InvariantObserverFactory } from '../../lessons/steps/walk.ts';
 import { Checker } from '../../verify/checker.ts';
 
 /** The checker as an onlooker: it finds what a step that breaks a rule waits for. */
-export const withChecker: Onlooking = (world) => {
+export const withChecker: InvariantObserverFactory = (world) => {
   const checker = new Checker(world);
   return {
     see: (event, now) => checker.observe(event, now),

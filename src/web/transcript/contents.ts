@@ -1,10 +1,10 @@
 import { escapeXml } from '../../graphics/render/escaped.ts';
-import { numberOf } from '../../lessons/chapters/chapter-number.ts';
+import { chapterNumberOf } from '../../lessons/chapters/chapter-number.ts';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import {
-  chaptersInOrder,
-  extentOf,
-  LIST_TITLES,
+  APPENDIX_TITLES,
+  chaptersWithPuzzles,
+  describeStoryLength,
   type PUZZLES_CHAPTER,
 } from '../../lessons/contents.ts';
 import type { Chapter } from '../../lessons/steps/step.ts';
@@ -12,10 +12,10 @@ import type { Chapter } from '../../lessons/steps/step.ts';
 /** What there is to read, with every chapter and every step. */
 export const contents = (): string => `<nav class="contents" aria-labelledby="contents-title">
 <h2 id="contents-title">Contents</h2>
-<p>${extentOf(CHAPTERS)}.</p>
+<p>${describeStoryLength(CHAPTERS)}.</p>
 <ol>
-${chaptersInOrder(CHAPTERS).map(line).join('\n')}
-${Object.entries(LIST_TITLES).map(listLine).join('\n')}
+${chaptersWithPuzzles(CHAPTERS).map(line).join('\n')}
+${Object.entries(APPENDIX_TITLES).map(listLine).join('\n')}
 </ol>
 </nav>`;
 
@@ -24,7 +24,7 @@ const listLine = ([id, title]: readonly [id: string, title: string]): string =>
 
 function line(chapter: Chapter | typeof PUZZLES_CHAPTER): string {
   const { id, title, question: asks } = chapter;
-  const number = `<span class="number">${numberOf(chapter)}</span>`;
+  const number = `<span class="number">${chapterNumberOf(chapter)}</span>`;
   const link = `<a href="#${id}">${escapeXml(title)}</a>`;
   const question = `<span class="asks">${escapeXml(asks)}</span>`;
   return `<li>${number} ${link} ${question}${'steps' in chapter ? steps(chapter) : ''}</li>`;

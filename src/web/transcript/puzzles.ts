@@ -1,5 +1,5 @@
 import { escapeXml } from '../../graphics/render/escaped.ts';
-import { numberOf } from '../../lessons/chapters/chapter-number.ts';
+import { chapterNumberOf } from '../../lessons/chapters/chapter-number.ts';
 import { PUZZLES_CHAPTER } from '../../lessons/contents.ts';
 import type { Puzzle } from '../../lessons/puzzles/puzzle.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
@@ -10,7 +10,7 @@ const { id: CHAPTER, title: TITLE, question: QUESTION } = PUZZLES_CHAPTER;
 export const puzzles =
   (): string => `<section class="chapter" id="${CHAPTER}" aria-labelledby="${CHAPTER}-title">
 <header>
-<p class="number">Chapter ${numberOf(PUZZLES_CHAPTER)}</p>
+<p class="number">Chapter ${chapterNumberOf(PUZZLES_CHAPTER)}</p>
 <h2 id="${CHAPTER}-title">${TITLE}</h2>
 <p class="asks">${QUESTION}</p>
 <p class="open"><a href="./">Open Redoscope</a> to solve them. The simulator checks your solution.</p>

@@ -4,7 +4,11 @@ import { MetricsHistory } from '../../analysis/history/metrics/metrics-history.t
 import type { Reads } from '../../app/reading/run-reader.ts';
 import { needsChecker } from '../../lessons/conditions/condition.ts';
 import type { Chapter, StoryStep } from '../../lessons/steps/step.ts';
-import { type Onlooker, type Walked, walk } from '../../lessons/steps/walk.ts';
+import {
+  type InvariantObserver,
+  type SimulatedStep,
+  simulateChapter,
+} from '../../lessons/steps/walk.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { withChecker } from './checked.ts';
@@ -14,7 +18,7 @@ class Recorder {
   readonly log = new LogHistory();
   readonly messages = new MessageHistory();
   readonly metrics: MetricsHistory;
-  readonly #checker: Onlooker | null;
+  readonly #checker: InvariantObserver | null;
   readonly #reader: Reads | null;
 
   constructor(world: World, step: StoryStep) {
@@ -36,14 +40,14 @@ class Recorder {
 }
 
 /** A step as it was walked, and what was seen on the way. */
-export interface RecordedStep extends Walked {
+export interface RecordedStep extends SimulatedStep {
   readonly recorder: Recorder;
 }
 
 /** Walks a chapter, looking on. */
 export function recordChapter(chapter: Chapter): readonly RecordedStep[] {
   const recorders: Recorder[] = [];
-  const walked = walk(chapter, (world) => {
+  const walked = simulateChapter(chapter, (world) => {
     const step = chapter.steps[recorders.length] ?? chapter.steps[0];
     const recorder = new Recorder(world, step);
     recorders.push(recorder);

@@ -1,7 +1,7 @@
 import { segmentAvailabilityText, whatIsDown } from '../../app/reading/cluster-words.ts';
 import { escapeXml } from '../../graphics/render/escaped.ts';
-import { anchorOf, isTerm } from '../../lessons/glossary/glossary.ts';
-import { type ProsePiece, prosePieces } from '../../lessons/glossary/prose.ts';
+import { glossaryAnchor, isTermKey } from '../../lessons/glossary/glossary.ts';
+import { type ProseToken, parseProse } from '../../lessons/glossary/prose.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { formatCount, formatList } from '../../text/format.ts';
 
@@ -9,16 +9,16 @@ const NO_FIGURES: ReadonlyMap<string, string> = new Map();
 
 /** A text of the story as markup: its words of the glossary lead there, its figures are the run's. */
 export const prose = (text: string, figures = NO_FIGURES): string =>
-  prosePieces(text)
+  parseProse(text)
     .map((piece) => pieceHtml(piece, figures))
     .join('');
 
-function pieceHtml(piece: ProsePiece, figures: ReadonlyMap<string, string>): string {
+function pieceHtml(piece: ProseToken, figures: ReadonlyMap<string, string>): string {
   if (piece.kind === 'text') return escapeXml(piece.text);
   if (piece.kind === 'term') {
     const html = escapeXml(piece.text);
-    return isTerm(piece.term)
-      ? `<a class="word" href="#${anchorOf(piece.term)}">${html}</a>`
+    return isTermKey(piece.term)
+      ? `<a class="word" href="#${glossaryAnchor(piece.term)}">${html}</a>`
       : html;
   }
   const value = figures.get(piece.name);

@@ -2,11 +2,11 @@ import { gzipSync } from 'node:zlib';
 import { describe, expect, it, vi } from 'vitest';
 import { stepOfAddress } from '../../app/story/story-link.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display.ts';
-import { CORRECTIONS } from '../../lessons/articles/corrections.ts';
+import { MISCONCEPTIONS } from '../../lessons/articles/corrections.ts';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
-import { anchorOf, GLOSSARY, isTerm } from '../../lessons/glossary/glossary.ts';
-import { plainText } from '../../lessons/glossary/prose.ts';
-import { textsOf } from '../../lessons/glossary/step-texts.ts';
+import { GLOSSARY, glossaryAnchor, isTermKey } from '../../lessons/glossary/glossary.ts';
+import { proseToPlainText } from '../../lessons/glossary/prose.ts';
+import { stepTexts } from '../../lessons/glossary/step-texts.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
 import { chapterHtml } from './chapter.ts';
 import { ThemeVariables } from './inks.ts';
@@ -90,9 +90,9 @@ describe('the transcript', () => {
       for (const step of steps) {
         const article = articleText(`${id}-${step.id}`);
         // What to press is of no use on paper.
-        const texts = textsOf(step).filter((text) => text !== step.hint);
+        const texts = stepTexts(step).filter((text) => text !== step.hint);
         for (const text of [step.title, ...texts]) {
-          expect(article).toContain(plainText(text, UNTOLD));
+          expect(article).toContain(proseToPlainText(text, UNTOLD));
         }
       }
     },
@@ -101,7 +101,7 @@ describe('the transcript', () => {
   it.each([
     [
       'corrections',
-      CORRECTIONS.flatMap(({ read, correction, source }) => [read, correction, source]),
+      MISCONCEPTIONS.flatMap(({ claim, correction, source }) => [claim, correction, source]),
     ],
     ['words', Object.values(GLOSSARY).flatMap(({ term, definition }) => [term, definition])],
     ['puzzles', PUZZLES.flatMap(({ title, goal }) => [title, goal])],
@@ -111,7 +111,7 @@ describe('the transcript', () => {
 
   it('keeps the anchors of the glossary, the misconceptions and the former recap', () => {
     const recap = ['recap', 'recap-writes', 'recap-storage', 'recap-passages'];
-    const words = Object.keys(GLOSSARY).filter(isTerm).map(anchorOf);
+    const words = Object.keys(GLOSSARY).filter(isTermKey).map(glossaryAnchor);
     expect(ids).toEqual(expect.arrayContaining([...recap, 'read', 'glossary', ...words]));
     expect(links).toContain('./papers.html');
   });
@@ -119,7 +119,7 @@ describe('the transcript', () => {
   it('refers to each correction where the run shows it', () => {
     const referring = all(/class="corrects"[^>]*>[^<]*<a href="#read-(\d+)"/g);
     const inOrder = referring.toSorted((a, b) => Number(a) - Number(b));
-    expect(inOrder).toEqual(CORRECTIONS.map(({ id }) => id));
+    expect(inOrder).toEqual(MISCONCEPTIONS.map(({ id }) => id));
   });
 
   it('leaves no figure open, and no mark of how the story is written', () => {

@@ -1,6 +1,6 @@
 import '../../scenario/load-all-modules.ts';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
-import { chaptersInOrder } from '../../lessons/contents.ts';
+import { chaptersWithPuzzles } from '../../lessons/contents.ts';
 import { appendices } from './appendices.ts';
 import { chapterHtml } from './chapter.ts';
 import { contents } from './contents.ts';
@@ -20,7 +20,7 @@ interface Transcript {
 export function transcript(): Transcript {
   const variables = new ThemeVariables();
   const shared = new Parts();
-  const chapters = chaptersInOrder(CHAPTERS).map((chapter) =>
+  const chapters = chaptersWithPuzzles(CHAPTERS).map((chapter) =>
     'steps' in chapter ? chapterHtml(chapter, { variables, shared }) : puzzles(),
   );
   const text = [contents(), ...chapters, ...appendices()].join('\n');

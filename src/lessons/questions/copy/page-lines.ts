@@ -7,7 +7,7 @@ import type { Page } from '../../../sim/database/pages/page.ts';
 import { plural } from '../../../text/format.ts';
 
 /** A record of a page, and the line that it wrote; null where nothing of that is to be seen. */
-export interface Change {
+export interface PageChange {
   readonly lsn: Lsn;
   readonly line: number | null;
   /** It is on the page that was made; until then the log alone has it. */
@@ -19,10 +19,10 @@ export interface PageDescription extends PageDisplay {
   readonly no: PageNo;
   /** It belongs to a table, and no other part of the database. */
   readonly hasRows: boolean;
-  readonly changes: readonly Change[];
+  readonly changes: readonly PageChange[];
 }
 
-interface Line {
+interface PageEntry {
   /** The same line has the same one before and after a change. */
   readonly id: string;
   readonly key: string;
@@ -37,8 +37,8 @@ const rowText = ({ key, values }: Row): string =>
     .join(' ');
 
 /** What a page keeps, line by line. */
-function linesOf({ body }: Page): readonly Line[] {
-  const line = (id: string, key: string, text: string, isDeleted = false): Line => ({
+function pageEntries({ body }: Page): readonly PageEntry[] {
+  const line = (id: string, key: string, text: string, isDeleted = false): PageEntry => ({
     ...{ id, key, text, isDeleted },
   });
   switch (body.kind) {
@@ -74,7 +74,7 @@ function linesOf({ body }: Page): readonly Line[] {
   }
 }
 
-const TITLES: Readonly<Record<Page['body']['kind'], string>> = {
+const TITLE_SUFFIX_BY_KIND: Readonly<Record<Page['body']['kind'], string>> = {
   leaf: '',
   branch: ': index',
   undo: ': undo log',
@@ -83,29 +83,29 @@ const TITLES: Readonly<Record<Page['body']['kind'], string>> = {
   free: ': empty',
 };
 
-const isSame = (a: Line | undefined, b: Line): boolean =>
+const isSameEntry = (a: PageEntry | undefined, b: PageEntry): boolean =>
   a !== undefined && a.text === b.text && a.isDeleted === b.isDeleted;
 
 /** The line that each record wrote, in order; of several, the first. */
-function writtenBy({ stored, laterRecords }: SegmentPageView): readonly (string | null)[] {
+function entryIdsByRecord({ stored, laterRecords }: SegmentPageView): readonly (string | null)[] {
   let page = stored;
   return laterRecords.map(({ lsn, delta }) => {
-    const before = new Map(linesOf(page).map((line) => [line.id, line]));
+    const before = new Map(pageEntries(page).map((line) => [line.id, line]));
     page = applyDelta(page, page.no, lsn, delta);
     if (delta.kind === 'put-row') return String(delta.row.key);
-    return linesOf(page).find((line) => !isSame(before.get(line.id), line))?.id ?? null;
+    return pageEntries(page).find((line) => !isSameEntry(before.get(line.id), line))?.id ?? null;
   });
 }
 
 /** Where not all have room, those that changed, and else the last. */
 function selectVisibleEntries(
-  lines: readonly Line[],
-  written: readonly (string | null)[],
+  lines: readonly PageEntry[],
+  writtenIds: readonly (string | null)[],
   maxLines: number,
-): readonly Line[] {
+): readonly PageEntry[] {
   if (lines.length <= maxLines) return lines;
-  const rank = (line: Line, i: number): number =>
-    (written.includes(line.id) ? lines.length : 0) + i;
+  const rank = (line: PageEntry, i: number): number =>
+    (writtenIds.includes(line.id) ? lines.length : 0) + i;
   const ranks = lines.map(rank).toSorted((a, b) => b - a);
   return lines.filter((line, i) => rank(line, i) >= (ranks[maxLines - 1] ?? 0));
 }
@@ -117,17 +117,17 @@ export function describePageContents(
   maxLines: number,
 ): PageDescription {
   const { no, stored, laterRecords, materialized } = page;
-  const before = new Map(linesOf(stored).map((line) => [line.id, line]));
-  const written = writtenBy(page);
-  const lines = selectVisibleEntries(linesOf(materialized), written, maxLines);
-  const changes = laterRecords.map(({ lsn }, i): Change => {
-    const line = lines.findIndex(({ id }) => id === written[i]);
+  const before = new Map(pageEntries(stored).map((line) => [line.id, line]));
+  const writtenIds = entryIdsByRecord(page);
+  const lines = selectVisibleEntries(pageEntries(materialized), writtenIds, maxLines);
+  const changes = laterRecords.map(({ lsn }, i): PageChange => {
+    const line = lines.findIndex(({ id }) => id === writtenIds[i]);
     return { lsn, line: line < 0 ? null : line, isApplied: lsn <= materialized.lsn };
   });
   return {
     no,
     hasRows: materialized.body.kind === 'leaf',
-    title: `page ${no}${TITLES[materialized.body.kind]}`,
+    title: `page ${no}${TITLE_SUFFIX_BY_KIND[materialized.body.kind]}`,
     lines: lines.map((line, i): PageRowDisplay => {
       const old = before.get(line.id);
       return {

@@ -6,7 +6,7 @@ import { rebuildAnimationAt } from '../../../graphics/scene/travel/rebuild-motio
 import { PathBuilder, type Route } from '../../../graphics/scene/travel/route.ts';
 import { drawInstance } from '../../../graphics/scene/world/instance.ts';
 import { isDownOrDestroyed } from '../../../status/components/machines.ts';
-import type { Moment } from '../question.ts';
+import type { QuestionMoment } from '../question.ts';
 import { drawRedoConnectors, type SegmentPictureLayout } from './layout.ts';
 
 /** From whoever asks to the page. */
@@ -21,7 +21,7 @@ function requestRoute({ pageBox, requester, frame }: SegmentPictureLayout): Rout
 }
 
 /** Whoever reads the page, at the door of the machine that has it. */
-export function drawReader(pen: Pen, layout: SegmentPictureLayout): void {
+export function drawRequester(pen: Pen, layout: SegmentPictureLayout): void {
   const { requesterView, requester } = layout;
   if (!requesterView || !requester) return;
   const dead = isDownOrDestroyed(requesterView);
@@ -40,13 +40,13 @@ export function drawReader(pen: Pen, layout: SegmentPictureLayout): void {
 }
 
 /** The next change, as far as it has come to its row. */
-function drawNext(
+function drawNextRedoConnector(
   pen: Pen,
   layout: SegmentPictureLayout,
   { shownUs }: LandingDisplayOptions,
 ): void {
-  const { rebuild, shown } = layout;
-  const next = shown[0]?.changes.find(({ isApplied }) => !isApplied);
+  const { rebuild, visiblePages } = layout;
+  const next = visiblePages[0]?.changes.find(({ isApplied }) => !isApplied);
   if (!rebuild || !next) return;
   const { applyProgress } = rebuildAnimationAt(rebuild, shownUs);
   if (applyProgress > 0)
@@ -54,14 +54,14 @@ function drawNext(
 }
 
 /** The next change on its way to its row, the question for the page, and the page on its way to whoever asked. */
-export function drawMoving(
+export function drawPageReadAnimation(
   pen: Pen,
   layout: SegmentPictureLayout,
-  { view }: Moment,
+  { view }: QuestionMoment,
   display: LandingDisplayOptions,
 ): void {
   const { segment, page } = layout.focus;
-  drawNext(pen, layout, display);
+  drawNextRedoConnector(pen, layout, display);
   const route = requestRoute(layout);
   for (const flight of view.flights) {
     if (flight.page === null || flight.page !== page) continue;

@@ -10,38 +10,44 @@ import {
   isNodeReachable,
 } from '../../../status/components/machines.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
-import type { Moment, Opening, Question, QuestionAction, QuestionCaption } from '../question.ts';
-import { commits } from '../until.ts';
-import { VOLUME_LIMIT, volumePicture } from '../volume-picture.ts';
-import { fillAt } from '../write-at.ts';
+import type {
+  Question,
+  QuestionAction,
+  QuestionCaption,
+  QuestionMoment,
+  QuestionOpening,
+} from '../question.ts';
+import { untilCommits } from '../until.ts';
+import { CURRENT_VOLUME_LIMIT, createVolumeRenderer } from '../volume-picture.ts';
+import { bulkInsertAct } from '../write-at.ts';
 
 /** A group of so few pages is filled while one looks. */
-const PAGES = 8;
+const PAGES_PER_GROUP = 8;
 /** The first group has no room for more. */
-const FIRST_ROWS = 12;
+const INITIAL_ROWS = 12;
 /** Enough for about ten groups: so many statements, each of so many rows. */
-const MANY = { times: 10, rows: 24 } as const;
+const LARGE_INSERT = { statements: 10, rows: 24 } as const;
 /** More than the last page has room for. */
-const FEW = { times: 1, rows: 4 } as const;
+const SMALL_INSERT = { statements: 1, rows: 4 } as const;
 const GROUP_GB = 10;
 
-const volume = {
+const initialVolume = {
   databases: DEFAULT_VOLUME.databases.map(({ name, tables }) => ({
     name,
-    tables: tables.map(({ create, rows }) => ({ create, rows: rows.slice(0, FIRST_ROWS) })),
+    tables: tables.map(({ create, rows }) => ({ create, rows: rows.slice(0, INITIAL_ROWS) })),
   })),
 };
 
 /** One group, filled to its last page, and nobody who writes. */
-const opening = (): Opening => ({
+const opening = (): QuestionOpening => ({
   run: {
     scenario: {
       ...SIX_COPIES_PRESET,
       config: {
         ...SIX_COPIES_PRESET.config,
-        pagesPerGroup: PAGES,
-        maxGroups: VOLUME_LIMIT.groups,
-        volume,
+        pagesPerGroup: PAGES_PER_GROUP,
+        maxGroups: CURRENT_VOLUME_LIMIT.groups,
+        volume: initialVolume,
         workload: { ...SIX_COPIES_PRESET.config.workload, on: false },
       },
     },
@@ -53,56 +59,61 @@ const opening = (): Opening => ({
 });
 
 /** Writes rows until all of them are safe; `rateUs`: so that it takes some seconds. */
-function fill(
-  { run }: Moment,
+function insertRowsAction(
+  { run }: QuestionMoment,
   writer: string,
-  { times, rows }: { readonly times: number; readonly rows: number },
+  { statements, rows }: { readonly statements: number; readonly rows: number },
   rateUs?: number,
 ): Omit<QuestionAction, 'label'> {
-  const first = 5_000 + 300 * run.interventions.length;
+  const firstId = 5_000 + 300 * run.interventions.length;
   // The writer knows it is safe, and its answer is on the way to the client.
-  const untilCommitted = { ...commits(times, millis(200)), lingersUs: 700 };
+  const untilCommitted = { ...untilCommits(statements, millis(200)), lingerUs: 700 };
   const until = rateUs === undefined ? untilCommitted : { ...untilCommitted, rateUs };
-  return { acts: [fillAt(writer, first, times, rows)], until };
+  return { acts: [bulkInsertAct(writer, firstId, statements, rows)], until };
 }
 
 /** A group is founded when all of its machines are there. */
-const isFounded = ({ notes }: AuroraEvent): boolean =>
+const isGroupCreatedEvent = ({ notes }: AuroraEvent): boolean =>
   notes.some(({ type }) => type === 'group-founded');
 
 /** Rows are being written. */
-function growingCaption({ view, run }: Moment): QuestionCaption {
-  const dead = view.hosts.find(isDownOrDestroyed);
+function growingCaption({ view, run }: QuestionMoment): QuestionCaption {
+  const downHost = view.hosts.find(isDownOrDestroyed);
   const growsOnQuorum = engineHasRule(run.scenario.config.engine, 'a write quorum founds a group');
-  if (view.control.growing && dead && growsOnQuorum) {
+  if (view.control.growing && downHost && growsOnQuorum) {
     return {
-      headline: `The new protection group waits for ${dead.id}.`,
-      why: 'After a short timeout, a write quorum of its segments is enough.',
+      headline: `The new protection group waits for ${downHost.id}.`,
+      detail: 'After a short timeout, a write quorum of its segments is enough.',
     };
   }
-  if (view.control.growing && dead) {
+  if (view.control.growing && downHost) {
     return {
       headline: 'The new protection group cannot be created yet.',
-      why: `It needs six storage nodes, and ${dead.id} is down. The write waits too.`,
+      detail: `It needs six storage nodes, and ${downHost.id} is down. The write waits too.`,
       action: {
-        label: `Restart ${dead.id}`,
-        acts: [{ op: 'restore', target: dead.id }],
-        until: { comes: isFounded, withinUs: seconds(10), rateUs: seconds(1), lingersUs: 1_000 },
+        label: `Restart ${downHost.id}`,
+        acts: [{ op: 'restore', target: downHost.id }],
+        until: {
+          matches: isGroupCreatedEvent,
+          timeoutUs: seconds(10),
+          rateUs: seconds(1),
+          lingerUs: 1_000,
+        },
       },
     };
   }
   return view.groups.length === 1
     ? {
         headline: 'No page is free, so the write waits for a new protection group.',
-        why: 'Aurora creates its six segments, two in each Availability Zone.',
+        detail: 'Aurora creates its six segments, two in each Availability Zone.',
       }
     : {
         headline: 'When one protection group is full, Aurora adds another.',
-        why: 'The volume grows automatically, with no downtime.',
+        detail: 'The volume grows automatically, with no downtime.',
       };
 }
 
-function caption(moment: Moment): QuestionCaption | null {
+function caption(moment: QuestionMoment): QuestionCaption | null {
   const { view } = moment;
   const writer = currentWriter(view);
   if (!writer || !isNodeReachable(writer) || view.groups.some(({ writesOk }) => !writesOk))
@@ -113,8 +124,8 @@ function caption(moment: Moment): QuestionCaption | null {
   if (length === 1) {
     return {
       headline: `This volume’s only protection group is full: ${GROUP_GB} GB.`,
-      why: `In this simulation, ${PAGES} pages stand for ${GROUP_GB} GB. Where do new rows go?`,
-      action: { label: 'Insert more rows', ...fill(moment, writer.id, FEW) },
+      detail: `In this simulation, ${PAGES_PER_GROUP} pages stand for ${GROUP_GB} GB. Where do new rows go?`,
+      action: { label: 'Insert more rows', ...insertRowsAction(moment, writer.id, SMALL_INSERT) },
     };
   }
   return {
@@ -122,15 +133,19 @@ function caption(moment: Moment): QuestionCaption | null {
       length === 2
         ? `Aurora adds a protection group for every ${GROUP_GB} GB.`
         : `${formatCount(length, 'protection group')} hold up to ${formatNumber(length * GROUP_GB)} GB.`,
-    why: `Each has its own six segments. Existing data does not move. The gray grid shows the ${VOLUME_LIMIT.size} limit: ${formatNumber(VOLUME_LIMIT.groups)} groups.`,
-    action: { label: 'Keep inserting', ...fill(moment, writer.id, MANY, 12_000) },
+    detail: `Each has its own six segments. Existing data does not move. The gray grid shows the ${CURRENT_VOLUME_LIMIT.size} limit: ${formatNumber(CURRENT_VOLUME_LIMIT.groups)} groups.`,
+    action: {
+      label: 'Keep inserting',
+      ...insertRowsAction(moment, writer.id, LARGE_INSERT, 12_000),
+    },
     isAnswered: true,
   };
 }
 
 /** How does the volume grow? */
-export const growth: Question = {
+export const growthQuestion: Question = {
   opening,
   caption,
-  picture: (measure) => volumePicture(measure, ({ view, group }) => view.groups[0] ?? group),
+  createRenderer: (measure) =>
+    createVolumeRenderer(measure, ({ view, group }) => view.groups[0] ?? group),
 };

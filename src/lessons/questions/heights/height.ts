@@ -4,27 +4,27 @@ import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import { findHostView, isNodeReachable } from '../../../status/components/machines.ts';
-import type { StopName } from '../names.ts';
-import type { Moment } from '../question.ts';
+import type { QuestionScreenName } from '../names.ts';
+import type { QuestionMoment } from '../question.ts';
 
 /** What fills the stage, from the whole volume down to one page with its rows. */
-export type Height =
-  | { readonly is: 'volume' }
-  | { readonly is: 'group'; readonly group: GroupId }
-  | { readonly is: 'copy'; readonly segment: SegmentId }
-  | { readonly is: 'page'; readonly segment: SegmentId; readonly page: PageNo };
+export type ZoomLevel =
+  | { readonly kind: 'volume' }
+  | { readonly kind: 'group'; readonly group: GroupId }
+  | { readonly kind: 'copy'; readonly segment: SegmentId }
+  | { readonly kind: 'page'; readonly segment: SegmentId; readonly page: PageNo };
 
-const ABOVE: readonly StopName[] = ['growth', 'row'];
+const VOLUME_LEVEL_QUESTIONS: readonly QuestionScreenName[] = ['growth', 'row'];
 
-const segmentsIn = ({ view }: Moment): readonly SegmentView[] =>
+const allSegments = ({ view }: QuestionMoment): readonly SegmentView[] =>
   view.groups.flatMap((group) => group.segments);
 
-export const groupOf = ({ view, group }: Moment, id: GroupId): GroupView =>
+export const groupByIdOrCurrent = ({ view, group }: QuestionMoment, id: GroupId): GroupView =>
   view.groups.find((each) => each.id === id) ?? group;
 
 /** The copy on a machine, or the first that answers. */
 function pickSegment(
-  moment: Moment,
+  moment: QuestionMoment,
   group: GroupView,
   host: string | null,
 ): SegmentView | undefined {
@@ -37,46 +37,53 @@ function pickSegment(
 }
 
 /** How high a question itself looks. */
-export function heightOf(name: StopName, moment: Moment): Height {
-  if (ABOVE.includes(name)) return { is: 'volume' };
+export function initialZoomLevel(name: QuestionScreenName, moment: QuestionMoment): ZoomLevel {
+  if (VOLUME_LEVEL_QUESTIONS.includes(name)) return { kind: 'volume' };
   const { group } = moment;
   const segment = name === 'page' ? pickSegment(moment, group, null) : undefined;
-  return segment ? { is: 'copy', segment: segment.id } : { is: 'group', group: group.id };
+  return segment ? { kind: 'copy', segment: segment.id } : { kind: 'group', group: group.id };
 }
 
 /** The page with most changes since it was stored; null in a copy that keeps the log alone. */
-const liveliestPage = (moment: Moment, segment: SegmentId): PageNo | null =>
-  moment.see((world) => {
+const busiestPage = (moment: QuestionMoment, segment: SegmentId): PageNo | null =>
+  moment.inspect((world) => {
     const contents = segmentContentsView(world, segment);
-    const changes = (no: PageNo): number => contents.page(no).laterRecords.length;
+    const countChanges = (no: PageNo): number => contents.page(no).laterRecords.length;
     const [first = null, ...others] = contents.pages;
     return others.reduce(
-      (busiest, no) => (busiest !== null && changes(no) > changes(busiest) ? no : busiest),
+      (busiest, no) =>
+        busiest !== null && countChanges(no) > countChanges(busiest) ? no : busiest,
       first,
     );
   });
 
 /** The number in a name such as `group:3`. */
-const numberIn = (name: string | null): number | null => {
+const trailingNumber = (name: string | null): number | null => {
   const digits = /\d+$/.exec(name ?? '')?.[0];
   return digits === undefined ? null : Number(digits);
 };
 
 /** Down to the thing of this name, or to what is nearest; null where there is nothing smaller. */
-export function closer(height: Height, moment: Moment, name: string | null): Height | null {
-  switch (height.is) {
+export function zoomLevelBelow(
+  level: ZoomLevel,
+  moment: QuestionMoment,
+  entityKey: string | null,
+): ZoomLevel | null {
+  switch (level.kind) {
     case 'volume': {
-      const id = name?.startsWith('group:') ? numberIn(name) : null;
-      return { is: 'group', group: id ?? moment.group.id };
+      const id = entityKey?.startsWith('group:') ? trailingNumber(entityKey) : null;
+      return { kind: 'group', group: id ?? moment.group.id };
     }
     case 'group': {
-      const segment = pickSegment(moment, groupOf(moment, height.group), name);
-      return segment ? { is: 'copy', segment: segment.id } : null;
+      const segment = pickSegment(moment, groupByIdOrCurrent(moment, level.group), entityKey);
+      return segment ? { kind: 'copy', segment: segment.id } : null;
     }
     case 'copy': {
-      const { segment } = height;
-      const page = name?.startsWith('page') ? numberIn(name) : liveliestPage(moment, segment);
-      return page === null ? null : { is: 'page', segment, page };
+      const { segment } = level;
+      const page = entityKey?.startsWith('page')
+        ? trailingNumber(entityKey)
+        : busiestPage(moment, segment);
+      return page === null ? null : { kind: 'page', segment, page };
     }
     case 'page':
       return null;
@@ -84,16 +91,16 @@ export function closer(height: Height, moment: Moment, name: string | null): Hei
 }
 
 /** Up again; null from the whole volume. */
-export function farther(height: Height, moment: Moment): Height | null {
-  switch (height.is) {
+export function zoomLevelAbove(level: ZoomLevel, moment: QuestionMoment): ZoomLevel | null {
+  switch (level.kind) {
     case 'page':
-      return { is: 'copy', segment: height.segment };
+      return { kind: 'copy', segment: level.segment };
     case 'copy': {
-      const segment = segmentsIn(moment).find(({ id }) => id === height.segment);
-      return { is: 'group', group: segment?.group ?? moment.group.id };
+      const segment = allSegments(moment).find(({ id }) => id === level.segment);
+      return { kind: 'group', group: segment?.group ?? moment.group.id };
     }
     case 'group':
-      return { is: 'volume' };
+      return { kind: 'volume' };
     case 'volume':
       return null;
   }

@@ -3,19 +3,30 @@ import { PUBLISHED_IO_RESULTS } from '../../../scenario/comparison/compare.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { type Micros, millis, START_POSITION } from '../../../sim/engine/time.ts';
-import type { Moment, Opening, Question, QuestionAction, QuestionCaption } from '../question.ts';
-import { writeAt } from '../write-at.ts';
-import { mysqlPicture } from './picture.ts';
-import { newestWrite, type Race, raceAt, raceOf } from './race.ts';
+import type {
+  Question,
+  QuestionAction,
+  QuestionCaption,
+  QuestionMoment,
+  QuestionOpening,
+} from '../question.ts';
+import { updateRowAction } from '../write-at.ts';
+import { createMysqlRenderer } from './picture.ts';
+import {
+  type CommitRace,
+  commitRaceFor,
+  currentCommitRace,
+  latestSqlIntervention,
+} from './race.ts';
 
 const RATE_US = 2_000;
 /** With a slow disk it takes MySQL so much longer. */
 const SLOW_RATE_US = 8_000;
 /** One that both systems have: the first disk of the second zone. */
-const SLOWED = 'B1';
+const SLOW_NODE_ID = 'B1';
 
 /** Nobody writes but the reader; others read meanwhile. */
-const opening = (): Opening => ({
+const opening = (): QuestionOpening => ({
   run: {
     scenario: {
       ...SIX_COPIES_PRESET,
@@ -38,83 +49,94 @@ const opening = (): Opening => ({
 });
 
 /** Writes a row on both, and waits for the slower one. */
-function write(moment: Moment, label: string, rateUs: number, first?: Act): QuestionAction {
-  const [act] = writeAt('W', moment.run).acts;
-  const [{ timeUs, n } = START_POSITION] = moment.back();
+function raceWriteAction(
+  moment: QuestionMoment,
+  label: string,
+  rateUs: number,
+  setupAct?: Act,
+): QuestionAction {
+  const [act] = updateRowAction('W', moment.run).acts;
+  const [{ timeUs, n } = START_POSITION] = moment.eventsNewestFirst();
   const at = { timeUs, n };
-  const acts = first ? [first, act] : [act];
-  const next = withActs(moment.run, at, acts);
-  let doneUs: Micros | null = null;
+  const acts = setupAct ? [setupAct, act] : [act];
+  const nextRun = withActs(moment.run, at, acts);
+  let appliedUs: Micros | null = null;
   return {
     label,
     acts,
     until: {
-      comes: ({ timeUs: nowUs }) => {
+      matches: ({ timeUs: nowUs }) => {
         // The first that is heard of is the act itself.
-        doneUs ??= nowUs;
-        const race = raceOf(next, { at, act });
-        return race !== null && nowUs > doneUs + race.startsUs + race.mysql.waitedUs;
+        appliedUs ??= nowUs;
+        const race = commitRaceFor(nextRun, { at, act });
+        return race !== null && nowUs > appliedUs + race.startDelayUs + race.mysql.waitedUs;
       },
-      withinUs: millis(100),
+      timeoutUs: millis(100),
       rateUs,
     },
   };
 }
 
-const msText = (us: number): string => (us / 1_000).toFixed(1);
-const times = Math.round(
+const formatMs = (us: number): string => (us / 1_000).toFixed(1);
+const PUBLISHED_SPEEDUP = Math.round(
   PUBLISHED_IO_RESULTS.aurora.transactions / PUBLISHED_IO_RESULTS.mysql.transactions,
 );
 
-function decided({ aurora, mysql }: Race, moment: Moment, isSlow: boolean): QuestionCaption {
+function resultCaption(
+  { aurora, mysql }: CommitRace,
+  moment: QuestionMoment,
+  isSlow: boolean,
+): QuestionCaption {
   if (isSlow) {
     return {
-      headline: `With one slow disk, Aurora takes ${msText(aurora.waitedUs)} ms and MySQL ${msText(mysql.waitedUs)} ms.`,
-      why: `Aurora waits only for the four fastest acks. AWS measured ${times} times as many transactions (SIGMOD 2017, Table 1).`,
+      headline: `With one slow disk, Aurora takes ${formatMs(aurora.waitedUs)} ms and MySQL ${formatMs(mysql.waitedUs)} ms.`,
+      detail: `Aurora waits only for the four fastest acks. AWS measured ${PUBLISHED_SPEEDUP} times as many transactions (SIGMOD 2017, Table 1).`,
       isAnswered: true,
     };
   }
   return {
     headline: `One parallel round trip instead of ${mysql.steps.length} sequential hops.`,
-    why: 'MySQL writes its redo log through a chain of mirrors, then its binlog through the same chain.',
-    action: write(moment, 'Slow down one disk', SLOW_RATE_US, {
+    detail:
+      'MySQL writes its redo log through a chain of mirrors, then its binlog through the same chain.',
+    action: raceWriteAction(moment, 'Slow down one disk', SLOW_RATE_US, {
       op: 'slow',
-      target: SLOWED,
+      target: SLOW_NODE_ID,
       on: true,
     }),
     isAnswered: true,
   };
 }
 
-function caption(moment: Moment): QuestionCaption | null {
+function caption(moment: QuestionMoment): QuestionCaption | null {
   const { run, view } = moment;
-  const begun = raceAt(moment);
-  if (!begun) {
-    if (newestWrite(moment)) return null;
+  const started = currentCommitRace(moment);
+  if (!started) {
+    if (latestSqlIntervention(moment)) return null;
     return {
       headline: 'Two databases commit the same update.',
-      why: 'Aurora keeps six copies. Mirrored MySQL keeps four, on a primary and a standby. Which commits first?',
-      action: write(moment, 'Update a row', RATE_US),
+      detail:
+        'Aurora keeps six copies. Mirrored MySQL keeps four, on a primary and a standby. Which commits first?',
+      action: raceWriteAction(moment, 'Update a row', RATE_US),
     };
   }
-  const { race } = begun;
-  const sinceUs = view.timeUs - begun.beganUs;
-  if (sinceUs < race.aurora.waitedUs) {
+  const { race } = started;
+  const elapsedUs = view.timeUs - started.startUs;
+  if (elapsedUs < race.aurora.waitedUs) {
     return {
       headline: 'Both are writing the update.',
-      why: 'Neither commits until the write is durable.',
+      detail: 'Neither commits until the write is durable.',
     };
   }
-  if (sinceUs < race.mysql.waitedUs) {
+  if (elapsedUs < race.mysql.waitedUs) {
     return {
       headline: 'Aurora has committed. MySQL is still waiting.',
-      why: 'Each hop starts only when the previous one ends.',
+      detail: 'Each hop starts only when the previous one ends.',
     };
   }
-  const before = run.interventions.slice(0, run.interventions.indexOf(begun.write));
-  const isSlow = before.some(({ act }) => act.op === 'slow' && act.on);
-  return decided(race, moment, isSlow);
+  const priorActs = run.interventions.slice(0, run.interventions.indexOf(started.write));
+  const isSlow = priorActs.some(({ act }) => act.op === 'slow' && act.on);
+  return resultCaption(race, moment, isSlow);
 }
 
 /** Why is Aurora faster than mirrored MySQL? */
-export const mysql: Question = { opening, caption, picture: mysqlPicture };
+export const mysqlQuestion: Question = { opening, caption, createRenderer: createMysqlRenderer };

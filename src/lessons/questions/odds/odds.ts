@@ -6,14 +6,19 @@ import {
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { START_POSITION } from '../../../sim/engine/time.ts';
 import { formatNumber } from '../../../text/format.ts';
-import type { Moment, Opening, Question, QuestionCaption } from '../question.ts';
-import { hasSix, oddsPicture } from './picture.ts';
-import { formatRiskSetting, quorumParamsFromSliders, risksFor, slidersFor } from './risks.ts';
+import type { Question, QuestionCaption, QuestionMoment, QuestionOpening } from '../question.ts';
+import { createOddsRenderer, hasSixCopies } from './picture.ts';
+import {
+  annualLossRatesFor,
+  failureRateSliders,
+  formatRiskSetting,
+  quorumParamsFromSliders,
+} from './risks.ts';
 
 const GROUP_TB = 0.01;
 
 /** Nothing has to happen in it: what it tells is how many copies there are. */
-const under = (quorumModel: '2/3' | '4/6'): Opening => ({
+const openingWithQuorum = (quorumModel: '2/3' | '4/6'): QuestionOpening => ({
   run: {
     scenario: { ...SIX_COPIES_PRESET, config: { ...SIX_COPIES_PRESET.config, quorumModel } },
     seed: 1,
@@ -24,7 +29,7 @@ const under = (quorumModel: '2/3' | '4/6'): Opening => ({
 });
 
 /** What the figures rest on, beside what can be chosen. */
-function assumptions(sliderSteps: readonly number[]): string {
+function describeAssumptions(sliderSteps: readonly number[]): string {
   const { groups, down, repair } = quorumParamsFromSliders(sliderSteps);
   return [
     `These figures are computed, not measured, for ${formatNumber(Number(groups))} protection groups of 10 GB.`,
@@ -35,32 +40,39 @@ function assumptions(sliderSteps: readonly number[]): string {
 }
 
 /** How many times safer six copies are, at least: one digit means something. */
-function timesSafer(sliderSteps: readonly number[]): string {
-  const { three, six } = risksFor(sliderSteps);
-  const times = Math.min(1 / six, MAX_REPORTED_YEARS) * three;
-  const digit = 10 ** Math.floor(Math.log10(times));
-  return formatApproximate(Math.floor(times / digit) * digit);
+function formatSafetyFactor(sliderSteps: readonly number[]): string {
+  const { three, six } = annualLossRatesFor(sliderSteps);
+  const factor = Math.min(1 / six, MAX_REPORTED_YEARS) * three;
+  const magnitude = 10 ** Math.floor(Math.log10(factor));
+  return formatApproximate(Math.floor(factor / magnitude) * magnitude);
 }
 
-function caption(moment: Moment): QuestionCaption {
+function caption(moment: QuestionMoment): QuestionCaption {
   const { sliderSteps } = moment;
-  const common = { fields: slidersFor(sliderSteps), assumes: assumptions(sliderSteps) };
-  if (!hasSix(moment)) {
+  const common = {
+    inputs: failureRateSliders(sliderSteps),
+    assumptions: describeAssumptions(sliderSteps),
+  };
+  if (!hasSixCopies(moment)) {
     const terabytes = Number(quorumParamsFromSliders(sliderSteps).groups) * GROUP_TB;
     return {
       ...common,
-      headline: `With three copies, data is lost ${formatFrequency(risksFor(sliderSteps).three)}.`,
-      why: `For a ${formatNumber(terabytes)} TB volume, at these failure rates:`,
-      action: { label: 'Add three copies', opens: under('4/6') },
+      headline: `With three copies, data is lost ${formatFrequency(annualLossRatesFor(sliderSteps).three)}.`,
+      detail: `For a ${formatNumber(terabytes)} TB volume, at these failure rates:`,
+      action: { label: 'Add three copies', opensRun: openingWithQuorum('4/6') },
     };
   }
   return {
     ...common,
-    headline: `Six copies are over ${timesSafer(sliderSteps)} times safer than three.`,
-    why: `Assuming independent failures and repair in ${formatRiskSetting('repair', quorumParamsFromSliders(sliderSteps).repair)}.`,
+    headline: `Six copies are over ${formatSafetyFactor(sliderSteps)} times safer than three.`,
+    detail: `Assuming independent failures and repair in ${formatRiskSetting('repair', quorumParamsFromSliders(sliderSteps).repair)}.`,
     isAnswered: true,
   };
 }
 
 /** How likely is data loss? */
-export const odds: Question = { opening: () => under('2/3'), caption, picture: oddsPicture };
+export const oddsQuestion: Question = {
+  opening: () => openingWithQuorum('2/3'),
+  caption,
+  createRenderer: createOddsRenderer,
+};

@@ -17,9 +17,9 @@ import {
   segmentSectorRect,
 } from '../../../graphics/scene/world/copies.ts';
 import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
-import { layered } from '../layered.ts';
-import type { DrawMoment, Moment } from '../question.ts';
-import { risksFor } from './risks.ts';
+import { createLayeredRenderer } from '../layered.ts';
+import type { QuestionMoment, QuestionRenderer } from '../question.ts';
+import { annualLossRatesFor } from './risks.ts';
 
 /** Larger ones name their copies, and these are nobody's in particular. */
 const MAX_HEXAGON_RADIUS_PX = 83;
@@ -30,64 +30,68 @@ const LANDMARKS: readonly (readonly [years: number, name: string])[] = [
   [4.5e9, 'age of Earth'],
 ];
 /** The ruler has a stroke for each ten times longer, from a tenth of a year on. */
-const DECADES = [-1, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11];
+const TICK_EXPONENTS = [-1, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11];
 
 /** So many copies, and when they are expected to lose something. */
-interface Fate {
+interface RiskMarker {
   readonly name: string;
   readonly sectors: readonly SegmentSector[];
   readonly perYear: number;
   readonly hexagon: Hexagon;
   /** Where on the ruler. */
-  readonly at: Point;
+  readonly axisPoint: Point;
 }
 
-interface Years {
-  readonly fates: readonly Fate[];
+interface OddsLayout {
+  readonly markers: readonly RiskMarker[];
   readonly ruler: Rect;
-  readonly k: number;
+  readonly scale: number;
   /** Where on the ruler so many years are. */
   x(years: number): number;
 }
 
 /** All six places are taken; with three copies, each zone has one. */
-export const hasSix = ({ run }: Pick<Moment, 'run'>): boolean =>
+export const hasSixCopies = ({ run }: Pick<QuestionMoment, 'run'>): boolean =>
   run.scenario.config.quorumModel !== '2/3';
 
 const sectorsForSlots = (name: string, slots: string): readonly SegmentSector[] =>
   [...slots].map((slot) => ({ slot, host: `${name}:${slot}`, appearance: 'full' }));
 
-function layout(moment: Moment, viewport: QuestionViewport): Years {
+function layoutOdds(moment: QuestionMoment, viewport: QuestionViewport): OddsLayout {
   const { narrow, scale, toScreen, widthPx } = viewport;
   const [from, decade, y, top] = narrow ? [34, 31.5, 372, 216] : [150, 112, 508, 286];
   // `scaleLog` would load d3-array, which is bundled with the workbench's panels.
   const decadeX = interpolateNumber(toScreen(from, 0).x, toScreen(from + decade, 0).x);
   const x = (years: number): number => decadeX(Math.log10(years));
   const r = Math.min(MAX_HEXAGON_RADIUS_PX, (narrow ? 52 : 100) * scale);
-  const fate = (name: string, slots: string, perYear: number): Fate => {
+  const createMarker = (name: string, slots: string, perYear: number): RiskMarker => {
     // What is rarer than the ruler is long stands just beyond its last name.
-    const on = x(Math.min(1 / perYear, 1.4 * MAX_REPORTED_YEARS));
-    const hexagon = { x: clamp(on, r + 16, widthPx - r - 16), y: toScreen(0, top).y, r };
+    const axisX = x(Math.min(1 / perYear, 1.4 * MAX_REPORTED_YEARS));
+    const hexagon = { x: clamp(axisX, r + 16, widthPx - r - 16), y: toScreen(0, top).y, r };
     return {
       name,
       sectors: sectorsForSlots(name, slots),
       perYear,
       hexagon,
-      at: { x: on, y: toScreen(0, y).y },
+      axisPoint: { x: axisX, y: toScreen(0, y).y },
     };
   };
-  const { three, six } = risksFor(moment.sliderSteps);
-  const fates = hasSix(moment)
-    ? [fate('three', 'ace', three), fate('group', 'abcdef', six)]
-    : [fate('group', 'ace', three)];
-  return { fates, ruler: { x: 0, y: toScreen(0, y).y, w: widthPx, h: 40 * scale }, k: scale, x };
+  const { three, six } = annualLossRatesFor(moment.sliderSteps);
+  const markers = hasSixCopies(moment)
+    ? [createMarker('three', 'ace', three), createMarker('group', 'abcdef', six)]
+    : [createMarker('group', 'ace', three)];
+  return { markers, ruler: { x: 0, y: toScreen(0, y).y, w: widthPx, h: 40 * scale }, scale, x };
 }
 
-function drawRuler(pen: Pen, { ruler, x }: Years, { narrow, heightPx }: QuestionViewport): void {
+function drawYearAxis(
+  pen: Pen,
+  { ruler, x }: OddsLayout,
+  { narrow, heightPx }: QuestionViewport,
+): void {
   const { colors } = pen;
   const { y, w } = ruler;
   pen.rect('years', 'band', { x: 0, y: 0, w, h: heightPx }, 0, { fill: colors.band });
-  const strokes = DECADES.flatMap((power) => [x(10 ** power), y, x(10 ** power), y - 14]);
+  const strokes = TICK_EXPONENTS.flatMap((power) => [x(10 ** power), y, x(10 ** power), y - 14]);
   pen.lines('decades', 'ruler', strokes, { stroke: colors.muted, width: 1.5 });
   pen.lines('ruler', 'ruler', [0, y, w, y], { stroke: colors.text, width: 2 });
   const size = narrow ? 13 : 16;
@@ -112,36 +116,36 @@ function drawRuler(pen: Pen, { ruler, x }: Years, { narrow, heightPx }: Question
 const MIN_TICK_GAP_PX = 3;
 
 /** Each loss under the weaker rule until the stronger one has its first. */
-function drawLosses(pen: Pen, { fates: [three, six], x, k }: Years): void {
+function drawLossTicks(pen: Pen, { markers: [three, six], x, scale }: OddsLayout): void {
   if (!three || !six) return;
-  const { y } = three.at;
-  const top = y - 30 * Math.max(0.7, k);
+  const { y } = three.axisPoint;
+  const top = y - 30 * Math.max(0.7, scale);
   const strokes: number[] = [];
-  let at = three.at.x;
-  for (let count = 2; at < six.at.x - MIN_TICK_GAP_PX; count++) {
+  let at = three.axisPoint.x;
+  for (let count = 2; at < six.axisPoint.x - MIN_TICK_GAP_PX; count++) {
     at = Math.max(x(count / three.perYear), at + MIN_TICK_GAP_PX);
     strokes.push(at, y - 1, at, top);
   }
   pen.lines('losses', 'mark', strokes, { stroke: pen.colors.fail, width: 1.75 });
   const label = 'losses with three copies';
   const face = createCanvasFont('ui', 13, 600);
-  if (pen.measure(label, face.font) + 16 > six.at.x - three.at.x) return;
-  const how = { face, fill: pen.colors.failText, align: 'center' } as const;
-  pen.text('losses.name', label, (three.at.x + six.at.x) / 2, top - 8, how);
+  if (pen.measure(label, face.font) + 16 > six.axisPoint.x - three.axisPoint.x) return;
+  const textStyle = { face, fill: pen.colors.failText, align: 'center' } as const;
+  pen.text('losses.name', label, (three.axisPoint.x + six.axisPoint.x) / 2, top - 8, textStyle);
 }
 
-function drawFate(pen: Pen, { hexagon, at, sectors }: Fate): void {
+function drawRiskMarker(pen: Pen, { hexagon, axisPoint, sectors }: RiskMarker): void {
   const color = sectors.length === 6 ? pen.colors.ack : pen.colors.fail;
-  const stem = [hexagon.x, hexagon.y + hexagon.r, at.x, at.y];
+  const stem = [hexagon.x, hexagon.y + hexagon.r, axisPoint.x, axisPoint.y];
   pen.lines('stem', 'edge', stem, { stroke: color, width: 2.5 });
-  pen.path('end', 'mark', hexagonPath(7), [at.x, at.y, 1], { fill: color });
+  pen.path('end', 'mark', hexagonPath(7), [axisPoint.x, axisPoint.y, 1], { fill: color });
   drawGroupHexagon(pen, hexagon, sectors, { value: String(sectors.length) });
 }
 
-const OVER = 'over 10 billion years';
+const OFF_SCALE_LABEL = 'over 10 billion years';
 
 /** Breaks text at the space nearest its middle. */
-function inTwoLines(text: string): readonly string[] {
+function splitInTwoLines(text: string): readonly string[] {
   const distance = (at: number): number => Math.abs(at - text.length / 2);
   const spaces = [...text.matchAll(/ /g)].map(({ index }) => index);
   const [at] = spaces.toSorted((a, b) => distance(a) - distance(b));
@@ -149,54 +153,62 @@ function inTwoLines(text: string): readonly string[] {
 }
 
 /** When the first loss is to be expected, above the copies; a long one takes two lines where there is little room. */
-function drawYears(pen: Pen, { fates, k }: Years, { narrow, widthPx }: QuestionViewport): void {
-  const face = createCanvasFont('ui', narrow ? 28 : Math.max(32, Math.round(60 * k)), 700);
+function drawYearLabels(
+  pen: Pen,
+  { markers, scale }: OddsLayout,
+  { narrow, widthPx }: QuestionViewport,
+): void {
+  const face = createCanvasFont('ui', narrow ? 28 : Math.max(32, Math.round(60 * scale)), 700);
   const margin = narrow ? 20 : 48;
   let right = widthPx - margin;
-  for (const fate of fates.toReversed()) {
-    const label = formatShortFrequency(fate) || OVER;
+  for (const marker of markers.toReversed()) {
+    const label = formatShortFrequency(marker) || OFF_SCALE_LABEL;
     const lines =
-      narrow && pen.measure(label, face.font) > widthPx / 2 ? inTwoLines(label) : [label];
+      narrow && pen.measure(label, face.font) > widthPx / 2 ? splitInTwoLines(label) : [label];
     const w = Math.max(...lines.map((line) => pen.measure(line, face.font)));
-    const x = clamp(fate.hexagon.x, margin + w / 2, right - w / 2);
+    const x = clamp(marker.hexagon.x, margin + w / 2, right - w / 2);
     right = x - w / 2 - margin;
-    const fill = fate.sectors.length === 6 ? pen.colors.ackText : pen.colors.failText;
+    const fill = marker.sectors.length === 6 ? pen.colors.ackText : pen.colors.failText;
     lines.forEach((line, i) => {
-      const y = fate.hexagon.y - fate.hexagon.r - face.size * (0.6 + 1.1 * (lines.length - 1 - i));
-      pen.withOwner(fate.name, 1, () =>
+      const y =
+        marker.hexagon.y - marker.hexagon.r - face.size * (0.6 + 1.1 * (lines.length - 1 - i));
+      pen.withOwner(marker.name, 1, () =>
         pen.text(`years-${i}`, line, x, y, { face, fill, align: 'center' }),
       );
     });
   }
 }
 
-function placesOf({ fates, ruler }: Years): Readonly<Record<string, Rect>> {
-  const placed = fates.flatMap(({ name, hexagon, sectors }) => [
+function oddsBoxes({ markers, ruler }: OddsLayout): Readonly<Record<string, Rect>> {
+  const boxes = markers.flatMap(({ name, hexagon, sectors }) => [
     [name, hexagonRect(hexagon)] as const,
     ...sectors.map(({ host, slot }) => [host, segmentSectorRect(hexagon, slot)] as const),
   ]);
-  return { ruler, ...Object.fromEntries(placed) };
+  return { ruler, ...Object.fromEntries(boxes) };
 }
 
-function described(moment: Moment): string {
-  const { three, six } = risksFor(moment.sliderSteps);
+function describeOdds(moment: QuestionMoment): string {
+  const { three, six } = annualLossRatesFor(moment.sliderSteps);
   const describeRisk = (copies: string, perYear: number): string =>
     `With ${copies} copies, data is lost ${formatFrequency(perYear)}.`;
-  return describeRisk('three', three) + (hasSix(moment) ? ` ${describeRisk('six', six)}` : '');
+  return (
+    describeRisk('three', three) + (hasSixCopies(moment) ? ` ${describeRisk('six', six)}` : '')
+  );
 }
 
 /** Years on a ruler, and where on it each number of copies is expected to lose something. */
-export const oddsPicture = (measure: MeasureText): DrawMoment =>
-  layered(measure, {
-    layout,
-    ground: drawRuler,
-    actors: (pen, years, _, viewport) => {
-      drawLosses(pen, years);
-      for (const fate of years.fates) pen.withOwner(fate.name, 1, () => drawFate(pen, fate));
-      drawYears(pen, years, viewport);
+export const createOddsRenderer = (measure: MeasureText): QuestionRenderer =>
+  createLayeredRenderer(measure, {
+    layout: layoutOdds,
+    drawGround: drawYearAxis,
+    drawActors: (pen, oddsLayout, _, viewport) => {
+      drawLossTicks(pen, oddsLayout);
+      for (const marker of oddsLayout.markers)
+        pen.withOwner(marker.name, 1, () => drawRiskMarker(pen, marker));
+      drawYearLabels(pen, oddsLayout, viewport);
     },
-    front: () => {},
-    places: placesOf,
+    drawFront: () => {},
+    boxes: oddsBoxes,
     hitTargets: () => [],
-    describe: described,
+    describe: describeOdds,
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { risksFor, slidersFor } from './risks.ts';
+import { annualLossRatesFor, failureRateSliders } from './risks.ts';
 
 const HOURS_A_YEAR = 365.25 * 24;
 const REPAIRS_A_YEAR = HOURS_A_YEAR * 360;
@@ -68,14 +68,14 @@ describe('how often data is lost', () => {
     [7, 7],
     [1, 2],
   ])('agrees with what leads to a loss, sliders at %i and %i', (machine, zone) => {
-    const { three, six } = risksFor([machine, zone]);
+    const { three, six } = annualLossRatesFor([machine, zone]);
     const years = [MACHINE[machine] ?? 0, ZONE[zone] ?? 0] as const;
     expect(three / lossesPerYear(1, 2, ...years)).toBeCloseTo(1, 2);
     expect(six / lossesPerYear(2, 3, ...years)).toBeCloseTo(1, 2);
   });
 
   it('is asked of a machine that fails once a year, and a zone once in ten, until somebody chooses', () => {
-    expect(slidersFor([])).toMatchObject([{ at: 3 }, { at: 4 }]);
-    expect(risksFor([])).toBe(risksFor([3, 4]));
+    expect(failureRateSliders([])).toMatchObject([{ selectedIndex: 3 }, { selectedIndex: 4 }]);
+    expect(annualLossRatesFor([])).toBe(annualLossRatesFor([3, 4]));
   });
 });

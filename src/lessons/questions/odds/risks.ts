@@ -8,10 +8,10 @@ import {
   type QuorumSettingName,
 } from '../../../analysis/experiments/quorum/quorum-settings.ts';
 import { formatSettingValue } from '../../../graphics/scene/experiments/quorum-words.ts';
-import type { Field } from '../question.ts';
+import type { QuestionInput } from '../question.ts';
 
 /** How often a year data is lost with three copies, and with six. */
-export interface Risks {
+export interface AnnualLossRates {
   readonly three: number;
   readonly six: number;
 }
@@ -35,7 +35,7 @@ export function quorumParamsFromSliders(sliderSteps: readonly number[]): QuorumE
 export const formatRiskSetting = (name: QuorumSettingName, value: string): string =>
   formatSettingValue(name, parseDuration(value));
 
-export function slidersFor(sliderSteps: readonly number[]): readonly Field[] {
+export function failureRateSliders(sliderSteps: readonly number[]): readonly QuestionInput[] {
   const params = quorumParamsFromSliders(sliderSteps);
   return SLIDERS.map(([label, name]) => {
     const steps: readonly string[] = QUORUM_SETTING_CHOICES[name][0];
@@ -43,15 +43,15 @@ export function slidersFor(sliderSteps: readonly number[]): readonly Field[] {
       kind: 'slider',
       label,
       steps: steps.map((step) => formatRiskSetting(name, step)),
-      at: steps.indexOf(params[name]),
+      selectedIndex: steps.indexOf(params[name]),
     };
   });
 }
 
-const lossRateCache = new Map<string, Risks>();
+const lossRateCache = new Map<string, AnnualLossRates>();
 
 /** Computed once for each place of the sliders: it takes a good part of a frame. */
-export function risksFor(sliderSteps: readonly number[]): Risks {
+export function annualLossRatesFor(sliderSteps: readonly number[]): AnnualLossRates {
   const params = quorumParamsFromSliders(sliderSteps);
   const key = `${params.node} ${params.zone}`;
   const perYear = (rule: '2/3' | '4/6'): number =>

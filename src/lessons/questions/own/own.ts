@@ -1,12 +1,12 @@
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { currentWriter } from '../../../status/components/machines.ts';
 import { spellCount } from '../../../text/format.ts';
-import type { Moment, Opening, Question, QuestionCaption } from '../question.ts';
+import type { Question, QuestionCaption, QuestionMoment, QuestionOpening } from '../question.ts';
 import { clusterStatusCaption } from '../told.ts';
 import { createSandboxRenderer } from './picture.ts';
 
 /** Nothing happens by itself: all that comes is the reader's own doing. */
-const opening = (): Opening => {
+const opening = (): QuestionOpening => {
   const { config } = SIX_COPIES_PRESET;
   const workload = { ...config.workload, on: false };
   return {
@@ -21,11 +21,11 @@ const opening = (): Opening => {
 };
 
 /** What everybody waits for, or that nobody waits. */
-export function clusterCaption(moment: Moment, idle: string): QuestionCaption {
+export function clusterCaption(moment: QuestionMoment, idleDetail: string): QuestionCaption {
   const writer = currentWriter(moment.view)?.id;
-  const who = writer === 'W' ? 'The writer' : writer;
-  const headline = `${who} and all ${spellCount(moment.group.copies, 'storage node')} are up.`;
-  return clusterStatusCaption(moment) ?? { headline, why: idle, awaits: false };
+  const writerName = writer === 'W' ? 'The writer' : writer;
+  const headline = `${writerName} and all ${spellCount(moment.group.copies, 'storage node')} are up.`;
+  return clusterStatusCaption(moment) ?? { headline, detail: idleDetail, isWaiting: false };
 }
 
 /** A cluster of one's own: whatever is typed or killed, the sentence says what everybody waits for. */
@@ -36,5 +36,5 @@ export const sandboxQuestion: Question = {
       moment,
       'Run SQL above, or use the power icons to kill a node, an instance, or an AZ.',
     ),
-  picture: createSandboxRenderer,
+  createRenderer: createSandboxRenderer,
 };

@@ -22,36 +22,42 @@ import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import { findRecoveringInstance } from '../../../status/components/machines.ts';
 import { plural } from '../../../text/format.ts';
 import { describeNodeStatuses } from '../describe-machines.ts';
-import { layered } from '../layered.ts';
+import { createLayeredRenderer } from '../layered.ts';
 import { powerHitTargets } from '../machine-spots.ts';
-import type { DrawMoment, Moment } from '../question.ts';
+import type { QuestionMoment, QuestionRenderer } from '../question.ts';
 
 /** Who has answered: to whoever opens the volume, else for the newest change. */
-function segmentAppearance({ view, group }: Moment, { id, host }: SegmentView): SegmentAppearance {
-  const opens = findRecoveringInstance(view);
-  if (opens) {
-    const groupRecovery = opens.recovery?.groups.find((each) => each.id === group.id);
+function segmentAppearance(
+  { view, group }: QuestionMoment,
+  { id, host }: SegmentView,
+): SegmentAppearance {
+  const recovering = findRecoveringInstance(view);
+  if (recovering) {
+    const groupRecovery = recovering.recovery?.groups.find((each) => each.id === group.id);
     return groupRecovery?.answered.includes(id) ? 'safe' : 'rest';
   }
-  const seat = group.meter?.slots.find((slot) => slot.host === host);
-  const looks = {
+  const meterSlot = group.meter?.slots.find((slot) => slot.host === host);
+  const appearanceByState = {
     acked: 'safe',
     stored: 'stored',
     sent: 'sent',
     missing: 'waits',
     down: 'dead',
   } as const;
-  return seat ? looks[seat.state] : 'rest';
+  return meterSlot ? appearanceByState[meterSlot.state] : 'rest';
 }
 
-const currentSectors = (moment: Moment): readonly SegmentSector[] =>
+const currentSectors = (moment: QuestionMoment): readonly SegmentSector[] =>
   segmentSectorsOf(moment, (segment) => segmentAppearance(moment, segment));
 
-function middleOf(moment: Moment): HexagonCenterLabel {
+function centerLabelOf(moment: QuestionMoment): HexagonCenterLabel {
   const { group, view } = moment;
-  const safe = currentSectors(moment).filter(({ appearance }) => appearance === 'safe').length;
+  const replyCount = currentSectors(moment).filter(
+    ({ appearance }) => appearance === 'safe',
+  ).length;
   const recovery = findRecoveringInstance(view)?.recovery;
-  if (recovery) return { value: String(safe), caption: plural(safe, 'reply', 'replies') };
+  if (recovery)
+    return { value: String(replyCount), caption: plural(replyCount, 'reply', 'replies') };
   const { meter } = group;
   if (meter) {
     const { acked, needed, durable } = meter;
@@ -64,12 +70,12 @@ function middleOf(moment: Moment): HexagonCenterLabel {
   return { value: String(group.healthy), caption: `${plural(group.healthy, 'node')} up` };
 }
 
-const described = ({ view, group }: Moment): string =>
+const describeSandbox = ({ view, group }: QuestionMoment): string =>
   `${group.healthy} of ${group.copies} segments are available. ${describeNodeStatuses([...view.instances, ...view.hosts])}`;
 
 /** The same six copies as everywhere, and a sign of power on all that can be switched off. */
-export const createSandboxRenderer = (measure: MeasureText): DrawMoment =>
-  layered(measure, {
+export const createSandboxRenderer = (measure: MeasureText): QuestionRenderer =>
+  createLayeredRenderer(measure, {
     layout: ({ view }, viewport) => ({
       ...layoutGroupDiagram(
         view,
@@ -78,9 +84,9 @@ export const createSandboxRenderer = (measure: MeasureText): DrawMoment =>
       ),
       clientsY: singleClientY(viewport),
     }),
-    ground: drawZoneBackground,
-    actors: (pen, group, moment, viewport) => {
-      const [sectors, centerLabel] = [currentSectors(moment), middleOf(moment)];
+    drawGround: drawZoneBackground,
+    drawActors: (pen, group, moment, viewport) => {
+      const [sectors, centerLabel] = [currentSectors(moment), centerLabelOf(moment)];
       drawZoneLabels(pen, moment.view.zones, zoneLabelsAroundHexagon(viewport));
       drawGroupDiagram(pen, group, viewport, {
         sectors,
@@ -89,19 +95,19 @@ export const createSandboxRenderer = (measure: MeasureText): DrawMoment =>
         singleClient: true,
       });
     },
-    front: (pen, strung, { view, group }, display) =>
-      drawGroupFlights(pen, view, strung, groupHostIds(group), display, 1.5),
-    places: (group, moment) => groupDiagramBoxes(group, currentSectors(moment)),
+    drawFront: (pen, diagram, { view, group }, display) =>
+      drawGroupFlights(pen, view, diagram, groupHostIds(group), display, 1.5),
+    boxes: (group, moment) => groupDiagramBoxes(group, currentSectors(moment)),
     hitTargets: (group, moment, viewport) => {
-      const places = {
+      const boxes = {
         ...zoneLabelsAroundHexagon(viewport),
         ...groupDiagramBoxes(group, currentSectors(moment)),
       };
       // All of it is there to be switched off: nobody has to turn to the picture first.
-      return powerHitTargets(moment.view, places).map((target) => ({
+      return powerHitTargets(moment.view, boxes).map((target) => ({
         ...target,
         isDeferred: false,
       }));
     },
-    describe: described,
+    describe: describeSandbox,
   });

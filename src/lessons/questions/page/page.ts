@@ -16,16 +16,22 @@ import {
 import { capitalize, spellCount } from '../../../text/format.ts';
 import { createSegmentRenderer } from '../copy/copy-picture.ts';
 import { describePageContents } from '../copy/page-lines.ts';
-import { ROWS } from '../copy/pages.ts';
-import type { LackedRow } from '../lacked-rows.ts';
-import type { Moment, Opening, Question, QuestionCaption, Until } from '../question.ts';
-import { type Next, type Seen, seenIn } from './seen.ts';
+import { ROWS_PER_PAGE } from '../copy/pages.ts';
+import type { UncachedRow } from '../lacked-rows.ts';
+import type {
+  PauseCondition,
+  Question,
+  QuestionCaption,
+  QuestionMoment,
+  QuestionOpening,
+} from '../question.ts';
+import { getPageQuestionState, type NextPageRead, type PageQuestionState } from './seen.ts';
 
 /** So many stations a page has passed that is built. */
-const BUILT = PAGE_READ_STAGES.indexOf('built') + 1;
+const STAGE_COUNT_WHEN_BUILT = PAGE_READ_STAGES.indexOf('built') + 1;
 
 /** A page that no replica has was changed three times of late, and the next write is some milliseconds away. */
-const run: Run = {
+const initialRun: Run = {
   scenario: {
     ...SIX_COPIES_PRESET,
     config: {
@@ -37,77 +43,103 @@ const run: Run = {
   interventions: [],
 };
 
-const opening = (): Opening => ({ run, at: { timeUs: 45_000, n: 0 }, rateUs: 300 });
+const opening = (): QuestionOpening => ({
+  run: initialRun,
+  at: { timeUs: 45_000, n: 0 },
+  rateUs: 300,
+});
 
 /** Something becomes of the page that somebody asked for; others ask for pages, too. */
-const comes =
-  ({ page, replica }: LackedRow, type: `page-${'requested' | 'base' | 'answered' | 'admitted'}`) =>
+const matchPageNote =
+  (
+    { page, replica }: UncachedRow,
+    type: `page-${'requested' | 'base' | 'answered' | 'admitted'}`,
+  ) =>
   ({ notes }: AuroraEvent): boolean =>
     notes.some((note) => note.type === type && note.page === page && note.instance === replica);
 
 /** A second of the screen shows so much: messages take some tenths of a millisecond, a record some microseconds. */
-const PACE = { query: 1_000, question: 300, silence: 1_000, response: 250 };
+const PLAYBACK_RATE_US = { query: 1_000, request: 300, timeout: 1_000, response: 250 };
 /** However many changes there are, the page is built in two seconds or so. */
-const buildingPace = (changes: number): Micros => 4 + 3 * changes;
+const rebuildRateUs = (changes: number): Micros => 4 + 3 * changes;
 
-/** `isSilent`: whoever is asked first does not answer, and another is asked after a while. */
-const isBuilt = ({ row, changes }: Next, isSilent: boolean): Until => ({
-  comes: comes(row, 'page-requested'),
-  withinUs: millis(5),
-  rateUs: PACE.query,
+/** `isNodeDown`: whoever is asked first does not answer, and another is asked after a while. */
+const untilPageDelivered = (
+  { row, changes }: NextPageRead,
+  isNodeDown: boolean,
+): PauseCondition => ({
+  matches: matchPageNote(row, 'page-requested'),
+  timeoutUs: millis(5),
+  rateUs: PLAYBACK_RATE_US.query,
   next: {
-    comes: comes(row, 'page-base'),
-    withinUs: millis(5),
-    rateUs: isSilent ? PACE.silence : PACE.question,
+    matches: matchPageNote(row, 'page-base'),
+    timeoutUs: millis(5),
+    rateUs: isNodeDown ? PLAYBACK_RATE_US.timeout : PLAYBACK_RATE_US.request,
     next: {
-      comes: comes(row, 'page-answered'),
-      withinUs: 100,
-      rateUs: buildingPace(changes),
-      next: { comes: comes(row, 'page-admitted'), withinUs: millis(5), rateUs: PACE.response },
+      matches: matchPageNote(row, 'page-answered'),
+      timeoutUs: 100,
+      rateUs: rebuildRateUs(changes),
+      next: {
+        matches: matchPageNote(row, 'page-admitted'),
+        timeoutUs: millis(5),
+        rateUs: PLAYBACK_RATE_US.response,
+      },
     },
   },
 });
 
 /** What is left to read; nothing where a replica has every page that was changed lately. */
-function reading({ next, read }: Seen, isSilent: boolean): Pick<QuestionCaption, 'action'> {
-  if (!next) return {};
-  const [row] = next.row.where;
+function nextReadAction(
+  { nextRead, lastRead }: PageQuestionState,
+  isNodeDown: boolean,
+): Pick<QuestionCaption, 'action'> {
+  if (!nextRead) return {};
+  const [row] = nextRead.row.where;
   const label =
-    !read && row && 'value' in row
-      ? `Read row ${row.value} on ${next.row.replica}`
+    !lastRead && row && 'value' in row
+      ? `Read row ${row.value} on ${nextRead.row.replica}`
       : 'Read another row';
-  return { action: { label, acts: [next.row.read], until: isBuilt(next, isSilent) } };
+  return {
+    action: {
+      label,
+      acts: [nextRead.row.readAct],
+      until: untilPageDelivered(nextRead, isNodeDown),
+    },
+  };
 }
 
 /** Whoever reads is gone, or not back yet; null while it serves. */
-function aboutReader(reader: InstanceView): QuestionCaption | null {
-  if (isUp(reader)) return null;
-  const { id } = reader;
-  const why = 'No data is lost: the pages and the redo log are on the storage nodes.';
-  if (!isDownOrDestroyed(reader))
-    return { headline: `${id} is restarting with an empty cache.`, why };
-  const isBack: Until['comes'] = ({ notes }) =>
+function replicaDownCaption(replica: InstanceView): QuestionCaption | null {
+  if (isUp(replica)) return null;
+  const { id } = replica;
+  const detail = 'No data is lost: the pages and the redo log are on the storage nodes.';
+  if (!isDownOrDestroyed(replica))
+    return { headline: `${id} is restarting with an empty cache.`, detail };
+  const isRestarted: PauseCondition['matches'] = ({ notes }) =>
     notes.some((note) => note.type === 'instance' && note.instance === id && note.state === 'up');
   return {
     headline: `${id} is down. It held only cached pages.`,
-    why,
+    detail,
     action: {
       label: `Restart ${id}`,
       acts: [{ op: 'restore', target: id }],
-      until: { comes: isBack, withinUs: seconds(1), rateUs: 40_000 },
+      until: { matches: isRestarted, timeoutUs: seconds(1), rateUs: 40_000 },
     },
   };
 }
 
 /** How many other copies could build the page: they run, and have all of its changes. */
-const othersIn = ({ view, group }: Moment, { focus, page }: Seen): number =>
+const countOtherServingSegments = (
+  { view, group }: QuestionMoment,
+  { focus, page }: PageQuestionState,
+): number =>
   group.segments.filter(({ id, host, kind, scl }) => {
     const node = findHostView(view, host);
     const isUpToDate = kind === 'full' && scl >= (page?.laterRecords.at(-1)?.lsn ?? 0);
     return id !== focus.segment && isUpToDate && node !== undefined && isNodeReachable(node);
   }).length;
 
-const othersText = (count: number): string =>
+const describeOtherSegments = (count: number): string =>
   count === 0
     ? 'No other storage node can reconstruct this page right now.'
     : `${capitalize(spellCount(count, 'other storage node'))} can reconstruct the same page from the same redo records.`;
@@ -120,32 +152,36 @@ function pendingReadCaption(
   return recordCount === null
     ? {
         headline: `${instance} asks ${host} for this page.`,
-        why: 'Any storage node with an up-to-date redo log can serve it.',
+        detail: 'Any storage node with an up-to-date redo log can serve it.',
       }
     : {
         headline: `${host} applies the redo records to its old page.`,
-        why: 'It applies them one at a time, in LSN order.',
+        detail: 'It applies them one at a time, in LSN order.',
       };
 }
 
 /** The copy that is shown has no power; what is read meanwhile has to come from another. */
-function aboutDead({ id, state }: HostView, others: number, isRequested: boolean): QuestionCaption {
-  const why = othersText(others);
-  if (isRequested) return { headline: `${id} does not respond.`, why };
+function nodeDownCaption(
+  { id, state }: HostView,
+  others: number,
+  isRequested: boolean,
+): QuestionCaption {
+  const detail = describeOtherSegments(others);
+  if (isRequested) return { headline: `${id} does not respond.`, detail };
   return state === 'lost'
-    ? { headline: `${id} was destroyed, along with its disk.`, why }
-    : { headline: `${id} is down. Its log and pages are still on disk.`, why };
+    ? { headline: `${id} was destroyed, along with its disk.`, detail }
+    : { headline: `${id} is down. Its log and pages are still on disk.`, detail };
 }
 
 /** Nobody has read anything yet. */
-function before({ page, focus }: Seen, host: string): QuestionCaption {
+function beforeReadCaption({ page, focus }: PageQuestionState, host: string): QuestionCaption {
   const count = page?.laterRecords.length ?? 0;
-  const cacheMissText = `Read replica ${focus.reader} has not cached this page, so it must ask a storage node.`;
+  const cacheMissText = `Read replica ${focus.requesterId} has not cached this page, so it must ask a storage node.`;
   return count === 0
-    ? { headline: `${host} has the latest version of this page.`, why: cacheMissText }
+    ? { headline: `${host} has the latest version of this page.`, detail: cacheMissText }
     : {
         headline: `${host} has an old page and ${spellCount(count, 'newer redo record')}.`,
-        why: `The numbers on its log are LSNs. ${cacheMissText}`,
+        detail: `The numbers on its log are LSNs. ${cacheMissText}`,
       };
 }
 
@@ -153,8 +189,8 @@ function before({ page, focus }: Seen, host: string): QuestionCaption {
  * Counts only what the picture shows. Several records may change one row, and the node may have folded some of them
  * into its stored page since the read.
  */
-function appliedText(records: number, page: SegmentPageView | null): string {
-  const { lines = [], changes = [] } = page ? describePageContents(page, false, ROWS) : {};
+function describeAppliedRecords(records: number, page: SegmentPageView | null): string {
+  const { lines = [], changes = [] } = page ? describePageContents(page, false, ROWS_PER_PAGE) : {};
   if (changes.filter(({ isApplied }) => isApplied).length !== records)
     return 'It applied the newer redo records to the old page, in LSN order.';
   const rows = lines.filter(({ isNew }) => isNew).length;
@@ -163,53 +199,59 @@ function appliedText(records: number, page: SegmentPageView | null): string {
   return `It applied ${spellCount(records, 'record')} to ${target}the old page${order}.`;
 }
 
-const ONE_NODE = 'Normal reads use one node, not a quorum.';
+const SINGLE_NODE_READ_TEXT = 'Normal reads use one node, not a quorum.';
 
-const after = (
+const afterReadCaption = (
   { recordCount }: PageReadLifecycle,
-  { page }: Seen,
+  { page }: PageQuestionState,
   host: string,
 ): QuestionCaption =>
   recordCount
     ? {
         headline: `${host} reconstructed this page from its redo log.`,
-        why: `${appliedText(recordCount, page)} ${ONE_NODE}`,
+        detail: `${describeAppliedRecords(recordCount, page)} ${SINGLE_NODE_READ_TEXT}`,
       }
     : {
         headline: `${host} already had the latest version of this page.`,
-        why: `There were no newer redo records to apply. ${ONE_NODE}`,
+        detail: `There were no newer redo records to apply. ${SINGLE_NODE_READ_TEXT}`,
       };
 
 /** What the copy that is shown has, or makes. */
-function segmentCaption(moment: Moment, seen: Seen, node: HostView): QuestionCaption {
-  const { read } = seen;
-  const isPending = read !== null && read.stages.length < BUILT;
-  const isAnswered = read !== null && !isPending;
+function segmentCaption(
+  moment: QuestionMoment,
+  state: PageQuestionState,
+  node: HostView,
+): QuestionCaption {
+  const { lastRead } = state;
+  const isPending = lastRead !== null && lastRead.stages.length < STAGE_COUNT_WHEN_BUILT;
+  const isAnswered = lastRead !== null && !isPending;
   if (isDownOrDestroyed(node)) {
-    const others = othersIn(moment, seen);
-    const action = isPending || others === 0 ? {} : reading(seen, true);
-    return { ...aboutDead(node, others, isPending), isAnswered, ...action };
+    const others = countOtherServingSegments(moment, state);
+    const action = isPending || others === 0 ? {} : nextReadAction(state, true);
+    return { ...nodeDownCaption(node, others, isPending), isAnswered, ...action };
   }
-  if (isPending) return pendingReadCaption(read, node.id);
-  const baseCaption = read ? after(read, seen, node.id) : before(seen, node.id);
-  return { ...baseCaption, isAnswered, ...reading(seen, false) };
+  if (isPending) return pendingReadCaption(lastRead, node.id);
+  const baseCaption = lastRead
+    ? afterReadCaption(lastRead, state, node.id)
+    : beforeReadCaption(state, node.id);
+  return { ...baseCaption, isAnswered, ...nextReadAction(state, false) };
 }
 
-function caption(moment: Moment): QuestionCaption | null {
+function caption(moment: QuestionMoment): QuestionCaption | null {
   const { view, group } = moment;
-  const seen = seenIn(moment);
-  const { focus, page } = seen;
-  const reader = findInstanceView(view, focus.reader ?? null);
+  const state = getPageQuestionState(moment);
+  const { focus, page } = state;
+  const replica = findInstanceView(view, focus.requesterId ?? null);
   const segment = group.segments.find(({ id }) => id === focus.segment);
   const node = findHostView(view, segment?.host ?? null);
-  if (!reader || !node || !page) return null;
-  return aboutReader(reader) ?? segmentCaption(moment, seen, node);
+  if (!replica || !node || !page) return null;
+  return replicaDownCaption(replica) ?? segmentCaption(moment, state, node);
 }
 
 /** Where do pages come from? */
-export const page: Question = {
+export const pageQuestion: Question = {
   opening,
   caption,
-  picture: (measure: MeasureText) =>
-    createSegmentRenderer(measure, (moment) => seenIn(moment).focus),
+  createRenderer: (measure: MeasureText) =>
+    createSegmentRenderer(measure, (moment) => getPageQuestionState(moment).focus),
 };

@@ -18,41 +18,47 @@ import type { FlightView, InstanceView } from '../../../sim/aurora/view/view.ts'
 import { currentWriter, isDownOrDestroyed } from '../../../status/components/machines.ts';
 import { plural } from '../../../text/format.ts';
 import { describeNodeStatuses } from '../describe-machines.ts';
-import { layered } from '../layered.ts';
+import { createLayeredRenderer } from '../layered.ts';
 import { powerHitTargets } from '../machine-spots.ts';
-import type { DrawMoment, Moment } from '../question.ts';
+import type { QuestionMoment, QuestionRenderer } from '../question.ts';
 import {
-  capsuleAt,
+  instanceBoxAt,
   layoutReplicaLag,
   pxPerUs,
   type ReplicaLagLayout,
   routeToStorage,
 } from './ground.ts';
-import { behindUs, msText, type Pursuit, pursuitOf, seenBehindUs } from './pursuit.ts';
+import {
+  animatedReplicaLagUs,
+  formatUsAsMs,
+  type ReplicaLagHistory,
+  replicaLagHistory,
+  replicaLagUs,
+} from './pursuit.ts';
 
 /** Trails show where things were at this pace. */
-const TRAIL_US = 500;
+const MAX_TRAIL_RATE_US = 500;
 /** In a smaller hexagon there is no room for words. */
-const WORDY_R = 90;
+const MIN_LABELED_RADIUS_PX = 90;
 
-interface Stand {
+interface ReplicaLagScene {
   readonly layout: ReplicaLagLayout;
-  readonly pursuit: Pursuit | null;
+  readonly history: ReplicaLagHistory | null;
   readonly writer: InstanceView | undefined;
   readonly widthPx: number;
 }
 
 /** How the log lies at one moment: it passes beneath those who stand on it. */
-interface Shown {
+interface LogScrollState {
   readonly nowUs: number;
-  readonly usPx: number;
-  readonly readerX: number;
+  readonly usToPx: number;
+  readonly replicaX: number;
 }
 
-function shownAt({ layout, pursuit }: Stand, nowUs: number): Shown {
-  const behind = pursuit ? seenBehindUs(pursuit, nowUs) : 0;
-  const usPx = pxPerUs(layout, behind);
-  return { nowUs, usPx, readerX: layout.endX - Math.max(layout.minGapPx, behind * usPx) };
+function logScrollAt({ layout, history }: ReplicaLagScene, nowUs: number): LogScrollState {
+  const lagUs = history ? animatedReplicaLagUs(history, nowUs) : 0;
+  const usToPx = pxPerUs(layout, lagUs);
+  return { nowUs, usToPx, replicaX: layout.endX - Math.max(layout.minGapPx, lagUs * usToPx) };
 }
 
 const instanceAppearance = (instance: InstanceView, isWriter: boolean) => ({
@@ -62,9 +68,12 @@ const instanceAppearance = (instance: InstanceView, isWriter: boolean) => ({
   isRecovering: instance.state === 'recovering',
 });
 
-function placesOf(stand: Stand, moment: Moment): Readonly<Record<string, Rect>> {
-  const { layout, pursuit, writer } = stand;
-  const { readerX } = shownAt(stand, moment.view.timeUs);
+function entityBoxes(
+  scene: ReplicaLagScene,
+  moment: QuestionMoment,
+): Readonly<Record<string, Rect>> {
+  const { layout, history, writer } = scene;
+  const { replicaX } = logScrollAt(scene, moment.view.timeUs);
   return {
     group: hexagonRect(layout.hexagon),
     ...Object.fromEntries(
@@ -73,8 +82,8 @@ function placesOf(stand: Stand, moment: Moment): Readonly<Record<string, Rect>> 
         segmentSectorRect(layout.hexagon, slot),
       ]),
     ),
-    ...(pursuit ? { [pursuit.reader.id]: capsuleAt(layout, readerX, 'reads') } : {}),
-    ...(writer ? { [writer.id]: capsuleAt(layout, layout.endX, 'writes') } : {}),
+    ...(history ? { [history.replica.id]: instanceBoxAt(layout, replicaX, 'reads') } : {}),
+    ...(writer ? { [writer.id]: instanceBoxAt(layout, layout.endX, 'writes') } : {}),
   };
 }
 
@@ -83,54 +92,56 @@ function drawStorageLink(
   pen: Pen,
   layout: ReplicaLagLayout,
   x: number,
-  does: 'writes' | 'reads',
+  role: 'writes' | 'reads',
 ): void {
   const { colors } = pen;
-  const { capsuleY, rulerY, lettersPx } = layout;
-  const isWriter = does === 'writes';
+  const { instanceY, rulerY, labelFontPx } = layout;
+  const isWriter = role === 'writes';
   const stroke = isWriter
     ? { stroke: colors.text, width: 2 }
     : { stroke: colors.lineStrong, width: 1.5 };
-  pen.poly(does, 'edge', routeToStorage(layout, x).samples, stroke);
-  const beside = lettersPx * (isWriter ? 0.7 : -0.7);
-  pen.text(`${does}.word`, does, x + beside, (capsuleY + rulerY) / 2 + lettersPx * 0.35, {
-    face: createCanvasFont('ui', lettersPx, 600),
+  pen.poly(role, 'edge', routeToStorage(layout, x).samples, stroke);
+  const labelDx = labelFontPx * (isWriter ? 0.7 : -0.7);
+  pen.text(`${role}.word`, role, x + labelDx, (instanceY + rulerY) / 2 + labelFontPx * 0.35, {
+    face: createCanvasFont('ui', labelFontPx, 600),
     fill: colors.muted,
     align: isWriter ? 'left' : 'right',
   });
 }
 
 /** What never moves: whoever writes, and the copies that all share. */
-function drawActors(pen: Pen, { layout, writer }: Stand, moment: Moment): void {
+function drawActors(pen: Pen, { layout, writer }: ReplicaLagScene, moment: QuestionMoment): void {
   if (writer) {
     if (!isDownOrDestroyed(writer)) drawStorageLink(pen, layout, layout.endX, 'writes');
-    const box = capsuleAt(layout, layout.endX, 'writes');
+    const box = instanceBoxAt(layout, layout.endX, 'writes');
     pen.withOwner(writer.id, 1, () => drawInstance(pen, box, instanceAppearance(writer, true)));
   }
   const { healthy } = moment.group;
   const value = String(healthy);
-  const middle =
-    layout.hexagon.r < WORDY_R ? { value } : { value, caption: plural(healthy, 'copy', 'copies') };
-  drawGroupHexagon(pen, layout.hexagon, segmentSectorsOf(moment), middle);
+  const centerLabel =
+    layout.hexagon.r < MIN_LABELED_RADIUS_PX
+      ? { value }
+      : { value, caption: plural(healthy, 'copy', 'copies') };
+  drawGroupHexagon(pen, layout.hexagon, segmentSectorsOf(moment), centerLabel);
   const { x, y, r } = layout.hexagon;
-  const how = { face: createCanvasFont('ui', 13, 600), fill: pen.colors.muted };
-  pen.text('storage', 'shared storage', x + r * 0.87 + 10, y + 5, how);
-  pen.text('log', 'redo log', layout.endX + 14, layout.rulerY + 20, how);
+  const textStyle = { face: createCanvasFont('ui', 13, 600), fill: pen.colors.muted };
+  pen.text('storage', 'shared storage', x + r * 0.87 + 10, y + 5, textStyle);
+  pen.text('log', 'redo log', layout.endX + 14, layout.rulerY + 20, textStyle);
 }
 
 /** The log: what the reader does not show yet stands out. */
-function drawLog(pen: Pen, stand: Stand, { nowUs, usPx }: Shown): void {
+function drawLog(pen: Pen, scene: ReplicaLagScene, { nowUs, usToPx }: LogScrollState): void {
   const { colors } = pen;
-  const { layout, pursuit, widthPx } = stand;
-  const { endX, rulerY: y, bar } = layout;
+  const { layout, history, widthPx } = scene;
+  const { endX, rulerY: y, commitBar } = layout;
   pen.lines('log', 'ruler', [0, y, endX, y], { stroke: colors.text, width: 2 });
   pen.lines('ahead', 'ruler', [endX, y, widthPx, y], { stroke: colors.lineStrong, width: 1 }, 0.6);
   const appliedTicks: number[] = [];
-  const { w, h } = bar;
-  for (const { lsn, atUs } of pursuit?.changes ?? []) {
-    const x = endX - (nowUs - atUs) * usPx;
+  const { w, h } = commitBar;
+  for (const { lsn, atUs } of history?.commits ?? []) {
+    const x = endX - (nowUs - atUs) * usToPx;
     if (x < -w) break;
-    if (lsn > (pursuit?.reader.readPoint ?? 0)) {
+    if (lsn > (history?.replica.readPoint ?? 0)) {
       const box = { x: x - w / 2, y: y - h, w, h };
       pen.rect(`change-${lsn}`, 'pip', box, 2.5, {
         fill: colors.redo,
@@ -143,17 +154,28 @@ function drawLog(pen: Pen, stand: Stand, { nowUs, usPx }: Shown): void {
 }
 
 /** How far it is from one to the other. */
-function drawDistance(pen: Pen, layout: ReplicaLagLayout, pursuit: Pursuit, shown: Shown): void {
+function drawLagArrow(
+  pen: Pen,
+  layout: ReplicaLagLayout,
+  history: ReplicaLagHistory,
+  scroll: LogScrollState,
+): void {
   const { colors } = pen;
-  const { endX, capsuleY, rulerY, figuresPx: size } = layout;
-  const { nowUs, readerX } = shown;
-  const y = (capsuleY + rulerY) / 2;
-  const middle = (readerX + endX) / 2;
-  const took = pen.text('behind', msText(behindUs(pursuit, nowUs)), middle, y + size * 0.35, {
-    face: createCanvasFont('ui', size, 700),
-    fill: colors.redoText,
-    align: 'center',
-  });
+  const { endX, instanceY, rulerY, lagFontPx: size } = layout;
+  const { nowUs, replicaX } = scroll;
+  const y = (instanceY + rulerY) / 2;
+  const middle = (replicaX + endX) / 2;
+  const textWidth = pen.text(
+    'behind',
+    formatUsAsMs(replicaLagUs(history, nowUs)),
+    middle,
+    y + size * 0.35,
+    {
+      face: createCanvasFont('ui', size, 700),
+      fill: colors.redoText,
+      align: 'center',
+    },
+  );
   pen.text('behind.name', 'replica lag', middle, y - size * 0.6, {
     face: createCanvasFont('ui', 13, 600),
     fill: colors.redoText,
@@ -162,93 +184,113 @@ function drawDistance(pen: Pen, layout: ReplicaLagLayout, pursuit: Pursuit, show
   const gap = size * 0.28;
   const stroke = { stroke: colors.redoStroke, width: 1.75 };
   for (const side of [-1, 1]) {
-    const from = middle + side * (took / 2 + gap);
-    const to = (side < 0 ? readerX : endX) - side * gap;
+    const from = middle + side * (textWidth / 2 + gap);
+    const to = (side < 0 ? replicaX : endX) - side * gap;
     if ((to - from) * side < 12) continue;
-    const back = to - side * 8;
+    const headBaseX = to - side * 8;
     pen.lines(
       `arrow-${side}`,
       'edge',
-      [from, y, to, y, back, y - 6, to, y, back, y + 6, to, y],
+      [from, y, to, y, headBaseX, y - 6, to, y, headBaseX, y + 6, to, y],
       stroke,
     );
   }
 }
 
-const DOWN: readonly FlightView['kind'][] = ['redo', 'page-request'];
-const UP: readonly FlightView['kind'][] = ['ack', 'page'];
+const TO_STORAGE_KINDS: readonly FlightView['kind'][] = ['redo', 'page-request'];
+const FROM_STORAGE_KINDS: readonly FlightView['kind'][] = ['ack', 'page'];
 
 /** By which way a message goes; null for those that are not shown. */
 function flightRouteOf(
   { kind, from, to }: FlightView,
-  stand: Stand,
-  readerX: number,
+  scene: ReplicaLagScene,
+  replicaX: number,
 ): DirectedRoute | null {
-  const { layout, writer, pursuit } = stand;
-  const { endX, capsuleY: y } = layout;
+  const { layout, writer, history } = scene;
+  const { endX, instanceY: y } = layout;
   if (kind === 'stream') {
-    const x = right(capsuleAt(layout, readerX, 'reads'));
+    const x = right(instanceBoxAt(layout, replicaX, 'reads'));
     return {
       route: new PathBuilder()
-        .lineTo(capsuleAt(layout, endX, 'writes').x, y)
+        .lineTo(instanceBoxAt(layout, endX, 'writes').x, y)
         .lineTo(x, y)
         .toRoute(),
       isReversed: false,
     };
   }
-  const who = DOWN.includes(kind) ? from : UP.includes(kind) ? to : null;
-  const x = who === writer?.id ? endX : who === pursuit?.reader.id ? readerX : null;
-  return x === null ? null : { route: routeToStorage(layout, x), isReversed: UP.includes(kind) };
+  const instanceId = TO_STORAGE_KINDS.includes(kind)
+    ? from
+    : FROM_STORAGE_KINDS.includes(kind)
+      ? to
+      : null;
+  const x = instanceId === writer?.id ? endX : instanceId === history?.replica.id ? replicaX : null;
+  return x === null
+    ? null
+    : { route: routeToStorage(layout, x), isReversed: FROM_STORAGE_KINDS.includes(kind) };
 }
 
 /** The one that reads, where it stands now. */
-function drawReader(pen: Pen, stand: Stand, shown: Shown, pursuit: Pursuit): void {
-  const { reader } = pursuit;
-  const { layout, writer } = stand;
-  const box = capsuleAt(layout, shown.readerX, 'reads');
-  if (!isDownOrDestroyed(reader)) {
-    drawStorageLink(pen, layout, shown.readerX, 'reads');
+function drawReplica(
+  pen: Pen,
+  scene: ReplicaLagScene,
+  scroll: LogScrollState,
+  history: ReplicaLagHistory,
+): void {
+  const { replica } = history;
+  const { layout, writer } = scene;
+  const box = instanceBoxAt(layout, scroll.replicaX, 'reads');
+  if (!isDownOrDestroyed(replica)) {
+    drawStorageLink(pen, layout, scroll.replicaX, 'reads');
     if (writer && !isDownOrDestroyed(writer)) {
-      const { x } = capsuleAt(layout, layout.endX, 'writes');
-      const wire = [right(box), layout.capsuleY, x, layout.capsuleY];
+      const { x } = instanceBoxAt(layout, layout.endX, 'writes');
+      const wire = [right(box), layout.instanceY, x, layout.instanceY];
       pen.lines('tells', 'edge', wire, { stroke: pen.colors.lineStrong, width: 1.25 });
-      drawDistance(pen, layout, pursuit, shown);
+      drawLagArrow(pen, layout, history, scroll);
     }
   }
-  pen.withOwner(reader.id, 1, () => drawInstance(pen, box, instanceAppearance(reader, false)));
+  pen.withOwner(replica.id, 1, () => drawInstance(pen, box, instanceAppearance(replica, false)));
 }
 
-function drawFront(pen: Pen, stand: Stand, { view }: Moment, display: LandingDisplayOptions): void {
-  const shown = shownAt(stand, display.shownUs);
-  drawLog(pen, stand, shown);
-  if (stand.pursuit) drawReader(pen, stand, shown, stand.pursuit);
+function drawFront(
+  pen: Pen,
+  scene: ReplicaLagScene,
+  { view }: QuestionMoment,
+  display: LandingDisplayOptions,
+): void {
+  const scroll = logScrollAt(scene, display.shownUs);
+  drawLog(pen, scene, scroll);
+  if (scene.history) drawReplica(pen, scene, scroll, scene.history);
   // Where time runs fast, a trail would be as long as the way.
-  const slow = { ...display, rateUs: Math.min(display.rateUs, TRAIL_US) };
+  const cappedDisplay = { ...display, rateUs: Math.min(display.rateUs, MAX_TRAIL_RATE_US) };
   for (const flight of view.flights) {
-    const route = flightRouteOf(flight, stand, shown.readerX);
-    if (route) drawFlight(pen, flight, route, slow, 1.5);
+    const route = flightRouteOf(flight, scene, scroll.replicaX);
+    if (route) drawFlight(pen, flight, route, cappedDisplay, 1.5);
   }
 }
 
-const described = ({ view }: Moment): string =>
+const describePicture = ({ view }: QuestionMoment): string =>
   `The writer and a read replica share six storage nodes. The replica trails the writer on the redo log. ${describeNodeStatuses(view.instances)}`;
 
-const drawBand = (pen: Pen, _: Stand, { widthPx, heightPx }: QuestionViewport): void =>
+const drawBackground = (
+  pen: Pen,
+  _: ReplicaLagScene,
+  { widthPx, heightPx }: QuestionViewport,
+): void =>
   pen.rect('band', 'band', { x: 0, y: 0, w: widthPx, h: heightPx }, 0, { fill: pen.colors.band });
 
 /** Whoever reads stands on the writer's log, and it passes beneath them. */
-export const readerPicture = (measure: MeasureText): DrawMoment =>
-  layered<Stand>(measure, {
+export const replicaLagPicture = (measure: MeasureText): QuestionRenderer =>
+  createLayeredRenderer<ReplicaLagScene>(measure, {
     layout: (moment, viewport) => ({
       layout: layoutReplicaLag(viewport),
-      pursuit: pursuitOf(moment),
+      history: replicaLagHistory(moment),
       writer: currentWriter(moment.view),
       widthPx: viewport.widthPx,
     }),
-    ground: drawBand,
-    actors: drawActors,
-    front: drawFront,
-    places: placesOf,
-    hitTargets: (stand, moment) => powerHitTargets(moment.view, placesOf(stand, moment)),
-    describe: described,
+    drawGround: drawBackground,
+    drawActors,
+    drawFront,
+    boxes: entityBoxes,
+    hitTargets: (scene, moment) => powerHitTargets(moment.view, entityBoxes(scene, moment)),
+    describe: describePicture,
   });

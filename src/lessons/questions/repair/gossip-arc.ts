@@ -6,11 +6,11 @@ import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
 import type { Hexagon } from '../../../graphics/scene/world/copies.ts';
 
-const STEPS = 32;
-const HEAD_PX = 8;
+const ARC_STEPS = 32;
+const ARROWHEAD_PX = 8;
 
 /** The direction of a slot's outer side, in radians clockwise from the top. */
-function angleOf(slot: string): number {
+function slotAngle(slot: string): number {
   const [a, b] = sectorSide(slot, 1);
   return Math.atan2(a.x + b.x, -(a.y + b.y));
 }
@@ -18,32 +18,32 @@ function angleOf(slot: string): number {
 /** A labeled arrow from one segment to another. It passes above the hexagon, because a spare node stands below. */
 export function drawGossipArc(pen: Pen, { x, y, r }: Hexagon, from: string, to: string): void {
   const { colors } = pen;
-  const [start, end] = [angleOf(from), angleOf(to)];
-  const at = (angle: number, radius: number): Point => {
+  const [start, end] = [slotAngle(from), slotAngle(to)];
+  const pointAt = (angle: number, radius: number): Point => {
     const [dx, dy] = pointRadial(angle, radius);
     return { x: x + dx, y: y + dy };
   };
   const [edge, outer] = [r * 0.87 + 3, r + 10];
-  const points = quantize(interpolateNumber(start, end), STEPS + 1).map((angle) =>
-    at(angle, outer),
+  const points = quantize(interpolateNumber(start, end), ARC_STEPS + 1).map((angle) =>
+    pointAt(angle, outer),
   );
-  const tip = at(end, edge);
+  const tip = pointAt(end, edge);
   const [left, right] = [-1, 1].map((side) =>
-    at(end + (side * 0.7 * HEAD_PX) / edge, edge + HEAD_PX),
+    pointAt(end + (side * 0.7 * ARROWHEAD_PX) / edge, edge + ARROWHEAD_PX),
   );
-  const flat = (all: readonly (Point | undefined)[]): readonly number[] =>
+  const flatten = (all: readonly (Point | undefined)[]): readonly number[] =>
     all.flatMap((point) => (point ? [point.x, point.y] : []));
   const stroke = { stroke: colors.redoStroke, width: 2 };
   // The spare nodes at the sides leave no room for a label there.
   const middle = (start + end) / 2;
   const isAtSide = Math.abs(Math.cos(middle)) < 0.1;
-  const label = at(
+  const label = pointAt(
     isAtSide ? middle * (2 / 3) : middle,
     outer + 16 + 14 * Math.abs(Math.sin(middle)),
   );
   pen.withOwner('gossip', 1, () => {
-    pen.poly('arc', 'edge', flat([at(start, edge), ...points, tip]), stroke);
-    pen.poly('head', 'edge', flat([left, tip, right]), stroke);
+    pen.poly('arc', 'edge', flatten([pointAt(start, edge), ...points, tip]), stroke);
+    pen.poly('head', 'edge', flatten([left, tip, right]), stroke);
     pen.text('name', 'gossip', label.x, label.y + 5, {
       face: createCanvasFont('ui', 15, 650),
       fill: colors.redoText,

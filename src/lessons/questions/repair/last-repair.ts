@@ -2,37 +2,47 @@ import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import type { Moment } from '../question.ts';
+import type { QuestionMoment } from '../question.ts';
 
 /** How the newest member of the group got its data. All names are those of storage nodes. */
-export interface LastRepair {
+export interface CompletedRepair {
   readonly host: string;
   /** The peers that it copied the segment from. */
   readonly sources: readonly string[];
-  readonly tookUs: Micros;
+  readonly durationUs: Micros;
   /** The peer that sent it the redo records written during the copy. */
   readonly gossipPeer: string | null;
 }
 
-const STEPS: readonly AuroraNote['type'][] = ['host-chosen', 'copied', 'gossip-filled', 'hydrated'];
+const REPAIR_NOTE_TYPES: readonly AuroraNote['type'][] = [
+  'host-chosen',
+  'copied',
+  'gossip-filled',
+  'hydrated',
+];
 
 /** The notes about one segment since its node was chosen, oldest first. Empty if they are no longer all kept. */
-function notesAbout(segment: SegmentId, { back }: Moment) {
+function repairNotesFor(segment: SegmentId, { eventsNewestFirst }: QuestionMoment) {
   const found: { readonly note: AuroraNote; readonly timeUs: Micros }[] = [];
-  for (const { timeUs, notes } of back()) {
+  for (const { timeUs, notes } of eventsNewestFirst()) {
     const segmentNotes = notes.filter((note) => 'segment' in note && note.segment === segment);
     found.unshift(
-      ...segmentNotes.filter(({ type }) => STEPS.includes(type)).map((note) => ({ note, timeUs })),
+      ...segmentNotes
+        .filter(({ type }) => REPAIR_NOTE_TYPES.includes(type))
+        .map((note) => ({ note, timeUs })),
     );
     if (segmentNotes.some(({ type }) => type === 'host-chosen')) return found;
   }
   return [];
 }
 
-function read({ id, host }: SegmentView, moment: Moment): LastRepair | null {
+function readCompletedRepair(
+  { id, host }: SegmentView,
+  moment: QuestionMoment,
+): CompletedRepair | null {
   const hostOf = (segment: SegmentId): readonly string[] =>
     moment.group.segments.filter((each) => each.id === segment).map((each) => each.host);
-  const steps = notesAbout(id, moment);
+  const steps = repairNotesFor(id, moment);
   const end = steps.findIndex(({ note }) => note.type === 'hydrated');
   const [first, last] = [steps[0], steps[end]];
   if (!first || !last) return null;
@@ -42,27 +52,27 @@ function read({ id, host }: SegmentView, moment: Moment): LastRepair | null {
   return {
     host,
     sources: [...new Set(sources)],
-    tookUs: last.timeUs - first.timeUs,
+    durationUs: last.timeUs - first.timeUs,
     gossipPeer: peers[0] ?? null,
   };
 }
 
 /** The segments that a group starts with are members a to f. Replacements are g and later. */
-const LAST_LETTER = 'f';
+const LAST_ORIGINAL_MEMBER = 'f';
 
-export const newestReplacement = ({ group }: Moment) =>
+export const newestReplacementSegment = ({ group }: QuestionMoment) =>
   group.segments
-    .filter(({ member }) => member > LAST_LETTER)
+    .filter(({ member }) => member > LAST_ORIGINAL_MEMBER)
     .toSorted((a, b) => (a.member < b.member ? -1 : 1))
     .at(-1);
 
-const repairCache = new WeakMap<Moment, LastRepair | null>();
+const repairCache = new WeakMap<QuestionMoment, CompletedRepair | null>();
 
 /** Null unless a repair has finished and all six nodes are up, or if its events are no longer kept. */
-export function lastRepair(moment: Moment): LastRepair | null {
+export function lastCompletedRepair(moment: QuestionMoment): CompletedRepair | null {
   const { segments, healthy, copies } = moment.group;
-  const newest = newestReplacement(moment);
+  const newest = newestReplacementSegment(moment);
   if (!newest || segments.length > copies || healthy < copies) return null;
-  if (!repairCache.has(moment)) repairCache.set(moment, read(newest, moment));
+  if (!repairCache.has(moment)) repairCache.set(moment, readCompletedRepair(newest, moment));
   return repairCache.get(moment) ?? null;
 }

@@ -14,22 +14,22 @@ import type { QuestionViewport } from '../../../graphics/scene/world/question-ro
 import { drawPagesAlongRoute, drawRibbon } from '../../../graphics/scene/world/ribbon.ts';
 import { findHostView, isDownOrDestroyed } from '../../../status/components/machines.ts';
 import { formatList, plural } from '../../../text/format.ts';
-import { layered } from '../layered.ts';
+import { createLayeredRenderer } from '../layered.ts';
 import { powerHitTargets } from '../machine-spots.ts';
-import type { DrawMoment, Moment } from '../question.ts';
+import type { QuestionMoment, QuestionRenderer } from '../question.ts';
 import { drawGossipArc } from './gossip-arc.ts';
-import { lastRepair } from './last-repair.ts';
-import { deadIn, repairsOf } from './repairs.ts';
-import { type Sets, setsOf } from './sets.ts';
+import { lastCompletedRepair } from './last-repair.ts';
+import { activeRepairsOf, downHostsInGroup } from './repairs.ts';
+import { layoutRepair, type RepairLayout } from './sets.ts';
 
 /** How long a sheet takes to where the next one was. */
-const APART_US = 2_000_000;
+const PAGE_ANIMATION_PERIOD_US = 2_000_000;
 
 /** The six that will count. */
-function newSetSectors(moment: Moment): readonly SegmentSector[] {
-  const repairs = repairsOf(moment.group);
+function newSetSectors(moment: QuestionMoment): readonly SegmentSector[] {
+  const repairs = activeRepairsOf(moment.group);
   return segmentSectorsOf(moment).map((sector) => {
-    const next = repairs.find(({ slot }) => slot === sector.slot)?.next;
+    const next = repairs.find(({ slot }) => slot === sector.slot)?.replacement;
     if (!next) return sector;
     const node = findHostView(moment.view, next.host);
     const appearance = node && isDownOrDestroyed(node) ? 'dead' : next.percent / 100;
@@ -38,7 +38,7 @@ function newSetSectors(moment: Moment): readonly SegmentSector[] {
 }
 
 /** Machines that have no copy. */
-function drawSpares(pen: Pen, { spares }: Sets): void {
+function drawSpareNodes(pen: Pen, { spares }: RepairLayout): void {
   const { colors } = pen;
   for (const { host, box } of spares) {
     const isDead = isDownOrDestroyed(host);
@@ -53,100 +53,115 @@ function drawSpares(pen: Pen, { spares }: Sets): void {
         align: 'center',
       });
       if (isDead) return;
-      const how = {
+      const textStyle = {
         face: createCanvasFont('ui', 13, 500),
         fill: colors.muted,
         align: 'center',
       } as const;
-      pen.text('kind', 'spare', box.x + box.w / 2, box.y + box.h + 16, how);
+      pen.text('kind', 'spare', box.x + box.w / 2, box.y + box.h + 16, textStyle);
     });
   }
 }
 
-function drawSets(pen: Pen, sets: Sets, moment: Moment, { narrow }: QuestionViewport): void {
-  const { now, next, k } = sets;
-  const left = 6 - deadIn(moment.view, moment.group).length;
-  const caption = left === 6 ? 'segments' : 'left';
-  drawGroupHexagon(pen, now, segmentSectorsOf(moment), { value: String(left), caption });
-  drawSpares(pen, sets);
-  const last = lastRepair(moment);
+function drawMemberSets(
+  pen: Pen,
+  layout: RepairLayout,
+  moment: QuestionMoment,
+  { narrow }: QuestionViewport,
+): void {
+  const { oldSet, newSet, scale } = layout;
+  const upCount = 6 - downHostsInGroup(moment.view, moment.group).length;
+  const caption = upCount === 6 ? 'segments' : 'left';
+  drawGroupHexagon(pen, oldSet, segmentSectorsOf(moment), { value: String(upCount), caption });
+  drawSpareNodes(pen, layout);
+  const last = lastCompletedRepair(moment);
   const [from, to] = [last?.gossipPeer, last?.host].map(
     (id) => moment.group.segments.find(({ host }) => host === id)?.slot,
   );
-  if (from && to) drawGossipArc(pen, now, from, to);
-  if (!next) return;
-  const [first] = repairsOf(moment.group);
-  drawGroupHexagon(pen, next, newSetSectors(moment), {
-    value: `${first?.next.percent ?? 0}%`,
+  if (from && to) drawGossipArc(pen, oldSet, from, to);
+  if (!newSet) return;
+  const [first] = activeRepairsOf(moment.group);
+  drawGroupHexagon(pen, newSet, newSetSectors(moment), {
+    value: `${first?.replacement.percent ?? 0}%`,
     caption: 'copied',
   });
   if (narrow) return;
-  const face = createCanvasFont('ui', Math.max(15, Math.round(20 * k)), 600);
-  const y = now.y + now.r + 56 * k;
+  const face = createCanvasFont('ui', Math.max(15, Math.round(20 * scale)), 600);
+  const y = oldSet.y + oldSet.r + 56 * scale;
   const { text, muted } = pen.colors;
-  const how = { face, fill: text, align: 'center' } as const;
-  pen.text('needs-old', '4 of the old set', now.x, y, how);
-  pen.text('needs-new', '4 of the new set', next.x, y, how);
-  pen.text('and', 'and', (now.x + next.x) / 2, y, { face, fill: muted, align: 'center' });
+  const textStyle = { face, fill: text, align: 'center' } as const;
+  pen.text('needs-old', '4 of the old set', oldSet.x, y, textStyle);
+  pen.text('needs-new', '4 of the new set', newSet.x, y, textStyle);
+  pen.text('and', 'and', (oldSet.x + newSet.x) / 2, y, { face, fill: muted, align: 'center' });
 }
 
-function placesOf({ now, next, spares }: Sets, { group }: Moment): Readonly<Record<string, Rect>> {
+function entityBoxes(
+  { oldSet, newSet, spares }: RepairLayout,
+  { group }: QuestionMoment,
+): Readonly<Record<string, Rect>> {
   const memberBoxes = group.segments
     .slice(0, 6)
-    .map(({ host, slot }) => [host, segmentSectorRect(now, slot)]);
-  const coming = next
-    ? repairsOf(group).map(({ slot, next: { host } }) => [host, segmentSectorRect(next, slot)])
+    .map(({ host, slot }) => [host, segmentSectorRect(oldSet, slot)]);
+  const replacementBoxes = newSet
+    ? activeRepairsOf(group).map(({ slot, replacement: { host } }) => [
+        host,
+        segmentSectorRect(newSet, slot),
+      ])
     : [];
   return {
-    group: hexagonRect(now),
-    ...Object.fromEntries([...memberBoxes, ...coming]),
+    group: hexagonRect(oldSet),
+    ...Object.fromEntries([...memberBoxes, ...replacementBoxes]),
     ...Object.fromEntries(spares.map(({ host, box }) => [host.id, box])),
   };
 }
 
-function described(moment: Moment): string {
+function describePicture(moment: QuestionMoment): string {
   const { view, group } = moment;
-  const dead = deadIn(view, group).map(({ id }) => id);
+  const dead = downHostsInGroup(view, group).map(({ id }) => id);
   const state =
     dead.length === 0
       ? 'All are up.'
       : `${formatList(dead)} ${plural(dead.length, 'is', 'are')} down.`;
-  const repairs = repairsOf(group).map(
-    ({ old, next, source }) =>
-      ` ${next.host} is replacing ${old} and has copied ${next.percent}%${source ? ` from ${source}` : ''}.`,
+  const repairs = activeRepairsOf(group).map(
+    ({ oldHost, replacement, source }) =>
+      ` ${replacement.host} is replacing ${oldHost} and has copied ${replacement.percent}%${source ? ` from ${source}` : ''}.`,
   );
-  const last = lastRepair(moment);
+  const last = lastCompletedRepair(moment);
   const gossip = last?.gossipPeer
     ? ` ${last.host} caught up by gossip with ${last.gossipPeer}.`
     : '';
   return `A protection group of six segments. ${state}${repairs.join('')}${gossip}`;
 }
 
-function drawFilling(pen: Pen, { ribbon, k }: Sets, { shownUs }: LandingDisplayOptions): void {
+function drawCopyStream(
+  pen: Pen,
+  { ribbon, scale }: RepairLayout,
+  { shownUs }: LandingDisplayOptions,
+): void {
   if (!ribbon) return;
-  const count = Math.max(2, Math.round(ribbon.length / (110 * k)));
-  const phase = (shownUs % APART_US) / APART_US;
+  const count = Math.max(2, Math.round(ribbon.length / (110 * scale)));
+  const phase = (shownUs % PAGE_ANIMATION_PERIOD_US) / PAGE_ANIMATION_PERIOD_US;
   pen.withOwner('fills', 1, () =>
-    drawPagesAlongRoute(pen, ribbon, { count, phase, scale: 2.7 * k }),
+    drawPagesAlongRoute(pen, ribbon, { count, phase, scale: 2.7 * scale }),
   );
 }
 
 /** Two sets of six, which differ in one; a copy that they share fills it. */
-export const repairPicture = (measure: MeasureText): DrawMoment =>
-  layered(measure, {
-    layout: setsOf,
-    ground: (pen, { now, next }, { narrow, widthPx: w, heightPx: h }) => {
-      if (next) pen.rect('area', 'band', { x: 0, y: 0, w, h }, 0, { fill: pen.colors.band });
-      else drawZones(pen, { center: now, narrow, zones: [], short: true });
+export const repairPicture = (measure: MeasureText): QuestionRenderer =>
+  createLayeredRenderer(measure, {
+    layout: layoutRepair,
+    drawGround: (pen, { oldSet, newSet }, { narrow, widthPx: w, heightPx: h }) => {
+      if (newSet) pen.rect('area', 'band', { x: 0, y: 0, w, h }, 0, { fill: pen.colors.band });
+      else drawZones(pen, { center: oldSet, narrow, zones: [], short: true });
     },
-    actors: (pen, sets, moment, viewport) => {
-      const { ribbon, k } = sets;
-      const width = (viewport.narrow ? 30 : 56) * k;
+    drawActors: (pen, layout, moment, viewport) => {
+      const { ribbon, scale } = layout;
+      const width = (viewport.narrow ? 30 : 56) * scale;
       if (ribbon) pen.withOwner('fills', 1, () => drawRibbon(pen, ribbon, width));
-      drawSets(pen, sets, moment, viewport);
+      drawMemberSets(pen, layout, moment, viewport);
     },
-    front: (pen, sets, _, display) => drawFilling(pen, sets, display),
-    places: placesOf,
-    hitTargets: (sets, moment) => powerHitTargets(moment.view, placesOf(sets, moment)),
-    describe: described,
+    drawFront: (pen, layout, _, display) => drawCopyStream(pen, layout, display),
+    boxes: entityBoxes,
+    hitTargets: (layout, moment) => powerHitTargets(moment.view, entityBoxes(layout, moment)),
+    describe: describePicture,
   });

@@ -8,40 +8,43 @@ import {
 } from '../../../graphics/scene/world/question-room.ts';
 import { type RibbonEndpoint, ribbonRoute } from '../../../graphics/scene/world/ribbon.ts';
 import type { HostView } from '../../../sim/aurora/view/view.ts';
-import type { Moment } from '../question.ts';
-import { repairsOf, sparesOf } from './repairs.ts';
+import type { QuestionMoment } from '../question.ts';
+import { activeRepairsOf, spareHostsFor } from './repairs.ts';
 
 /** Where everything stands: one set of six, or two of which the second has a copy that is being made. */
-export interface Sets {
-  readonly now: Hexagon;
-  readonly next: Hexagon | null;
+export interface RepairLayout {
+  readonly oldSet: Hexagon;
+  readonly newSet: Hexagon | null;
   /** From the copy that fills to the one that is filled. */
   readonly ribbon: Route | null;
   /** Machines without a copy, while there is one set. */
   readonly spares: readonly { readonly host: HostView; readonly box: Rect }[];
-  readonly k: number;
+  readonly scale: number;
 }
 
 /** The middle of a copy's outer side. */
-function sideAt({ x, y, r }: Hexagon, slot: string): RibbonEndpoint {
+function sectorSideAt({ x, y, r }: Hexagon, slot: string): RibbonEndpoint {
   const [a, b] = sectorSide(slot, r);
   const [dx, dy] = [(a.x + b.x) / 2, (a.y + b.y) / 2];
   return { x: x + dx, y: y + dy, angleDeg: (Math.atan2(dx, -dy) * 180) / Math.PI };
 }
 
-const SPARES = {
+const SPARE_POSITIONS = {
   wide: { A: [390, 318], B: [720, 540], C: [1_050, 318] },
   narrow: { A: [32, 238], B: [195, 400], C: [358, 238] },
 } as const;
 
 /** One set in the middle, and around it who else could have a copy. */
-function oneSet({ view, group }: Moment, { narrow, scale, toScreen }: QuestionViewport): Sets {
-  const now = {
+function layoutSingleSet(
+  { view, group }: QuestionMoment,
+  { narrow, scale, toScreen }: QuestionViewport,
+): RepairLayout {
+  const oldSet = {
     ...toScreen(narrow ? 195 : 720, narrow ? 238 : 318),
     r: (narrow ? 118 : 176) * scale,
   };
-  const spares = sparesOf(view, group).map((host) => {
-    const [x, y] = SPARES[narrow ? 'narrow' : 'wide'][host.az];
+  const spares = spareHostsFor(view, group).map((host) => {
+    const [x, y] = SPARE_POSITIONS[narrow ? 'narrow' : 'wide'][host.az];
     return {
       host,
       box: centeredRect(
@@ -51,26 +54,28 @@ function oneSet({ view, group }: Moment, { narrow, scale, toScreen }: QuestionVi
       ),
     };
   });
-  return { now, next: null, ribbon: null, spares, k: scale };
+  return { oldSet, newSet: null, ribbon: null, spares, scale };
 }
 
 /** Side by side, so that the place of the new copy looks to the set that fills it. */
-export function setsOf(moment: Moment, viewport: QuestionViewport): Sets {
+export function layoutRepair(moment: QuestionMoment, viewport: QuestionViewport): RepairLayout {
   const { group } = moment;
-  const [first] = repairsOf(group);
-  if (!first) return oneSet(moment, viewport);
+  const [first] = activeRepairsOf(group);
+  if (!first) return layoutSingleSet(moment, viewport);
   const { narrow, scale, toScreen } = viewport;
   const side = 'abc'.includes(first.slot) ? -1 : 1;
   const above = 'cd'.includes(first.slot) ? 1 : -1;
-  const hexagon = (by: 1 | -1): Hexagon => ({
+  const hexagon = (sign: 1 | -1): Hexagon => ({
     ...(narrow
-      ? toScreen(195 + by * side * 86, 253 + by * above * 97)
-      : toScreen(720 + by * side * 348, 310)),
+      ? toScreen(195 + sign * side * 86, 253 + sign * above * 97)
+      : toScreen(720 + sign * side * 348, 310)),
     r: (narrow ? 92 : 172) * scale,
   });
-  const [now, next] = [hexagon(1), hexagon(-1)];
-  const from = group.segments.slice(0, 6).find(({ host }) => host === first.source);
+  const [oldSet, newSet] = [hexagon(1), hexagon(-1)];
+  const sourceSegment = group.segments.slice(0, 6).find(({ host }) => host === first.source);
   const minPx = (narrow ? 56 : 90) * scale;
-  const ribbon = from && ribbonRoute(sideAt(now, from.slot), sideAt(next, first.slot), minPx);
-  return { now, next, ribbon: ribbon ?? null, spares: [], k: scale };
+  const ribbon =
+    sourceSegment &&
+    ribbonRoute(sectorSideAt(oldSet, sourceSegment.slot), sectorSideAt(newSet, first.slot), minPx);
+  return { oldSet, newSet, ribbon: ribbon ?? null, spares: [], scale };
 }

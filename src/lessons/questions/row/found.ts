@@ -5,11 +5,11 @@ import { catalogBodyOf, type Page } from '../../../sim/database/pages/page.ts';
 import { peekPage } from '../../../sim/database/pages/page-cache.ts';
 import { descendToLeaf, findRowInLeaf, type LeafPage } from '../../../sim/database/reads/tree.ts';
 import { findHostView, isDownOrDestroyed } from '../../../status/components/machines.ts';
-import { groupOfPage, newestPage } from '../newest-page.ts';
-import type { Moment } from '../question.ts';
+import { groupOfPage, reconstructLatestPage } from '../newest-page.ts';
+import type { QuestionMoment } from '../question.ts';
 
 /** A row, on the page where it is, in the group of that page. */
-export interface FoundRow {
+export interface RowLocation {
   readonly key: number;
   readonly leaf: LeafPage;
   readonly group: GroupView;
@@ -18,7 +18,7 @@ export interface FoundRow {
 }
 
 /** The number of the row that was asked for last; null while none was. */
-function newestKey({ run, view }: Moment): number | null {
+function lastInsertedKey({ run, view }: QuestionMoment): number | null {
   const keys = run.interventions.flatMap(({ at, act }) => {
     if (at.timeUs > view.timeUs || act.op !== 'sql') return [];
     const [statement] = act.statements;
@@ -29,13 +29,13 @@ function newestKey({ run, view }: Moment): number | null {
 }
 
 /** The row that was put there last, as whoever writes finds it; null until it is there. */
-export function foundRow(moment: Moment): FoundRow | null {
-  const key = newestKey(moment);
+export function locateLastInsertedRow(moment: QuestionMoment): RowLocation | null {
+  const key = lastInsertedKey(moment);
   if (key === null) return null;
-  return moment.see((world) => {
+  return moment.inspect((world) => {
     const { cache } = getCurrentWriter(world).context.db;
     const getPage = (no: number): Page | undefined =>
-      peekPage(cache, no) ?? newestPage(moment, world, no);
+      peekPage(cache, no) ?? reconstructLatestPage(moment, world, no);
     const catalog = getPage(CATALOG_PAGE);
     const root = catalog && catalogBodyOf(catalog).databases[0]?.tables[0]?.root;
     const path = root === undefined ? null : descendToLeaf(getPage, root, key);

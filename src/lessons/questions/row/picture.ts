@@ -13,22 +13,22 @@ import {
 import { drawPageWithRows, type PageRowDisplay } from '../../../graphics/scene/world/page-rows.ts';
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
-import { placeOfPage } from '../copy/pages.ts';
+import { pageBoxKey } from '../copy/pages.ts';
 import { groupHitTargets } from '../group-spots.ts';
-import { layered } from '../layered.ts';
+import { createLayeredRenderer } from '../layered.ts';
 import { powerHitTargets } from '../machine-spots.ts';
-import type { DrawMoment, Moment } from '../question.ts';
-import { type FoundRow, foundRow } from './found.ts';
-import { beams, type RowPlaces, rowPlaces } from './places.ts';
+import type { QuestionMoment, QuestionRenderer } from '../question.ts';
+import { locateLastInsertedRow, type RowLocation } from './found.ts';
+import { layoutRowLocation, type RowLocationLayout, zoomBeamPolygons } from './places.ts';
 
-interface Layout extends RowPlaces {
+interface RowScene extends RowLocationLayout {
   readonly narrow: boolean;
-  readonly row: FoundRow | null;
+  readonly row: RowLocation | null;
 }
 
-const groupName = ({ id }: GroupView): string => `group:${id}`;
+const groupKey = ({ id }: GroupView): string => `group:${id}`;
 
-function linesOf({ leaf, key }: FoundRow): readonly PageRowDisplay[] {
+function pageLinesOf({ leaf, key }: RowLocation): readonly PageRowDisplay[] {
   return leaf.body.rows.map(({ key: rowKey, values, deleted }) => ({
     key: '',
     text: String(values[1] || '(empty)'),
@@ -39,7 +39,10 @@ function linesOf({ leaf, key }: FoundRow): readonly PageRowDisplay[] {
 }
 
 /** How far the row has come to each copy of its group. */
-function sectorsAt({ view }: Moment, { group, holders }: FoundRow): readonly SegmentSector[] {
+function sectorsAt(
+  { view }: QuestionMoment,
+  { group, holders }: RowLocation,
+): readonly SegmentSector[] {
   const isInFlight = (host: string): boolean =>
     view.flights.some(
       ({ kind, toHost, group: to }) => kind === 'redo' && toHost === host && to === group.id,
@@ -51,105 +54,109 @@ function sectorsAt({ view }: Moment, { group, holders }: FoundRow): readonly Seg
 }
 
 /** Nobody knows yet. */
-const UNKNOWN: readonly SegmentSector[] = [...'abcdef'].map((slot) => ({
+const PLACEHOLDER_SECTORS: readonly SegmentSector[] = [...'abcdef'].map((slot) => ({
   slot,
   host: '',
   appearance: 'waits',
 }));
 
-function drawCells(pen: Pen, { cells, row }: Layout, { view }: Moment): void {
+function drawGroupCells(pen: Pen, { groupCells, row }: RowScene, { view }: QuestionMoment): void {
   const { colors } = pen;
   view.groups.forEach((group, i) => {
-    const cell = cells[i];
+    const cell = groupCells[i];
     if (!cell) return;
     const { x, y, r } = cell;
-    const isHit = group.id === row?.group.id;
+    const holdsRow = group.id === row?.group.id;
     const stroke = group.writesOk ? colors.lineStrong : colors.failStroke;
-    const style = isHit
+    const style = holdsRow
       ? { fill: colors.redo, stroke: colors.redoStroke, width: 2 }
       : { fill: colors.surface, stroke, width: 1.25 };
-    pen.withOwner(groupName(group), 1, () => {
+    pen.withOwner(groupKey(group), 1, () => {
       pen.path('cell', 'sector', hexagonPath(r), [x, y, 1], style);
       const size = Math.max(13, Math.round(r * 0.5));
       pen.text('number', String(group.id), x, y + size * 0.36, {
-        face: createCanvasFont('ui', size, isHit ? 700 : 600),
-        fill: isHit ? colors.onRedo : colors.muted,
+        face: createCanvasFont('ui', size, holdsRow ? 700 : 600),
+        fill: holdsRow ? colors.onRedo : colors.muted,
         align: 'center',
       });
     });
   });
 }
 
-function drawRow(pen: Pen, layout: Layout, moment: Moment): void {
-  const { row, pageBox, large, narrow } = layout;
-  const cell = cellOf(layout, moment);
+function drawRowLocation(pen: Pen, layout: RowScene, moment: QuestionMoment): void {
+  const { row, pageBox, zoomedGroup, narrow } = layout;
+  const cell = rowGroupCell(layout, moment);
   if (row && cell) {
-    beams(layout, cell, narrow).forEach((corners, i) => {
+    zoomBeamPolygons(layout, cell, narrow).forEach((corners, i) => {
       const points = corners.flatMap(({ x, y }) => [x, y]);
       pen.withOwner(`beam-${i}`, 0.4, () =>
         pen.poly('beam', 'tail', points, { fill: pen.colors.redo }, true),
       );
     });
   }
-  drawCells(pen, layout, moment);
+  drawGroupCells(pen, layout, moment);
   if (!row) {
-    const nothing = { title: 'page ?', lines: [], state: 'asked' } as const;
-    pen.withOwner('page', 1, () => drawPageWithRows(pen, pageBox, nothing));
-    drawGroupHexagon(pen, large, UNKNOWN, { value: 'PG ?' });
+    const placeholderPage = { title: 'page ?', lines: [], state: 'asked' } as const;
+    pen.withOwner('page', 1, () => drawPageWithRows(pen, pageBox, placeholderPage));
+    drawGroupHexagon(pen, zoomedGroup, PLACEHOLDER_SECTORS, { value: 'PG ?' });
     return;
   }
   const { leaf, group } = row;
-  const page = { title: `page ${leaf.no}`, lines: linesOf(row), state: 'made' } as const;
-  pen.withOwner(placeOfPage(leaf.no), 1, () => drawPageWithRows(pen, pageBox, page));
-  drawGroupHexagon(pen, large, sectorsAt(moment, row), { value: `PG ${group.id}` });
+  const page = { title: `page ${leaf.no}`, lines: pageLinesOf(row), state: 'made' } as const;
+  pen.withOwner(pageBoxKey(leaf.no), 1, () => drawPageWithRows(pen, pageBox, page));
+  drawGroupHexagon(pen, zoomedGroup, sectorsAt(moment, row), { value: `PG ${group.id}` });
 }
 
-const cellOf = ({ cells, row }: Layout, { view }: Moment): Hexagon | undefined =>
-  cells[view.groups.findIndex(({ id }) => id === row?.group.id)];
+const rowGroupCell = (
+  { groupCells, row }: RowScene,
+  { view }: QuestionMoment,
+): Hexagon | undefined => groupCells[view.groups.findIndex(({ id }) => id === row?.group.id)];
 
-function placesOf(layout: Layout, moment: Moment): Readonly<Record<string, Rect>> {
-  const { row, cells, large, pageBox } = layout;
+function entityBoxes(layout: RowScene, moment: QuestionMoment): Readonly<Record<string, Rect>> {
+  const { row, groupCells, zoomedGroup, pageBox } = layout;
   const groups = moment.view.groups.flatMap((group, i) => {
-    const cell = cells[i];
-    return cell ? [[groupName(group), hexagonRect(cell)] as const] : [];
+    const cell = groupCells[i];
+    return cell ? [[groupKey(group), hexagonRect(cell)] as const] : [];
   });
   const sectors = row ? sectorsAt(moment, row) : [];
   return {
     ...Object.fromEntries(groups),
-    group: hexagonRect(large),
-    ...(row ? { [placeOfPage(row.leaf.no)]: pageBox } : {}),
-    ...Object.fromEntries(sectors.map(({ host, slot }) => [host, segmentSectorRect(large, slot)])),
+    group: hexagonRect(zoomedGroup),
+    ...(row ? { [pageBoxKey(row.leaf.no)]: pageBox } : {}),
+    ...Object.fromEntries(
+      sectors.map(({ host, slot }) => [host, segmentSectorRect(zoomedGroup, slot)]),
+    ),
   };
 }
 
-function described(moment: Moment): string {
-  const row = foundRow(moment);
+function describePicture(moment: QuestionMoment): string {
+  const row = locateLastInsertedRow(moment);
   const { length } = moment.view.groups;
   if (!row)
     return `A volume of ${formatCount(length, 'protection group')}. Your row is not on a page yet.`;
-  const rowTexts = linesOf(row).map(({ text, isNew }) => (isNew ? `${text} (your row)` : text));
+  const rowTexts = pageLinesOf(row).map(({ text, isNew }) => (isNew ? `${text} (your row)` : text));
   const hosts = formatList(row.holders.map(({ host }) => host));
   return `Page ${row.leaf.no} holds ${formatList(rowTexts)}. It belongs to protection group ${row.group.id}. ${hosts ? `Stored on ${hosts}.` : 'No storage node has your row yet.'}`;
 }
 
 /** The whole way from a row down to its machines in one picture. */
-export const rowPicture = (measure: MeasureText): DrawMoment =>
-  layered<Layout>(measure, {
+export const rowLocationPicture = (measure: MeasureText): QuestionRenderer =>
+  createLayeredRenderer<RowScene>(measure, {
     layout: (moment, viewport) => ({
-      ...rowPlaces(moment.view.groups, viewport),
+      ...layoutRowLocation(moment.view.groups, viewport),
       narrow: viewport.narrow,
-      row: foundRow(moment),
+      row: locateLastInsertedRow(moment),
     }),
-    ground: (pen, _, { widthPx, heightPx }) => {
-      const all = { x: 0, y: 0, w: widthPx, h: heightPx };
-      pen.rect('around', 'band', all, 0, { fill: pen.colors.band });
+    drawGround: (pen, _, { widthPx, heightPx }) => {
+      const bounds = { x: 0, y: 0, w: widthPx, h: heightPx };
+      pen.rect('around', 'band', bounds, 0, { fill: pen.colors.band });
     },
-    actors: drawRow,
-    front: () => {},
-    places: placesOf,
+    drawActors: drawRowLocation,
+    drawFront: () => {},
+    boxes: entityBoxes,
     hitTargets: (layout, moment) => {
-      const places = placesOf(layout, moment);
+      const places = entityBoxes(layout, moment);
       return [...groupHitTargets(places), ...powerHitTargets(moment.view, places)];
     },
-    describe: described,
+    describe: describePicture,
   });

@@ -9,34 +9,34 @@ import {
 } from '../../../status/components/machines.ts';
 import { spellCount } from '../../../text/format.ts';
 import type {
-  Field,
-  Moment,
-  Opening,
   Question,
   QuestionAction,
   QuestionCaption,
+  QuestionInput,
+  QuestionMoment,
+  QuestionOpening,
 } from '../question.ts';
-import { commits } from '../until.ts';
-import { insertAt } from '../write-at.ts';
-import { type FoundRow, foundRow } from './found.ts';
-import { rowPicture } from './picture.ts';
-import { keyOf, WORDS } from './words.ts';
+import { untilCommits } from '../until.ts';
+import { insertRowsAct } from '../write-at.ts';
+import { locateLastInsertedRow, type RowLocation } from './found.ts';
+import { rowLocationPicture } from './picture.ts';
+import { INITIAL_ROW_WORDS, primaryKeyForWord } from './words.ts';
 
-const GROUPS = 7;
-const PAGES = 8;
+const GROUP_COUNT = 7;
+const PAGES_PER_GROUP = 8;
 
 const volume = {
   databases: DEFAULT_VOLUME.databases.map(({ name, tables }) => ({
     name,
     tables: tables.map(({ create }) => ({
       create,
-      rows: WORDS.map((word) => [keyOf(word, 0), word]),
+      rows: INITIAL_ROW_WORDS.map((word) => [primaryKeyForWord(word, 0), word]),
     })),
   })),
 };
 
 /** Some pages in each of several groups, and nobody who writes. */
-const opening = (): Opening => {
+const opening = (): QuestionOpening => {
   const { config } = SIX_COPIES_PRESET;
   return {
     run: {
@@ -44,9 +44,9 @@ const opening = (): Opening => {
         ...SIX_COPIES_PRESET,
         config: {
           ...config,
-          groups: GROUPS,
-          pagesPerGroup: PAGES,
-          cachePages: 2 * GROUPS * PAGES,
+          groups: GROUP_COUNT,
+          pagesPerGroup: PAGES_PER_GROUP,
+          cachePages: 2 * GROUP_COUNT * PAGES_PER_GROUP,
           volume,
           workload: { ...config.workload, on: false },
         },
@@ -60,64 +60,74 @@ const opening = (): Opening => {
 };
 
 /** What stands there before anybody types: each would go elsewhere. */
-const EXAMPLES = ['tea', 'moon', 'bicycle', 'giraffe', 'yogurt'] as const;
+const EXAMPLE_WORDS = ['tea', 'moon', 'bicycle', 'giraffe', 'yogurt'] as const;
 
 /** Puts what was typed into the table, as it is. */
-function typing(
-  { run }: Moment,
+function insertControls(
+  { run }: QuestionMoment,
   writer: string,
   label: string,
-): Pick<QuestionCaption, 'action' | 'fields'> {
+): Pick<QuestionCaption, 'action' | 'inputs'> {
   const nth = run.interventions.length + 1;
-  const actionFor = (typed: string): QuestionAction => ({
+  const actionFor = (input: string): QuestionAction => ({
     label,
-    acts: [insertAt(writer, keyOf(typed, nth), [typed])],
-    until: { ...commits(1, millis(20)), lingersUs: 600 },
+    acts: [insertRowsAct(writer, primaryKeyForWord(input, nth), [input])],
+    until: { ...untilCommits(1, millis(20)), lingerUs: 600 },
   });
-  const example = EXAMPLES[(nth - 1) % EXAMPLES.length] ?? '';
-  const field: Field = { kind: 'text', label: 'Word to insert', example, actionFor };
-  return { action: actionFor(example), fields: [field] };
+  const example = EXAMPLE_WORDS[(nth - 1) % EXAMPLE_WORDS.length] ?? '';
+  const field: QuestionInput = { kind: 'text', label: 'Word to insert', example, actionFor };
+  return { action: actionFor(example), inputs: [field] };
 }
 
 /** Where the row is, once it is safe there. */
-function found({ leaf, group, holders }: FoundRow, { view }: Moment): QuestionCaption {
+function rowLocationCaption(
+  { leaf, group, holders }: RowLocation,
+  { view }: QuestionMoment,
+): QuestionCaption {
   const nodes = spellCount(holders.length, 'storage node');
-  const away = view.hosts.find((host) => isDownOrDestroyed(host));
+  const downHost = view.hosts.find((host) => isDownOrDestroyed(host));
   // A number stays beside what it counts.
-  const [page, its] = [`page\u00a0${leaf.no}`, `protection group ${group.id}`];
-  const headline = `On ${page}, in ${its}, on ${nodes}.`;
-  const why = away
-    ? `${away.id} is down. Once it restarts, it will catch up by gossip.`
+  const [pageText, groupText] = [`page\u00a0${leaf.no}`, `protection group ${group.id}`];
+  const headline = `On ${pageText}, in ${groupText}, on ${nodes}.`;
+  const detail = downHost
+    ? `${downHost.id} is down. Once it restarts, it will catch up by gossip.`
     : `PG ${group.id} holds pages ${group.firstPage} to ${group.lastPage}. Only its six segments receive the row’s redo record.`;
-  return { headline, why, isAnswered: true };
+  return { headline, detail, isAnswered: true };
 }
 
-function caption(moment: Moment): QuestionCaption | null {
+function caption(moment: QuestionMoment): QuestionCaption | null {
   const { view } = moment;
   const writer = currentWriter(view);
   if (!writer || !isNodeReachable(writer) || view.groups.some(({ writesOk }) => !writesOk))
     return null;
-  const row = foundRow(moment);
+  const row = locateLastInsertedRow(moment);
   const isQueryPending = view.clients.some(({ waitingSinceUs }) => waitingSinceUs !== null);
   if (row && row.group.pgcl >= row.leaf.lsn && !isQueryPending)
-    return { ...found(row, moment), ...typing(moment, writer.id, 'Insert another row') };
+    return {
+      ...rowLocationCaption(row, moment),
+      ...insertControls(moment, writer.id, 'Insert another row'),
+    };
   if (row && isQueryPending) {
     return {
       headline: `The row goes on page ${row.leaf.no}, in key order.`,
-      why: `That page is in protection group ${row.group.id}, so the redo record goes to that group’s six segments.`,
+      detail: `That page is in protection group ${row.group.id}, so the redo record goes to that group’s six segments.`,
     };
   }
   if (isQueryPending)
     return {
       headline: 'The writer looks up the page for the new row.',
-      why: 'A B+tree keeps the rows in key order.',
+      detail: 'A B+tree keeps the rows in key order.',
     };
   return {
     headline: 'Type a word to insert it as a row.',
-    why: `This volume has ${spellCount(view.groups.length, 'protection group')} (PGs). Which one will hold your row?`,
-    ...typing(moment, writer.id, 'Insert the row'),
+    detail: `This volume has ${spellCount(view.groups.length, 'protection group')} (PGs). Which one will hold your row?`,
+    ...insertControls(moment, writer.id, 'Insert the row'),
   };
 }
 
 /** Where is my row? */
-export const row: Question = { opening, caption, picture: rowPicture };
+export const rowLocationQuestion: Question = {
+  opening,
+  caption,
+  createRenderer: rowLocationPicture,
+};

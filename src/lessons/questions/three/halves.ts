@@ -19,14 +19,14 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { findInstanceView } from '../../../status/components/machines.ts';
 
 /** One half of a group that is torn in two, below the instance that reaches it. */
-export interface Half extends GroupDiagramLayout {
+export interface PartitionHalfLayout extends GroupDiagramLayout {
   /** −1: the left one. */
   readonly side: 1 | -1;
   readonly slots: string;
 }
 
 /** The tear, from the top to the bottom of a hexagon of 190 px. */
-const TEAR = [
+const SPLIT_LINE_POINTS = [
   [0, -190],
   [4, -152],
   [-4, -114],
@@ -38,43 +38,45 @@ const TEAR = [
   [-4, 150],
   [0, 190],
 ] as const;
-const DRAWN_R = 190;
+const DESIGN_RADIUS_PX = 190;
 const APOTHEM = 0.866;
 
 /** The middle of both, a hexagon's size, how far each half is away, and how large an instance is, and how high it stands. */
-const WIDE = {
+const WIDE_DESIGN = {
   cx: 720,
   cy: 424,
   r: 178,
-  apart: 118,
+  offsetX: 118,
   w: 132,
   h: 50,
   top: 168,
-  clients: 40,
-  bow: 0.8,
+  clientsGap: 40,
+  wireCurve: 0.8,
 };
-const NARROW = {
+const PHONE_DESIGN = {
   cx: 195,
   cy: 322,
   r: 112,
-  apart: 54,
+  offsetX: 54,
   w: 88,
   h: 36,
   top: 140,
-  clients: 24,
-  bow: 0.34,
+  clientsGap: 24,
+  wireCurve: 0.34,
 };
 
-function halfOf(
+function layoutPartitionHalf(
   view: ClusterView,
   { narrow, scale, toScreen }: QuestionViewport,
   side: 1 | -1,
-): Half {
-  const { cx, cy, r, apart, w, h, top, clients, bow } = narrow ? NARROW : WIDE;
-  const x = cx + side * apart;
+): PartitionHalfLayout {
+  const { cx, cy, r, offsetX, w, h, top, clientsGap, wireCurve } = narrow
+    ? PHONE_DESIGN
+    : WIDE_DESIGN;
+  const x = cx + side * offsetX;
   const hexagon = { ...toScreen(x, cy), r: r * scale };
-  const middle = toScreen(x + side * r * 0.45, top);
-  const box = centeredRect(middle, Math.max(84, w * scale), Math.max(28, h * scale));
+  const instanceCenter = toScreen(x + side * r * 0.45, top);
+  const box = centeredRect(instanceCenter, Math.max(84, w * scale), Math.max(28, h * scale));
   const [id, slots] = side < 0 ? (['W', 'abc'] as const) : (['R1', 'def'] as const);
   const instance = findInstanceView(view, id);
   return {
@@ -82,68 +84,74 @@ function halfOf(
     side,
     slots,
     instances: instance ? [{ instance, box }] : [],
-    wires: writerWireRoutes(hexagon, { x: middle.x, y: box.y + box.h }, scale * bow),
-    clientsY: box.y - clients * scale,
+    wires: writerWireRoutes(hexagon, { x: instanceCenter.x, y: box.y + box.h }, scale * wireCurve),
+    clientsY: box.y - clientsGap * scale,
   };
 }
 
 /** Where both halves stand. */
-export const halvesOf = (view: ClusterView, viewport: QuestionViewport): readonly Half[] => [
-  halfOf(view, viewport, -1),
-  halfOf(view, viewport, 1),
+export const layoutPartitionHalves = (
+  view: ClusterView,
+  viewport: QuestionViewport,
+): readonly PartitionHalfLayout[] => [
+  layoutPartitionHalf(view, viewport, -1),
+  layoutPartitionHalf(view, viewport, 1),
 ];
 
 /** Copies beside the tear keep clear of it. */
-function shapeBeside(slot: string, r: number) {
+function sectorShapeAtSplit(slot: string, r: number) {
   const shape = hexagonShapeFor(r);
-  const clear = 0.12 * r;
-  if (slot === 'a' || slot === 'f') return { ...shape, pairGap: clear };
-  return slot === 'c' || slot === 'd' ? { ...shape, gap: clear } : shape;
+  const clearance = 0.12 * r;
+  if (slot === 'a' || slot === 'f') return { ...shape, pairGap: clearance };
+  return slot === 'c' || slot === 'd' ? { ...shape, gap: clearance } : shape;
 }
 
-const outlineOf = ({ hexagon: { x, y, r }, side }: Half): readonly number[] => [
-  ...TEAR.flatMap(([dx, dy]) => [x + (dx * r) / DRAWN_R, y + (dy * r) / DRAWN_R]),
+const halfOutline = ({ hexagon: { x, y, r }, side }: PartitionHalfLayout): readonly number[] => [
+  ...SPLIT_LINE_POINTS.flatMap(([dx, dy]) => [
+    x + (dx * r) / DESIGN_RADIUS_PX,
+    y + (dy * r) / DESIGN_RADIUS_PX,
+  ]),
   ...[r / 2, -r / 2].flatMap((dy) => [x + side * r * APOTHEM, y + dy]),
 ];
 
 /** Half a hexagon with its copies; `count`: how many of them have the row. */
-export function drawHalf(
+export function drawHalfHexagon(
   pen: Pen,
-  half: Half,
+  half: PartitionHalfLayout,
   sectors: readonly SegmentSector[],
   count: number,
 ): void {
   const { colors } = pen;
   const { hexagon, side } = half;
   const { x, y, r } = hexagon;
-  const has = count > 0;
-  const stroke = has ? colors.ackStroke : colors.lineStrong;
-  const outline = { fill: colors.surface, stroke, width: has ? 3 : 1.5 };
-  pen.poly('outline', 'seal', outlineOf(half), outline, true);
+  const hasRow = count > 0;
+  const stroke = hasRow ? colors.ackStroke : colors.lineStrong;
+  const outline = { fill: colors.surface, stroke, width: hasRow ? 3 : 1.5 };
+  pen.poly('outline', 'seal', halfOutline(half), outline, true);
   for (const sector of sectors) {
-    const shape = shapeBeside(sector.slot, r);
+    const shape = sectorShapeAtSplit(sector.slot, r);
     pen.withOwner(sector.host, 1, () => drawSegmentSector(pen, hexagon, sector, false, shape));
   }
   const size = Math.round(r * 0.36);
   pen.text('count', String(count), x + side * r * 0.24, y + size * 0.36, {
     face: createCanvasFont('ui', size, 700),
-    fill: has ? colors.ackText : colors.text,
+    fill: hasRow ? colors.ackText : colors.text,
     align: 'center',
   });
 }
 
 /** Where both halves and all in them stand, for whoever moves between pictures. */
-export function placesOfHalves(
-  halves: readonly Half[],
+export function partitionHalfBoxes(
+  halves: readonly PartitionHalfLayout[],
   sectors: readonly SegmentSector[],
 ): Readonly<Record<string, Rect>> {
-  const places = halves.map((half) =>
+  const boxes = halves.map((half) =>
     groupDiagramBoxes(
       half,
       sectors.filter(({ slot }) => half.slots.includes(slot)),
     ),
   );
-  const [one, other] = places.map(({ group }) => group);
-  const group = one && other && { ...one, w: other.x + other.w - one.x };
-  return Object.assign({}, ...places, group && { group });
+  const [leftBox, rightBox] = boxes.map(({ group }) => group);
+  const group = leftBox && rightBox && { ...leftBox, w: rightBox.x + rightBox.w - leftBox.x };
+  return Object.assign({}, ...boxes, group && { group });
 }

@@ -16,50 +16,62 @@ import {
 } from '../../../graphics/scene/world/strung-group.ts';
 import { currentWriter, isDownOrDestroyed } from '../../../status/components/machines.ts';
 import { formatList, plural } from '../../../text/format.ts';
-import { layered } from '../layered.ts';
+import { createLayeredRenderer } from '../layered.ts';
 import { powerHitTargets } from '../machine-spots.ts';
-import type { DrawMoment, Moment } from '../question.ts';
-import { drawHalf, type Half, halvesOf, placesOfHalves } from './halves.ts';
+import type { QuestionMoment, QuestionRenderer } from '../question.ts';
+import {
+  drawHalfHexagon,
+  layoutPartitionHalves,
+  type PartitionHalfLayout,
+  partitionHalfBoxes,
+} from './halves.ts';
 import { type ClientReplyKind, drawClientReply } from './heard.ts';
-import { holdersOf, isTorn, neededIn, reachedBy } from './holders.ts';
+import {
+  isNetworkPartitioned,
+  segmentsHoldingCommit,
+  segmentsReachableFrom,
+  writeQuorumSizeOf,
+} from './holders.ts';
 
 /** A group that hangs together, or its two halves. */
-interface Stage {
+interface PartitionLayout {
   readonly intact: GroupDiagramLayout | null;
-  readonly halves: readonly Half[];
+  readonly halves: readonly PartitionHalfLayout[];
 }
 
-const stageOf = (moment: Moment, viewport: QuestionViewport): Stage =>
-  isTorn(moment)
-    ? { intact: null, halves: halvesOf(moment.view, viewport) }
+const layoutPartition = (moment: QuestionMoment, viewport: QuestionViewport): PartitionLayout =>
+  isNetworkPartitioned(moment)
+    ? { intact: null, halves: layoutPartitionHalves(moment.view, viewport) }
     : { intact: layoutGroupDiagram(moment.view, viewport), halves: [] };
 
 /** Who has the row, and who knows nothing of it. */
-function sectorsAt(moment: Moment): readonly SegmentSector[] {
-  const holders = holdersOf(moment);
+function sectorsAt(moment: QuestionMoment): readonly SegmentSector[] {
+  const holders = segmentsHoldingCommit(moment);
   return segmentSectorsOf(moment, (segment) => (holders.includes(segment) ? 'safe' : 'empty'));
 }
 
 /** What the client of an instance was told of the row; null for one that is not asked. */
-function clientReplyAt(id: string, moment: Moment): ClientReplyKind | null {
+function clientReplyAt(id: string, moment: QuestionMoment): ClientReplyKind | null {
   if (id === 'W') return moment.write?.stages.length === 5 ? 'committed' : 'waits';
   if (currentWriter(moment.view)?.id !== id) return null;
-  const reached = reachedBy(id, moment);
-  return holdersOf(moment).some((segment) => reached.includes(segment)) ? 'found' : 'missing';
+  const reachable = segmentsReachableFrom(id, moment);
+  return segmentsHoldingCommit(moment).some((segment) => reachable.includes(segment))
+    ? 'found'
+    : 'missing';
 }
 
 /** The client of whoever a group hangs from, and what it heard. */
 function drawClient(
   pen: Pen,
-  { instances: [lead], clientsY: y }: GroupDiagramLayout,
-  moment: Moment,
+  { instances: [owner], clientsY: y }: GroupDiagramLayout,
+  moment: QuestionMoment,
   { narrow, scale }: QuestionViewport,
-  { side, aside }: { readonly side: 1 | -1; readonly aside: number },
+  { side, offsetX }: { readonly side: 1 | -1; readonly offsetX: number },
 ): void {
-  const reply = lead && clientReplyAt(lead.instance.id, moment);
+  const reply = owner && clientReplyAt(owner.instance.id, moment);
   if (!reply) return;
-  const { instance, box } = lead;
-  const x = box.x + box.w / 2 + aside;
+  const { instance, box } = owner;
+  const x = box.x + box.w / 2 + offsetX;
   const sizePx = narrow ? 13 : Math.max(15, Math.round(19 * scale));
   pen.withOwner('client-0', 1, () => {
     if (!isDownOrDestroyed(instance))
@@ -69,7 +81,12 @@ function drawClient(
 }
 
 /** One half: the instance that reaches it, its strings, and its copies. */
-function drawSide(pen: Pen, half: Half, moment: Moment, viewport: QuestionViewport): void {
+function drawPartitionSide(
+  pen: Pen,
+  half: PartitionHalfLayout,
+  moment: QuestionMoment,
+  viewport: QuestionViewport,
+): void {
   const { colors } = pen;
   const { instances, wires, side, slots } = half;
   const sectors = sectorsAt(moment);
@@ -89,31 +106,31 @@ function drawSide(pen: Pen, half: Half, moment: Moment, viewport: QuestionViewpo
     );
   }
   // On phones what both clients heard stands between them.
-  const beside = viewport.narrow
-    ? ({ side: side < 0 ? 1 : -1, aside: 16 * side } as const)
-    : { side, aside: 0 };
-  drawClient(pen, half, moment, viewport, beside);
-  const mine = sectors.filter(({ slot }) => slots.includes(slot));
-  const { length } = holdersOf(moment).filter(({ slot }) => slots.includes(slot));
-  pen.withOwner('group', 1, () => drawHalf(pen, half, mine, length));
+  const clientPlacement = viewport.narrow
+    ? ({ side: side < 0 ? 1 : -1, offsetX: 16 * side } as const)
+    : { side, offsetX: 0 };
+  drawClient(pen, half, moment, viewport, clientPlacement);
+  const sideSectors = sectors.filter(({ slot }) => slots.includes(slot));
+  const { length } = segmentsHoldingCommit(moment).filter(({ slot }) => slots.includes(slot));
+  pen.withOwner('group', 1, () => drawHalfHexagon(pen, half, sideSectors, length));
 }
 
 /** The row that nobody knows any more falls between the halves. */
-function drawLost(pen: Pen, { toScreen, narrow, scale }: QuestionViewport): void {
+function drawLostRow(pen: Pen, { toScreen, narrow, scale }: QuestionViewport): void {
   const { colors } = pen;
   const [cx, top, bottom, r] = narrow ? [195, 232, 338, 10] : [720, 286, 452, 19];
   const [from, to] = [toScreen(cx - 3, top), toScreen(cx + 5, bottom)];
   const points = [to.x, to.y, (from.x + to.x) / 2, (from.y + to.y) / 2, from.x, from.y];
   const tail = { kind: 'tail', id: 'lost.tail', role: 'tail', points } as const;
   pen.items.push({ ...tail, stroke: colors.redo, width: 1.4 * r * scale });
-  const turned = [114, 204, 294, 24].flatMap((degrees) => {
+  const corners = [114, 204, 294, 24].flatMap((degrees) => {
     const { x, y } = polar(degrees, r * scale, to);
     return [x, y];
   });
   pen.poly(
     'lost',
     'drama',
-    turned,
+    corners,
     { fill: colors.redo, stroke: colors.redoStroke, width: 1.5 },
     true,
   );
@@ -121,15 +138,15 @@ function drawLost(pen: Pen, { toScreen, narrow, scale }: QuestionViewport): void
 
 function drawActors(
   pen: Pen,
-  { intact, halves }: Stage,
-  moment: Moment,
+  { intact, halves }: PartitionLayout,
+  moment: QuestionMoment,
   viewport: QuestionViewport,
 ): void {
-  for (const half of halves) drawSide(pen, half, moment, viewport);
-  if (moment.lost !== null) drawLost(pen, viewport);
+  for (const half of halves) drawPartitionSide(pen, half, moment, viewport);
+  if (moment.lostCommitLsn !== null) drawLostRow(pen, viewport);
   if (!intact) return;
-  const { length } = holdersOf(moment);
-  const hasQuorum = length >= neededIn(moment.group);
+  const { length } = segmentsHoldingCommit(moment);
+  const hasQuorum = length >= writeQuorumSizeOf(moment.group);
   const centerLabel = {
     value: String(length),
     caption: plural(length, 'copy', 'copies'),
@@ -140,34 +157,37 @@ function drawActors(
     centerLabel,
     singleClient: true,
   });
-  drawClient(pen, intact, moment, viewport, { side: viewport.narrow ? -1 : 1, aside: 0 });
+  drawClient(pen, intact, moment, viewport, { side: viewport.narrow ? -1 : 1, offsetX: 0 });
 }
 
-const placesOf = ({ intact, halves }: Stage, moment: Moment): Readonly<Record<string, Rect>> =>
-  intact ? placesOfGroup(intact, sectorsAt(moment)) : placesOfHalves(halves, sectorsAt(moment));
+const entityBoxes = (
+  { intact, halves }: PartitionLayout,
+  moment: QuestionMoment,
+): Readonly<Record<string, Rect>> =>
+  intact ? placesOfGroup(intact, sectorsAt(moment)) : partitionHalfBoxes(halves, sectorsAt(moment));
 
-function described(moment: Moment): string {
-  const holders = holdersOf(moment).map(({ host }) => host);
-  const torn = isTorn(moment)
+function describePicture(moment: QuestionMoment): string {
+  const holders = segmentsHoldingCommit(moment).map(({ host }) => host);
+  const summary = isNetworkPartitioned(moment)
     ? 'Six storage nodes, partitioned into two halves'
     : 'Six storage nodes';
-  return `${torn}. The new row is on ${formatList(holders) || 'none of them'}.`;
+  return `${summary}. The new row is on ${formatList(holders) || 'none of them'}.`;
 }
 
 /** A group that is torn in two: those who have a row, and those who never heard of it. */
-export const threePicture = (measure: MeasureText): DrawMoment =>
-  layered(measure, {
-    layout: stageOf,
-    ground: (pen, { intact }, { narrow, toScreen }) => {
+export const quorumOfThreePicture = (measure: MeasureText): QuestionRenderer =>
+  createLayeredRenderer(measure, {
+    layout: layoutPartition,
+    drawGround: (pen, { intact }, { narrow, toScreen }) => {
       const center = intact?.hexagon ?? toScreen(narrow ? 195 : 720, narrow ? 322 : 424);
       drawZones(pen, { center, narrow, zones: [], short: true });
     },
-    actors: drawActors,
-    front: (pen, { intact, halves }, { view, group }, display) => {
+    drawActors,
+    drawFront: (pen, { intact, halves }, { view, group }, display) => {
       for (const each of intact ? [intact] : halves)
         drawGroupFlights(pen, view, each, groupHostIds(group), display, 1.7);
     },
-    places: placesOf,
-    hitTargets: (stage, moment) => powerHitTargets(moment.view, placesOf(stage, moment)),
-    describe: described,
+    boxes: entityBoxes,
+    hitTargets: (layout, moment) => powerHitTargets(moment.view, entityBoxes(layout, moment)),
+    describe: describePicture,
   });

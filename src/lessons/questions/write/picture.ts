@@ -7,18 +7,18 @@ import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
 import { centeredRect } from '../../../graphics/scene/world/question-room.ts';
 import { drawPageOutline } from '../../../graphics/scene/world/sheet.ts';
 import { createSixNodeRenderer, toLandingMoment } from '../plates.ts';
-import type { DrawMoment, Moment } from '../question.ts';
+import type { QuestionMoment, QuestionRenderer } from '../question.ts';
 import { latestUserWrite } from './own-write.ts';
 
 /** Until somebody writes, nothing is counted. */
-function shown(moment: Moment): LandingMoment {
+function userWriteMoment(moment: QuestionMoment): LandingMoment {
   const write = latestUserWrite(moment);
   const group = write ? moment.group : { ...moment.group, meter: null };
   return { ...toLandingMoment({ ...moment, write, group }), stepping: write !== null };
 }
 
 /** A low writer grows to this width when it shows the VDL beside its name. */
-const WIDEST_WRITER_PX = 172;
+const MAX_WRITER_WIDTH_PX = 172;
 
 /** The page stays beside the writer. On a phone there is room only below its right end. */
 function pageBoxOf({ writer, narrow }: LandingLayout): Rect {
@@ -27,50 +27,50 @@ function pageBoxOf({ writer, narrow }: LandingLayout): Rect {
   return narrow
     ? { x: right(writer) - size.w - 4, y: bottom(writer) + 4, ...size }
     : {
-        x: writer.x + (writer.w + Math.max(writer.w, WIDEST_WRITER_PX)) / 2 + 8,
+        x: writer.x + (writer.w + Math.max(writer.w, MAX_WRITER_WIDTH_PX)) / 2 + 8,
         y: writer.y,
         ...size,
       };
 }
 
 /** In colour the row that is changed. */
-function drawHome(pen: Pen, { write }: LandingMoment, layout: LandingLayout): void {
+function drawCachedPage(pen: Pen, { write }: LandingMoment, layout: LandingLayout): void {
   const { colors } = pen;
   const box = pageBoxOf(layout);
   const { x, y, w, h } = box;
-  const row = (at: number, share: number): readonly number[] => [
-    ...[x + w * 0.18, y + h * at],
-    ...[x + w * share, y + h * at],
+  const rowLine = (yFraction: number, xFraction: number): readonly number[] => [
+    ...[x + w * 0.18, y + h * yFraction],
+    ...[x + w * xFraction, y + h * yFraction],
   ];
   pen.withOwner('page', 1, () => {
     drawPageOutline(pen, box);
-    const rows = [...row(0.34, 0.56), ...row(0.82, 0.82)];
+    const rows = [...rowLine(0.34, 0.56), ...rowLine(0.82, 0.82)];
     pen.lines('rows', 'drama', rows, { stroke: colors.lineStrong, width: 2 });
     const changed = { x: x + w * 0.16, y: y + h * 0.5, w: w * 0.68, h: h * 0.15 };
     pen.rect('row', 'drama', changed, 1.5, { fill: write ? colors.redo : colors.lineStrong });
     if (layout.narrow) return;
-    const how = { face: createCanvasFont('ui', 15, 600), fill: colors.pageText };
-    pen.text('name', 'page', x + w + 8, y + h * 0.5 + 5, how);
+    const textStyle = { face: createCanvasFont('ui', 15, 600), fill: colors.pageText };
+    pen.text('name', 'page', x + w + 8, y + h * 0.5 + 5, textStyle);
   });
 }
 
 const PAGE_LABEL_PX = 52;
-const CLIENT_LINE = { w: 380, h: 24 };
+const CLIENT_TEXT_SIZE = { w: 380, h: 24 };
 
 /** The page with its label, and the line of text around the client. */
-function obstacles(layout: LandingLayout): readonly Rect[] {
+function labelObstacles(layout: LandingLayout): readonly Rect[] {
   const pageBox = pageBoxOf(layout);
   return [
     { ...pageBox, w: pageBox.w + (layout.narrow ? 0 : PAGE_LABEL_PX) },
-    centeredRect(layout.client, CLIENT_LINE.w, CLIENT_LINE.h),
+    centeredRect(layout.client, CLIENT_TEXT_SIZE.w, CLIENT_TEXT_SIZE.h),
   ];
 }
 
 /** One write among six machines, and the page that it leaves where it is. */
-export const writePicture = (measure: MeasureText): DrawMoment =>
+export const writePathPicture = (measure: MeasureText): QuestionRenderer =>
   createSixNodeRenderer(measure, {
-    shown,
-    draw: drawHome,
-    places: (layout) => ({ page: pageBoxOf(layout) }),
-    obstacles,
+    mapMoment: userWriteMoment,
+    draw: drawCachedPage,
+    boxes: (layout) => ({ page: pageBoxOf(layout) }),
+    obstacles: labelObstacles,
   });

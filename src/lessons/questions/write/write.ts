@@ -5,24 +5,24 @@ import { millis } from '../../../sim/engine/time.ts';
 import { currentWriter, isNodeReachable } from '../../../status/components/machines.ts';
 import { capitalize, formatCount, spellCount, spellNumber } from '../../../text/format.ts';
 import type {
-  Moment,
-  Opening,
+  PauseCondition,
   Question,
   QuestionAction,
   QuestionCaption,
-  Until,
+  QuestionMoment,
+  QuestionOpening,
 } from '../question.ts';
-import { writePasses } from '../until.ts';
-import { writeAt } from '../write-at.ts';
+import { untilWriteStage } from '../until.ts';
+import { updateRowAction } from '../write-at.ts';
 import { latestUserWrite } from './own-write.ts';
-import { writePicture } from './picture.ts';
+import { writePathPicture } from './picture.ts';
 
 /** Slow enough to see where each message goes. */
 const RATE_US = 250;
 const { config } = SIX_COPIES_PRESET;
 
 /** One write is over, and others are far apart: the reader's own is alone. */
-const opening = (): Opening => ({
+const opening = (): QuestionOpening => ({
   run: {
     scenario: {
       ...SIX_COPIES_PRESET,
@@ -37,9 +37,12 @@ const opening = (): Opening => ({
 });
 
 /** What the writer sent for a write, to each copy. */
-function bytesOf({ records: [first = 0] }: WriteLifecycle, { back }: Moment): number {
+function bytesSentPerNode(
+  { records: [first = 0] }: WriteLifecycle,
+  { eventsNewestFirst }: QuestionMoment,
+): number {
   let bytes = 0;
-  for (const { notes, envelope } of back()) {
+  for (const { notes, envelope } of eventsNewestFirst()) {
     for (const note of notes) {
       if (note.type === 'batch-sent' && note.last >= first) bytes += note.bytes;
     }
@@ -49,80 +52,81 @@ function bytesOf({ records: [first = 0] }: WriteLifecycle, { back }: Moment): nu
 }
 
 /** The change is sent, and on its way to every copy. */
-const isSent = (write: WriteLifecycle | null): Until => ({
-  ...writePasses('sent', write, millis(1)),
-  lingersUs: 55,
+const untilRedoSent = (write: WriteLifecycle | null): PauseCondition => ({
+  ...untilWriteStage('sent', write, millis(1)),
+  lingerUs: 55,
 });
 
 /** Nothing has been written yet. */
-function before({ run, view, group }: Moment, writer: string): QuestionCaption {
+function beforeWriteCaption({ run, view, group }: QuestionMoment, writer: string): QuestionCaption {
   const { reachable, copies, writeQuorum } = groupQuorumStatus(view, group, null);
   const action = {
     label: 'Update a row',
-    ...writeAt(writer, run),
-    until: isSent(null),
+    ...updateRowAction(writer, run),
+    until: untilRedoSent(null),
   };
   if (reachable < copies) {
     return {
       headline: `${reachable} of ${copies} storage nodes are up.`,
-      why: `The write quorum is ${writeQuorum}, so you can still update a row. What does the writer send?`,
+      detail: `The write quorum is ${writeQuorum}, so you can still update a row. What does the writer send?`,
       action,
     };
   }
   return {
     headline: 'You update one row on a 16 KB page.',
-    why: 'Six storage nodes each keep a copy of that page. What does the writer send them?',
+    detail: 'Six storage nodes each keep a copy of that page. What does the writer send them?',
     action,
   };
 }
 
-const nextStep = (
+const nextStepAction = (
   write: WriteLifecycle,
   stage: (typeof WRITE_STAGES)[number],
-  lingersUs = 0,
+  lingerUs = 0,
 ): QuestionAction => ({
   label: 'Next step',
-  until: { ...writePasses(stage, write, millis(2)), lingersUs },
+  until: { ...untilWriteStage(stage, write, millis(2)), lingerUs },
 });
 
 /** Where the reader's write is. */
-function writeStageCaption(write: WriteLifecycle, moment: Moment): QuestionCaption {
+function writeStageCaption(write: WriteLifecycle, moment: QuestionMoment): QuestionCaption {
   const { writeQuorum, copies } = groupQuorumStatus(moment.view, moment.group, write);
   switch (write.stages.length) {
     case 1:
       return {
         headline: 'The writer changes the page in its buffer cache.',
-        why: 'It logs the change as redo records. Nothing has been sent yet.',
-        action: { label: 'Next step', until: isSent(write) },
+        detail: 'It logs the change as redo records. Nothing has been sent yet.',
+        action: { label: 'Next step', until: untilRedoSent(write) },
       };
     case 2:
       return {
         headline: `The writer sends redo records to all ${spellNumber(copies)} storage nodes.`,
-        why: 'Each record has a log sequence number (LSN). The page stays in the writer’s memory.',
-        action: nextStep(write, 'stored', 40),
+        detail:
+          'Each record has a log sequence number (LSN). The page stays in the writer’s memory.',
+        action: nextStepAction(write, 'stored', 40),
       };
     case 3:
       return {
         headline: `${write.storedBy} writes the records to disk, then acknowledges.`,
-        why: 'The ack carries its segment complete LSN (SCL), up to which its log has no gaps.',
-        action: nextStep(write, 'durable'),
+        detail: 'The ack carries its segment complete LSN (SCL), up to which its log has no gaps.',
+        action: nextStepAction(write, 'durable'),
       };
     case 4:
       return {
         headline: `${capitalize(spellCount(writeQuorum, 'ack'))} make a write quorum: the write is durable.`,
-        why: `The volume durable LSN (VDL) advances to ${write.commitLsn}. The writer does not wait for more acks.`,
-        action: nextStep(write, 'answered'),
+        detail: `The volume durable LSN (VDL) advances to ${write.commitLsn}. The writer does not wait for more acks.`,
+        action: nextStepAction(write, 'answered'),
       };
     default:
       return {
         headline: 'Committed. A write sends redo records, never pages.',
-        why: `The writer sent each storage node ${formatCount(bytesOf(write, moment), 'byte')} instead of a 16 KB page.`,
+        detail: `The writer sent each storage node ${formatCount(bytesSentPerNode(write, moment), 'byte')} instead of a 16 KB page.`,
         isAnswered: true,
       };
   }
 }
 
-function caption(moment: Moment): QuestionCaption | null {
+function caption(moment: QuestionMoment): QuestionCaption | null {
   const { view, group } = moment;
   const writer = currentWriter(view);
   const write = latestUserWrite(moment);
@@ -133,9 +137,9 @@ function caption(moment: Moment): QuestionCaption | null {
     ({ kind, waitingSinceUs }) => kind === 'console' && waitingSinceUs !== null,
   );
   return isQueryPending
-    ? { headline: 'Your UPDATE is on its way to the writer.', why: 'Nothing has changed yet.' }
-    : before(moment, writer.id);
+    ? { headline: 'Your UPDATE is on its way to the writer.', detail: 'Nothing has changed yet.' }
+    : beforeWriteCaption(moment, writer.id);
 }
 
 /** What does a write send? */
-export const write: Question = { opening, caption, picture: writePicture };
+export const writePathQuestion: Question = { opening, caption, createRenderer: writePathPicture };

@@ -25,19 +25,19 @@ import {
 } from '../../../status/components/machines.ts';
 import { plural } from '../../../text/format.ts';
 import { describeNodeStatuses } from '../describe-machines.ts';
-import { layered } from '../layered.ts';
+import { createLayeredRenderer } from '../layered.ts';
 import { powerHitTargets } from '../machine-spots.ts';
-import type { DrawMoment, Moment } from '../question.ts';
+import type { QuestionMoment, QuestionRenderer } from '../question.ts';
 import { segmentsReportedToRecovery } from './told.ts';
 
 /** Those who told the one that takes over where the log ends have a say; the others are as they were. */
-function sectorsAt(moment: Moment): readonly SegmentSector[] {
+function sectorsAt(moment: QuestionMoment): readonly SegmentSector[] {
   const responders = segmentsReportedToRecovery(moment);
   return segmentSectorsOf(moment, ({ id }) => (responders.includes(id) ? 'safe' : 'rest'));
 }
 
-function middleOf(moment: Moment): HexagonCenterLabel {
-  const { view, lost } = moment;
+function centerLabelOf(moment: QuestionMoment): HexagonCenterLabel {
+  const { view, lostCommitLsn } = moment;
   const recovery = findRecoveringInstance(view)?.recovery;
   if (recovery) {
     const replies = segmentsReportedToRecovery(moment).length;
@@ -49,28 +49,28 @@ function middleOf(moment: Moment): HexagonCenterLabel {
   const isBeforeCrash = currentWriter(view)?.id === 'W' && !view.instances.some(isDownOrDestroyed);
   if (isBeforeCrash || healthy < copies)
     return { value: String(healthy), caption: plural(healthy, 'copy', 'copies') };
-  return { value: lost === null ? '0' : '1', caption: 'lost' };
+  return { value: lostCommitLsn === null ? '0' : '1', caption: 'lost' };
 }
 
 /** Labels each read replica, and each present or former writer with its epoch. */
-function drawRoles(
+function drawRoleLabels(
   pen: Pen,
   { instances }: GroupDiagramLayout,
   { narrow }: QuestionViewport,
 ): void {
-  const how = {
+  const textStyle = {
     face: createCanvasFont('ui', narrow ? 13 : 15, 600),
     fill: pen.colors.muted,
   } as const;
-  const centered = { ...how, align: 'center' } as const;
-  const [lead, ...others] = instances;
-  const epochOf = ({ recovery, epoch }: InstanceView): string =>
+  const centered = { ...textStyle, align: 'center' } as const;
+  const [owner, ...others] = instances;
+  const epochLabel = ({ recovery, epoch }: InstanceView): string =>
     `epoch ${recovery?.epoch ?? epoch}`;
-  if (lead) {
-    const { instance, box } = lead;
+  if (owner) {
+    const { instance, box } = owner;
     pen.withOwner(instance.id, 1, () =>
-      pen.text('epoch', epochOf(instance), box.x - 8, center(box).y + 5, {
-        ...how,
+      pen.text('epoch', epochLabel(instance), box.x - 8, center(box).y + 5, {
+        ...textStyle,
         align: 'right',
       }),
     );
@@ -80,34 +80,34 @@ function drawRoles(
     const role = narrow ? 'replica' : 'read replica';
     pen.withOwner(instance.id, 1, () => {
       if (!isDownOrDestroyed(instance)) pen.text('role', role, x, bottom(box) + 17, centered);
-      else if (instance.id === 'W') pen.text('epoch', epochOf(instance), x, box.y - 8, centered);
+      else if (instance.id === 'W') pen.text('epoch', epochLabel(instance), x, box.y - 8, centered);
     });
   }
 }
 
-const described = ({ view }: Moment): string =>
+const describePicture = ({ view }: QuestionMoment): string =>
   `A writer and its read replicas above the six storage nodes that they share. ${describeNodeStatuses(view.instances)}`;
 
 /** The replicas stand higher than usual, so that their labels clear the writer's. */
-const PHONE = { cy: 352, r: 92, replicasY: 118 };
+const PHONE_DESIGN = { cy: 352, r: 92, replicasY: 118 };
 
 /** The group hangs from whoever writes: when that dies, its strings are cut, and another takes up the same six. */
-export const writerPicture = (measure: MeasureText): DrawMoment =>
-  layered(measure, {
+export const failoverPicture = (measure: MeasureText): QuestionRenderer =>
+  createLayeredRenderer(measure, {
     layout: ({ view }, viewport) =>
-      layoutGroupDiagram(view, viewport, viewport.narrow ? PHONE : undefined),
-    ground: drawZoneBackground,
-    actors: (pen, group, moment, viewport) => {
+      layoutGroupDiagram(view, viewport, viewport.narrow ? PHONE_DESIGN : undefined),
+    drawGround: drawZoneBackground,
+    drawActors: (pen, group, moment, viewport) => {
       drawGroupDiagram(pen, group, viewport, {
         sectors: sectorsAt(moment),
-        centerLabel: middleOf(moment),
+        centerLabel: centerLabelOf(moment),
       });
-      drawRoles(pen, group, viewport);
+      drawRoleLabels(pen, group, viewport);
     },
-    front: (pen, strung, { view, group }, display) =>
-      drawGroupFlights(pen, view, strung, groupHostIds(group), display, 1.5),
-    places: (group, moment) => groupDiagramBoxes(group, sectorsAt(moment)),
+    drawFront: (pen, layout, { view, group }, display) =>
+      drawGroupFlights(pen, view, layout, groupHostIds(group), display, 1.5),
+    boxes: (group, moment) => groupDiagramBoxes(group, sectorsAt(moment)),
     hitTargets: (group, moment) =>
       powerHitTargets(moment.view, groupDiagramBoxes(group, sectorsAt(moment))),
-    describe: described,
+    describe: describePicture,
   });

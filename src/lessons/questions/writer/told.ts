@@ -1,12 +1,16 @@
 import type { Micros } from '../../../sim/engine/time.ts';
 import { findRecoveringInstance } from '../../../status/components/machines.ts';
-import type { Moment } from '../question.ts';
+import type { QuestionMoment } from '../question.ts';
 
 /** The segments that have reported where their log ends to the instance that is recovering. */
-export function segmentsReportedToRecovery({ view, group, back }: Moment): readonly string[] {
+export function segmentsReportedToRecovery({
+  view,
+  group,
+  eventsNewestFirst,
+}: QuestionMoment): readonly string[] {
   if (!findRecoveringInstance(view)) return [];
   const segments: string[] = [];
-  for (const { notes } of back()) {
+  for (const { notes } of eventsNewestFirst()) {
     for (const note of notes) {
       if (note.type === 'recovery' && note.phase === 'claiming') return segments;
       if (note.type === 'recovery-answered' && note.group === group.id) segments.push(note.segment);
@@ -16,8 +20,11 @@ export function segmentsReportedToRecovery({ view, group, back }: Moment): reado
 }
 
 /** From the crash of the original writer until `successor` opened the volume. Null if there was no such failover. */
-export function failoverUs({ run, back }: Moment, successor: string): Micros | null {
-  for (const { timeUs, notes } of back()) {
+export function failoverDurationUs(
+  { run, eventsNewestFirst }: QuestionMoment,
+  successor: string,
+): Micros | null {
+  for (const { timeUs, notes } of eventsNewestFirst()) {
     if (!notes.some((note) => note.type === 'volume-opened' && note.instance === successor))
       continue;
     const crashes = run.interventions.filter(

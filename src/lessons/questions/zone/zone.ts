@@ -18,23 +18,23 @@ import {
 } from '../../../status/components/machines.ts';
 import { downZoneIds } from '../../../status/components/zones.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
-import { COMES_BACK } from '../outcome.ts';
+import { RESTART_TIMING } from '../outcome.ts';
 import { createSixNodeRenderer } from '../plates.ts';
 import type {
-  Moment,
-  Opening,
+  PauseCondition,
   Question,
   QuestionAction,
   QuestionCaption,
-  Until,
+  QuestionMoment,
+  QuestionOpening,
 } from '../question.ts';
-import { writePasses } from '../until.ts';
+import { untilWriteStage } from '../until.ts';
 
 const RATE_US = 700;
 const { config } = SIX_COPIES_PRESET;
 
 /** One write follows upon the other: whatever happens is felt at once. */
-const opening = (): Opening => ({
+const opening = (): QuestionOpening => ({
   run: {
     scenario: {
       ...SIX_COPIES_PRESET,
@@ -48,27 +48,27 @@ const opening = (): Opening => ({
 });
 
 /** A write has every answer but one. */
-function lacksOne(): Until {
+function untilOneAckShort(): PauseCondition {
   let isSent = false;
   return {
-    comes: ({ notes }) => {
+    matches: ({ notes }) => {
       isSent ||= notes.some(({ type }) => type === 'batch-sent');
       return (
         isSent && notes.some((note) => note.type === 'acked' && note.copies === note.needed - 1)
       );
     },
-    withinUs: millis(3),
+    timeoutUs: millis(3),
   };
 }
 
-const burn = (): QuestionAction => ({
+const killZoneAction = (): QuestionAction => ({
   label: 'Kill AZ C',
   acts: [{ op: 'crash-zone', az: 'C' }],
-  until: writePasses('answered', null, millis(3)),
+  until: untilWriteStage('answered', null, millis(3)),
 });
 
 /** Reads more than the writer keeps in its memory: a copy has to send a page. */
-function readAll(endpoint: string): QuestionAction {
+function readAllRowsAction(endpoint: string): QuestionAction {
   const statement: Statement = {
     kind: 'select',
     table: { database: 'shop', table: 'orders' },
@@ -81,80 +81,90 @@ function readAll(endpoint: string): QuestionAction {
     label: 'Read all rows',
     acts: [{ op: 'sql', session: FIRST_CONSOLE_SESSION, endpoint, statements: [statement], text }],
     until: {
-      comes: ({ notes }) => notes.some(({ type }) => type === 'page-answered'),
-      lingersUs: 60,
-      withinUs: millis(3),
+      matches: ({ notes }) => notes.some(({ type }) => type === 'page-answered'),
+      lingerUs: 60,
+      timeoutUs: millis(3),
     },
   };
 }
 
 /** What was done up to this moment, the newest last. */
-const doneIn = ({ run, view }: Moment) =>
+const pastInterventions = ({ run, view }: QuestionMoment) =>
   run.interventions.filter(({ at }) => at.timeUs <= view.timeUs);
 
-const breaks = ({ op }: Act): boolean => op === 'crash' || op === 'crash-zone';
+const isCrashAct = ({ op }: Act): boolean => op === 'crash' || op === 'crash-zone';
 
 /** Brings back the one that everybody waits for. */
-function bringBack({ view, write }: Moment): Pick<QuestionCaption, 'action'> {
-  const help = suggestSegmentRestore(view);
-  if (!help) return {};
-  const until = { ...writePasses('answered', write, COMES_BACK.withinUs), ...COMES_BACK };
-  return { action: { label: help.label, acts: [help.act], until } };
+function restartNodeControls({ view, write }: QuestionMoment): Pick<QuestionCaption, 'action'> {
+  const suggestion = suggestSegmentRestore(view);
+  if (!suggestion) return {};
+  const until = {
+    ...untilWriteStage('answered', write, RESTART_TIMING.timeoutUs),
+    ...RESTART_TIMING,
+  };
+  return { action: { label: suggestion.label, acts: [suggestion.act], until } };
 }
 
 /** Too few are left to write, by one. */
-function lacking(
-  moment: Moment,
+function writeQuorumLostCaption(
+  moment: QuestionMoment,
   { reachable, writeQuorum }: GroupQuorumStatus,
   writer: string,
 ): QuestionCaption {
-  const brokeUs = doneIn(moment).findLast(({ act }) => breaks(act))?.at.timeUs ?? 0;
+  const lastCrashUs =
+    pastInterventions(moment).findLast(({ act }) => isCrashAct(act))?.at.timeUs ?? 0;
   const { page } = moment;
   const [requestStage] = page?.stages ?? [];
-  const isRead = page !== null && page.stages.length > 2 && (requestStage?.timeUs ?? 0) >= brokeUs;
-  if (!isRead) {
+  const hasReadSinceCrash =
+    page !== null && page.stages.length > 2 && (requestStage?.timeUs ?? 0) >= lastCrashUs;
+  if (!hasReadSinceCrash) {
     return {
       headline:
         downZoneIds(moment.view).length > 0
           ? 'Lose an AZ plus one node (AZ+1): writes stop, but data survives.'
           : `${capitalize(spellCount(reachable, 'node'))} left: writes stop, but the data survives.`,
-      why: `${capitalize(spellCount(reachable, 'copy', 'copies'))} are a read quorum, the minimum needed for recovery. A fourth can be rebuilt from them.`,
-      action: readAll(writer),
+      detail: `${capitalize(spellCount(reachable, 'copy', 'copies'))} are a read quorum, the minimum needed for recovery. A fourth can be rebuilt from them.`,
+      action: readAllRowsAction(writer),
       isAnswered: true,
     };
   }
   const from = moment.group.segments.find(({ id }) => id === page.segment)?.host;
   return {
     headline: 'Reads continue. Writes wait for one more node.',
-    why: `${from} sent a page: a normal read needs one up-to-date node. A write needs ${spellCount(writeQuorum, 'ack')}.`,
-    ...bringBack(moment),
+    detail: `${from} sent a page: a normal read needs one up-to-date node. A write needs ${spellCount(writeQuorum, 'ack')}.`,
+    ...restartNodeControls(moment),
     isAnswered: true,
   };
 }
 
 /** One of the dead is back, and enough are left again. */
-function returned({ write, lost }: Moment, host: string, sinceUs: Micros): QuestionCaption {
+function nodeRestartedCaption(
+  { write, lostCommitLsn }: QuestionMoment,
+  host: string,
+  sinceUs: Micros,
+): QuestionCaption {
   const responseStage = write?.stages[4];
   if (!write || !responseStage || write.sinceUs > sinceUs) {
-    const why = 'Its peers send it any missed redo records by gossip.';
-    return { headline: `${host} is back, and writes continue.`, why, isAnswered: true };
+    const detail = 'Its peers send it any missed redo records by gossip.';
+    return { headline: `${host} is back, and writes continue.`, detail, isAnswered: true };
   }
-  const waited = `The write waited ${Math.round((responseStage.timeUs - write.sinceUs) / 1_000)} ms.`;
+  const waitText = `The write waited ${Math.round((responseStage.timeUs - write.sinceUs) / 1_000)} ms.`;
   return {
     headline: `${host} is back, and the write commits.`,
-    why: lost === null ? `${waited} Nothing was lost.` : waited,
+    detail: lostCommitLsn === null ? `${waitText} Nothing was lost.` : waitText,
     isAnswered: true,
   };
 }
 
 /** Enough are left, and a whole zone is gone. */
-function surviving(
-  moment: Moment,
+function zoneDownCaption(
+  moment: QuestionMoment,
   { reachable, writeQuorum }: GroupQuorumStatus,
   zone: string,
 ): QuestionCaption {
-  const last = doneIn(moment).at(-1);
-  if (last?.act.op === 'restore') return returned(moment, last.act.target, last.at.timeUs);
+  const last = pastInterventions(moment).at(-1);
+  if (last?.act.op === 'restore')
+    return nodeRestartedCaption(moment, last.act.target, last.at.timeUs);
   const { view, group } = moment;
   const alive = group.segments.filter(({ host }) => {
     const node = findHostView(view, host);
@@ -163,20 +173,20 @@ function surviving(
   const target = alive.at(-1)?.host;
   return {
     headline: `Availability Zone ${zone} is down. Writes continue.`,
-    why: `${capitalize(spellCount(reachable, 'storage node'))} are left, and the write quorum is ${spellNumber(writeQuorum)}. What if one more fails?`,
+    detail: `${capitalize(spellCount(reachable, 'storage node'))} are left, and the write quorum is ${spellNumber(writeQuorum)}. What if one more fails?`,
     ...(target
       ? {
           action: {
             label: `Kill ${target} too`,
             acts: [{ op: 'crash', target }],
-            until: lacksOne(),
+            until: untilOneAckShort(),
           },
         }
       : {}),
   };
 }
 
-function caption(moment: Moment): QuestionCaption | null {
+function caption(moment: QuestionMoment): QuestionCaption | null {
   const { view, group, write } = moment;
   const writer = currentWriter(view);
   if (!writer || !isNodeReachable(writer)) return null;
@@ -184,23 +194,24 @@ function caption(moment: Moment): QuestionCaption | null {
   const { reachable, copies, writeQuorum, isWriteStalled } = status;
   if (view.hosts.some(isNodeRestarting) || (isWriteStalled && laggingSegments(group).length > 0))
     return null;
-  if (reachable === writeQuorum - 1) return lacking(moment, status, writer.id);
+  if (reachable === writeQuorum - 1) return writeQuorumLostCaption(moment, status, writer.id);
   if (reachable < writeQuorum) return null;
   const [zone] = downZoneIds(view);
-  if (zone) return surviving(moment, status, zone);
+  if (zone) return zoneDownCaption(moment, status, zone);
   return {
     headline:
       reachable === copies
         ? 'Each Availability Zone (AZ) holds two of the six copies.'
         : `${reachable} of ${copies} storage nodes are up.`,
-    why: 'An AZ is one or more data centers with their own power and network. What if one fails?',
-    action: burn(),
+    detail:
+      'An AZ is one or more data centers with their own power and network. What if one fails?',
+    action: killZoneAction(),
   };
 }
 
 /** What if an Availability Zone fails? */
-export const zone: Question = {
+export const zoneFailureQuestion: Question = {
   opening,
   caption,
-  picture: (measure) => createSixNodeRenderer(measure),
+  createRenderer: (measure) => createSixNodeRenderer(measure),
 };

@@ -5,8 +5,8 @@ import { createButton, createElement, createSvg } from '../../../graphics/host/d
 import { markGlossaryTerms } from '../../../graphics/host/terms.ts';
 import type { DisplayItem, Scene } from '../../../graphics/scene/drawing/display.ts';
 import { createQuestionViewport } from '../../../graphics/scene/world/question-room.ts';
-import { type QuestionName, stopBeside } from '../../../lessons/questions/names.ts';
-import { QUESTIONS } from '../../../lessons/questions/words.ts';
+import { adjacentQuestionScreen, type QuestionName } from '../../../lessons/questions/names.ts';
+import { QUESTION_SUMMARIES } from '../../../lessons/questions/words.ts';
 import type { CaptionTerm } from '../../../text/terms.ts';
 import { qrCode } from '../qr-code.ts';
 import landingStyles from '../simple.module.css';
@@ -63,11 +63,11 @@ export class AnswersCard {
     printing.ariaLabel = 'Print';
     header.firstElementChild?.after(printing);
     const go = (by: 1 | -1): void => {
-      const next = stopBeside('answers', by);
+      const next = adjacentQuestionScreen('answers', by);
       if (next) void asking.open(next);
     };
     const bar = new QuestionBar(player, { go, skip: () => {} });
-    bar.show('answers', { headline: this.says, why: '', isAnswered: true });
+    bar.show('answers', { headline: this.says, detail: '', isAnswered: true });
     stage.append(this.#head(), ...this.#createAnswerList((name) => void asking.open(name)));
     const regions = { header, stage, playback: bar.root };
     for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });
@@ -110,7 +110,7 @@ export class AnswersCard {
 
   #createAnswerList(open: (name: QuestionName) => void): readonly HTMLElement[] {
     const seen = new Set<CaptionTerm>();
-    const rows = QUESTIONS.map(({ name, question, answer }) =>
+    const rows = QUESTION_SUMMARIES.map(({ name, question, answer }) =>
       createElement(
         'li',
         undefined,

@@ -1,15 +1,15 @@
 import { groupQuorumStatus } from '../../../analysis/history/group-standing.ts';
-import type { Moment, QuestionCaption } from '../../../lessons/questions/question.ts';
+import type { QuestionCaption, QuestionMoment } from '../../../lessons/questions/question.ts';
 import { clusterStatusCaption } from '../../../lessons/questions/told.ts';
 import { sentenceOf } from '../sentence.ts';
 
 /** What is true of any cluster: said where a question has nothing of its own to say. */
-export function fallbackCaption(moment: Moment): QuestionCaption {
-  const { view, group, write, run, lost } = moment;
-  const statusCaption = lost === null ? clusterStatusCaption(moment) : null;
+export function fallbackCaption(moment: QuestionMoment): QuestionCaption {
+  const { view, group, write, run, lostCommitLsn } = moment;
+  const statusCaption = lostCommitLsn === null ? clusterStatusCaption(moment) : null;
   if (statusCaption) return statusCaption;
   const quorumStatus = groupQuorumStatus(view, group, write);
   const done = run.interventions.filter(({ at }) => at.timeUs <= view.timeUs);
-  const { headline, detail } = sentenceOf({ view, group, quorumStatus, done, lost });
-  return { headline, why: detail };
+  const { headline, detail } = sentenceOf({ view, group, quorumStatus, done, lost: lostCommitLsn });
+  return { headline, detail };
 }

@@ -1,11 +1,11 @@
 import { createSvg } from '../../../graphics/host/dom.ts';
-import { GLYPHS } from '../../../lessons/questions/glyph-shapes.ts';
+import { QUESTION_GLYPHS } from '../../../lessons/questions/glyph-shapes.ts';
 import type { QuestionName } from '../../../lessons/questions/names.ts';
 import styles from './glyphs.module.css';
 
 /** The small picture of a question. */
 export function glyphOf(name: QuestionName): SVGSVGElement {
-  const { left, parts } = GLYPHS[name];
+  const { left, parts } = QUESTION_GLYPHS[name];
   const drawn = createSvg('-40 -40 80 80', ...parts.map(([, path]) => path));
   drawn.classList.add(styles['glyph'] ?? '');
   // Where it stands above words it begins where they do.

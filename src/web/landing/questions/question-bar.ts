@@ -1,8 +1,12 @@
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { createButton, createElement, createIcon } from '../../../graphics/host/dom.ts';
-import { numberOf, type StopName, stopBeside } from '../../../lessons/questions/names.ts';
+import {
+  adjacentQuestionScreen,
+  type QuestionScreenName,
+  questionNumber,
+} from '../../../lessons/questions/names.ts';
 import type { QuestionCaption } from '../../../lessons/questions/question.ts';
-import { QUESTIONS, titleOf } from '../../../lessons/questions/words.ts';
+import { QUESTION_SUMMARIES, questionScreenTitle } from '../../../lessons/questions/words.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import landingStyles from '../simple.module.css';
 import styles from './questions.module.css';
@@ -21,7 +25,7 @@ export class QuestionBar {
   readonly #film = createElement('div', styles['film']);
   readonly #slider = createElement('input', undefined);
   readonly #clock = createElement('output', landingStyles['clock']);
-  #name: StopName | null = null;
+  #name: QuestionScreenName | null = null;
   /** In a cluster of one's own the way on is to what happens next. */
   #skips = false;
   #shown = '';
@@ -56,24 +60,27 @@ export class QuestionBar {
     if (event) this.#player.seek({ timeUs: event.timeUs, n: event.n });
   }
 
-  show(name: StopName, { isAnswered = false, awaits, fields = [] }: QuestionCaption): void {
+  show(
+    name: QuestionScreenName,
+    { isAnswered = false, isWaiting, inputs = [] }: QuestionCaption,
+  ): void {
     // What sliders tell is true at any time.
-    const hasTime = !fields.some(({ kind }) => kind === 'slider');
+    const hasTime = !inputs.some(({ kind }) => kind === 'slider');
     if (name !== this.#name) this.#turn(name, hasTime);
-    const filled = awaits === true || isAnswered;
+    const filled = isWaiting === true || isAnswered;
     this.#on.dataset['answered'] = String(isAnswered);
-    this.#on.ariaDisabled = String(awaits === false);
+    this.#on.ariaDisabled = String(isWaiting === false);
     this.#on.className = `${landingStyles['button']} ${landingStyles[filled ? 'filled' : 'line']} ${styles['on']}`;
     this.#showTime();
   }
 
-  #turn(name: StopName, hasTime: boolean): void {
+  #turn(name: QuestionScreenName, hasTime: boolean): void {
     this.#name = name;
     this.#from = this.#player.count();
     this.#skips = name === 'own';
     this.#clock.hidden = !this.#skips;
-    const here = (numberOf(name) ?? QUESTIONS.length + 1) - 1;
-    const stretches = (this.#skips ? [here] : QUESTIONS.map((_, i) => i)).map((i) => {
+    const here = (questionNumber(name) ?? QUESTION_SUMMARIES.length + 1) - 1;
+    const stretches = (this.#skips ? [here] : QUESTION_SUMMARIES.map((_, i) => i)).map((i) => {
       const isTime = i === here && hasTime;
       const stretch = createElement(
         'span',
@@ -84,10 +91,10 @@ export class QuestionBar {
       return stretch;
     });
     this.#film.replaceChildren(...stretches);
-    const [before, next] = [stopBeside(name, -1), stopBeside(name, 1)];
-    this.#back.ariaLabel = before ? `Back: ${titleOf(before)}` : 'Back';
+    const [before, next] = [adjacentQuestionScreen(name, -1), adjacentQuestionScreen(name, 1)];
+    this.#back.ariaLabel = before ? `Back: ${questionScreenTitle(before)}` : 'Back';
     this.#back.hidden = before === null || this.#skips;
-    const onward = this.#skips ? SKIP : next && titleOf(next);
+    const onward = this.#skips ? SKIP : next && questionScreenTitle(next);
     this.#on.hidden = onward === null;
     this.#on.replaceChildren(onward ?? '', createIcon('next'));
   }

@@ -1,14 +1,14 @@
 import { createButton, createElement, createIcon, createSvg } from '../../../graphics/host/dom.ts';
 import { findNearestInDirection, isArrowKey } from '../../../graphics/scene/drawing/neighbour.ts';
-import type { QuestionName, StopName } from '../../../lessons/questions/names.ts';
-import { QUESTIONS, titleOf } from '../../../lessons/questions/words.ts';
+import type { QuestionName, QuestionScreenName } from '../../../lessons/questions/names.ts';
+import { QUESTION_SUMMARIES, questionScreenTitle } from '../../../lessons/questions/words.ts';
 import landingStyles from '../simple.module.css';
 import { glyphOf } from './glyphs.ts';
 import styles from './question-list.module.css';
 import { referenceLinks } from './reference-links.ts';
 
 interface ListActs {
-  open(name: StopName): void;
+  open(name: QuestionScreenName): void;
   /** Called instead of `open` for the current question. */
   stay?(): void;
   /** Opens one of the lists that the story has. */
@@ -29,7 +29,7 @@ export class QuestionList {
   }
 
   /** Where the browser gives the focus back when it closes is where it was. */
-  open(here: StopName, seen: readonly StopName[]): void {
+  open(here: QuestionScreenName, seen: readonly QuestionScreenName[]): void {
     const close = createButton(
       `${landingStyles['button']} ${styles['close']}`,
       () => this.root.close(),
@@ -37,7 +37,7 @@ export class QuestionList {
       createElement('span', undefined, 'Close'),
     );
     close.ariaLabel = 'Close';
-    const rows = QUESTIONS.map(({ name }) =>
+    const rows = QUESTION_SUMMARIES.map(({ name }) =>
       createElement('li', undefined, this.#row(name, name === here, seen.includes(name))),
     );
     this.root.replaceChildren(close, createElement('ol', undefined, ...rows), this.#more(here));
@@ -61,8 +61,8 @@ export class QuestionList {
     return row;
   }
 
-  #leadsTo(name: StopName, isHere: boolean): HTMLButtonElement {
-    const made = this.#closes(titleOf(name), () =>
+  #leadsTo(name: QuestionScreenName, isHere: boolean): HTMLButtonElement {
+    const made = this.#closes(questionScreenTitle(name), () =>
       isHere ? this.#acts.stay?.() : this.#acts.open(name),
     );
     if (isHere) made.ariaCurrent = 'step';
@@ -81,7 +81,7 @@ export class QuestionList {
   }
 
   /** What else there is, quietly. */
-  #more(here: StopName): HTMLElement {
+  #more(here: QuestionScreenName): HTMLElement {
     const stops = ['answers', 'own'] as const;
     return createElement(
       'nav',

@@ -20,15 +20,18 @@ import {
   type QuestionViewport,
   singleClientY,
 } from '../../../graphics/scene/world/question-room.ts';
-import { type StopName, stopBeside } from '../../../lessons/questions/names.ts';
+import {
+  adjacentQuestionScreen,
+  type QuestionScreenName,
+} from '../../../lessons/questions/names.ts';
 import type {
-  DrawMoment,
   Question,
   QuestionAction,
   QuestionCaption,
-  WorldPicture,
+  QuestionPicture,
+  QuestionRenderer,
 } from '../../../lessons/questions/question.ts';
-import { readPlace } from '../../../lessons/steps/place.ts';
+import { parseStepRef } from '../../../lessons/steps/place.ts';
 import landingStyles from '../simple.module.css';
 import type { LandingPage, PageDisplayOptions, Surrounding } from '../simple-stage.ts';
 import { fallbackCaption } from './anything-told.ts';
@@ -72,7 +75,7 @@ export class QuestionStage {
   #isShown = false;
   #isInHall = false;
   /** The question after which the next one was brought. */
-  #prepared: StopName | null = null;
+  #prepared: QuestionScreenName | null = null;
   #viewport: QuestionViewport;
   readonly #camera: Camera;
   /** Moves on the first stage. */
@@ -80,7 +83,7 @@ export class QuestionStage {
   /** What was drawn last. */
   #lastFrame: DiagramFrame | null = null;
   /** The question that is drawn, and what draws it. */
-  #drawn: { readonly question: Question; readonly draw: DrawMoment } | null = null;
+  #drawn: { readonly question: Question; readonly draw: QuestionRenderer } | null = null;
 
   constructor(container: HTMLElement, parts: StageParts, { header, stage, openMenu }: Surrounding) {
     const { playing, questions, store, story } = parts;
@@ -96,7 +99,7 @@ export class QuestionStage {
       undo: () => playing.player.undo(),
       readOn: (chapter) => {
         questions.keep();
-        void story.open(readPlace(chapter));
+        void story.open(parseStepRef(chapter));
       },
       list: () => this.#list.open(store.getState().question, store.getState().settings.seen),
     });
@@ -223,7 +226,7 @@ export class QuestionStage {
     if (!this.#isShown || !question) return;
     const { player } = playing;
     if (this.#drawn?.question !== question) {
-      this.#drawn = { question, draw: question.picture(this.#host.viewport.measure) };
+      this.#drawn = { question, draw: question.createRenderer(this.#host.viewport.measure) };
     }
     const { draw } = this.#drawn;
     const moment = questions.moment();
@@ -243,16 +246,16 @@ export class QuestionStage {
   }
 
   /** The next question is there before it is asked. */
-  #prepare(name: StopName): void {
-    const next = stopBeside(name, 1);
+  #prepare(name: QuestionScreenName): void {
+    const next = adjacentQuestionScreen(name, 1);
     if (this.#prepared === name || !next) return;
     this.#prepared = name;
     setTimeout(() => void this.#parts.questions.prepare(next), PREPARE_MS);
   }
 
   /** What stands elsewhere now than a moment ago goes there. */
-  #seen(picture: WorldPicture): WorldPicture {
-    const { scene, places: boxes } = picture;
+  #seen(picture: QuestionPicture): QuestionPicture {
+    const { scene, boxes } = picture;
     const before = this.#lastFrame;
     const { ground, actors, front } = scene;
     this.#lastFrame = { items: [...ground, ...actors, ...front], boxes };
@@ -268,7 +271,7 @@ export class QuestionStage {
 
   #go(by: 1 | -1): void {
     const { questions, store } = this.#parts;
-    const next = stopBeside(store.getState().question, by);
+    const next = adjacentQuestionScreen(store.getState().question, by);
     if (next) void questions.open(next);
   }
 

@@ -1,8 +1,8 @@
 import { createElement } from '../../../graphics/host/dom.ts';
-import type { Field } from '../../../lessons/questions/question.ts';
+import type { QuestionInput } from '../../../lessons/questions/question.ts';
 import styles from './questions.module.css';
 
-export type FieldOf<Kind> = Extract<Field, { readonly kind: Kind }>;
+export type FieldOf<Kind> = Extract<QuestionInput, { readonly kind: Kind }>;
 
 /** What can be set. The slider that somebody moves stays under their hand. */
 export class Sliders {
@@ -30,13 +30,13 @@ export class Sliders {
     return createElement('label', undefined, label, createElement('b', undefined), input);
   }
 
-  #set(i: number, { steps, at }: FieldOf<'slider'>): void {
+  #set(i: number, { steps, selectedIndex }: FieldOf<'slider'>): void {
     const [value, input] = this.root.children[i]?.children ?? [];
-    const valueText = steps[at] ?? '';
+    const valueText = steps[selectedIndex] ?? '';
     if (!value || !(input instanceof HTMLInputElement) || value.textContent === valueText) return;
     value.textContent = valueText;
     input.max = String(steps.length - 1);
-    input.valueAsNumber = at;
+    input.valueAsNumber = selectedIndex;
     input.ariaValueText = valueText;
   }
 }

@@ -1,8 +1,8 @@
 import { createButton, createElement, createSvg } from '../../../graphics/host/dom.ts';
 import { markGlossaryTerms } from '../../../graphics/host/terms.ts';
-import { numberOf, type StopName } from '../../../lessons/questions/names.ts';
+import { type QuestionScreenName, questionNumber } from '../../../lessons/questions/names.ts';
 import type { QuestionAction, QuestionCaption } from '../../../lessons/questions/question.ts';
-import { chapterAbout, titleOf } from '../../../lessons/questions/words.ts';
+import { questionScreenTitle, relatedChapterId } from '../../../lessons/questions/words.ts';
 import type { CaptionTerm } from '../../../text/terms.ts';
 import landingStyles from '../simple.module.css';
 import styles from './questions.module.css';
@@ -78,27 +78,27 @@ export class QuestionCaptionBox {
     return this.#headline.textContent;
   }
 
-  show(name: StopName, caption: QuestionCaption, canUndo: boolean): void {
-    const { headline, why, action, fields = [], assumes, isAnswered } = caption;
+  show(name: QuestionScreenName, caption: QuestionCaption, canUndo: boolean): void {
+    const { headline, detail, action, inputs = [], assumptions, isAnswered } = caption;
     this.#caption = caption;
-    this.#sliders.show(fields.filter((field) => field.kind === 'slider'));
-    const typed = fields.find((field) => field.kind === 'text');
+    this.#sliders.show(inputs.filter((field) => field.kind === 'slider'));
+    const typed = inputs.find((field) => field.kind === 'text');
     const key = JSON.stringify([
       name,
       headline,
-      why,
+      detail,
       action?.label,
       typed,
-      assumes,
+      assumptions,
       canUndo,
       isAnswered,
     ]);
     if (key === this.#shown) return;
     this.#shown = key;
-    this.#number.textContent = String(numberOf(name) ?? '');
-    this.#title.data = titleOf(name);
-    this.#showCaption(headline, why);
-    this.#offer(caption, canUndo, caption.isAnswered ? chapterAbout(name) : null);
+    this.#number.textContent = String(questionNumber(name) ?? '');
+    this.#title.data = questionScreenTitle(name);
+    this.#showCaption(headline, detail);
+    this.#offer(caption, canUndo, caption.isAnswered ? relatedChapterId(name) : null);
   }
 
   /** A line is rendered only when it changes, so a focused term keeps the focus and is not announced again. */
@@ -118,12 +118,12 @@ export class QuestionCaptionBox {
 
   /** Keys go on from the button that takes the place of the one that was pressed. */
   #offer(
-    { action, fields, assumes, isAnswered }: QuestionCaption,
+    { action, inputs, assumptions: assumes, isAnswered }: QuestionCaption,
     canUndo: boolean,
     more: string | null,
   ): void {
     const had = this.#does.contains(document.activeElement);
-    const typed = fields?.find((field) => field.kind === 'text');
+    const typed = inputs?.find((field) => field.kind === 'text');
     this.#keepInput(typed);
     // One button at a time is filled: once the answer is there, the way on.
     const className = `${landingStyles['button']} ${landingStyles[isAnswered ? 'line' : 'filled']} ${styles['deed']}`;
@@ -146,8 +146,8 @@ export class QuestionCaptionBox {
   }
 
   #press(): void {
-    const { action, fields } = this.#caption ?? {};
-    const typed = fields?.find((field) => field.kind === 'text');
+    const { action, inputs } = this.#caption ?? {};
+    const typed = inputs?.find((field) => field.kind === 'text');
     const does = typed && this.#input ? typed.actionFor(this.#input.value) : action;
     if (does) this.#acts.press(does);
   }

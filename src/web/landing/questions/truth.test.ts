@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { openTestQuestion } from '../../../app/questions/asking.testkit.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { createQuestionViewport } from '../../../graphics/scene/world/question-room.ts';
-import type { StopName } from '../../../lessons/questions/names.ts';
-import { QUESTIONS } from '../../../lessons/questions/words.ts';
+import type { QuestionScreenName } from '../../../lessons/questions/names.ts';
+import { QUESTION_SUMMARIES } from '../../../lessons/questions/words.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { fallbackCaption } from './anything-told.ts';
@@ -14,7 +14,10 @@ import { isTrue } from './truth.testkit.ts';
 const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 2) }, (_, i) => i + 1);
 const STEPS = 7;
 const SUGGESTED_STEPS = 4;
-const NAMES: readonly StopName[] = [...QUESTIONS.slice(1).map(({ name }) => name), 'own'];
+const NAMES: readonly QuestionScreenName[] = [
+  ...QUESTION_SUMMARIES.slice(1).map(({ name }) => name),
+  'own',
+];
 
 /** The same numbers for the same seed. */
 function rng(seed: number) {
@@ -40,7 +43,7 @@ function expectTrue({ questions, player }: Asked, done: readonly string[]): void
   const moment = questions.moment();
   const own = questions.caption();
   const told = own ?? fallbackCaption(moment);
-  const about = `“${told.headline} ${told.why}” after ${done.join(', ')} (${player.position().timeUs} µs)`;
+  const about = `“${told.headline} ${told.detail}” after ${done.join(', ')} (${player.position().timeUs} µs)`;
   expect.soft(isTrue(told, moment), about).toBe(true);
   const look = {
     theme: 'light',
@@ -48,7 +51,7 @@ function expectTrue({ questions, player }: Asked, done: readonly string[]): void
     rateUs: player.rateUs(),
     reducedMotion: false,
   } as const;
-  const draw = questions.question?.picture(estimateTextWidth);
+  const draw = questions.question?.createRenderer(estimateTextWidth);
   if (!draw) throw new Error('no question is open');
   for (const room of ROOMS) {
     const found = disagreements(told, own !== null, draw(moment, room, look), moment);
@@ -70,7 +73,7 @@ function playAndCheck(question: Asked, done: readonly string[]): void {
   expectTrue(question, done);
 }
 
-async function askedWithSeed(name: StopName, seed: number): Promise<Asked> {
+async function askedWithSeed(name: QuestionScreenName, seed: number): Promise<Asked> {
   const question = await openTestQuestion(name);
   const { player, rest } = question;
   player.open({ ...player.run(), seed }, player.position());

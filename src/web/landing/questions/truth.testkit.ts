@@ -1,7 +1,7 @@
 /**
  * What each caption claims about the run. A headline without an entry here fails the test, so a new caption needs one.
  */
-import type { Moment, QuestionCaption } from '../../../lessons/questions/question.ts';
+import type { QuestionCaption, QuestionMoment } from '../../../lessons/questions/question.ts';
 import { CLUSTER_CAPTIONS } from './truth/cluster-captions.testkit.ts';
 import {
   alive,
@@ -38,7 +38,7 @@ const HEADLINES_WITHOUT_CLAIMS = [
 ];
 
 const received = (
-  m: Moment,
+  m: QuestionMoment,
   type: 'copied' | 'gossip-filled',
   host?: string,
   peer?: string,
@@ -262,7 +262,11 @@ const WHYS: readonly Fact[] = [
   ],
 ];
 
-const checked = (facts: readonly Fact[], text: string, moment: Moment): readonly boolean[] =>
+const checked = (
+  facts: readonly Fact[],
+  text: string,
+  moment: QuestionMoment,
+): readonly boolean[] =>
   facts.flatMap(([pattern, check]) => {
     const found = text.match(pattern);
     return found ? [check(moment, found)] : [];
@@ -270,11 +274,11 @@ const checked = (facts: readonly Fact[], text: string, moment: Moment): readonly
 
 /** Whether what is said of a moment is so; null where nobody knows how to find out. */
 export function isTrue(
-  { headline, why }: Pick<QuestionCaption, 'headline' | 'why'>,
-  moment: Moment,
+  { headline, detail }: Pick<QuestionCaption, 'headline' | 'detail'>,
+  moment: QuestionMoment,
 ): boolean | null {
   const about = checked(FACTS, headline, moment);
   if (about.length === 0 && !HEADLINES_WITHOUT_CLAIMS.some((each) => each.test(headline)))
     return null;
-  return [...about, ...checked(WHYS, `${headline} ${why}`, moment)].every(Boolean);
+  return [...about, ...checked(WHYS, `${headline} ${detail}`, moment)].every(Boolean);
 }

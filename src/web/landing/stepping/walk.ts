@@ -99,7 +99,7 @@ export class Walk {
       player.finishStep();
     }
     const row = lackedRow(player);
-    if (row) player.intervene(row.read);
+    if (row) player.intervene(row.readAct);
     player.stepTo(stopAtNextPageReadStage(this.#reader.now().page));
     // Until the request leaves, the picture would show the previous read.
     if (await player.settled()) player.finishStep();

@@ -1,13 +1,13 @@
 import { createElement } from '../../../graphics/host/dom.ts';
 import {
-  anchorOf,
   GLOSSARY,
   type GlossaryEntry,
+  glossaryAnchor,
   type TermKey,
 } from '../../../lessons/glossary/glossary.ts';
 import styles from './definition-card.module.css';
 
-export { isTerm } from '../../../lessons/glossary/glossary.ts';
+export { isTermKey } from '../../../lessons/glossary/glossary.ts';
 
 /** Where the links of a definition lead. */
 export interface TermLinks {
@@ -25,13 +25,13 @@ function link(text: string, href: string, opensNewTab: boolean): HTMLAnchorEleme
 }
 
 function footer(key: TermKey, { appUrl, opensNewTab }: TermLinks): HTMLElement {
-  const { source, showMe }: GlossaryEntry = GLOSSARY[key];
+  const { source, demoLink }: GlossaryEntry = GLOSSARY[key];
   const cited = source.url ? link(source.label, source.url, true) : source.label;
   const row = createElement('p', styles['footer'], createElement('span', styles['source'], cited));
   if (appUrl === null) return row;
-  const glossaryUrl = new URL(`glossary.html#${anchorOf(key)}`, appUrl).href;
+  const glossaryUrl = new URL(`glossary.html#${glossaryAnchor(key)}`, appUrl).href;
   row.append(
-    link('Show me', appUrl + showMe, opensNewTab),
+    link('Show me', appUrl + demoLink, opensNewTab),
     link('Glossary', glossaryUrl, opensNewTab),
   );
   return row;

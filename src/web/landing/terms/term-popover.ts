@@ -38,12 +38,12 @@ class TermPopover {
     if (term === this.#term && this.#card) return;
     this.#hide();
     this.#term = term;
-    const { DEFINITION_ID, definitionCard, isTerm, showCard } = await import(
+    const { DEFINITION_ID, definitionCard, isTermKey, showCard } = await import(
       './definition-card.ts'
     );
     if (term !== this.#term || this.#card || !term.isConnected) return;
     const key = term.dataset['term'] ?? '';
-    if (!isTerm(key)) throw new Error(`The glossary has no entry "${key}".`);
+    if (!isTermKey(key)) throw new Error(`The glossary has no entry "${key}".`);
     this.#player.suspend();
     this.#card = definitionCard(key, this.#links);
     showCard(this.#card, term);

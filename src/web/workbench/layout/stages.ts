@@ -51,7 +51,7 @@ export class Stages {
   readonly #zoomable: Zoomable = {
     zoomIn: () => void this.#app.questions.zoom(1, null),
     zoomOut: () => void this.#app.questions.zoom(-1, null),
-    fit: () => void this.#app.questions.press({ label: '', returns: true }),
+    fit: () => void this.#app.questions.press({ label: '', resetsZoom: true }),
   };
 
   constructor(

@@ -1,22 +1,22 @@
 import { CircleAlert, CircleX } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { CORRECTIONS, type Correction } from '../../../lessons/articles/corrections.ts';
-import { type PassageVerdict, VERDICT_LABELS } from '../../../lessons/articles/verdict.ts';
-import { LIST_TITLES } from '../../../lessons/contents.ts';
+import { MISCONCEPTIONS, type Misconception } from '../../../lessons/articles/corrections.ts';
+import { type MisconceptionVerdict, VERDICT_LABELS } from '../../../lessons/articles/verdict.ts';
+import { APPENDIX_TITLES } from '../../../lessons/contents.ts';
 import type { Chapter } from '../../../lessons/steps/step.ts';
 import styles from './story.module.css';
 
 const ICONS = {
   'true with a nuance': CircleAlert,
   corrected: CircleX,
-} as const satisfies Record<PassageVerdict, unknown>;
+} as const satisfies Record<MisconceptionVerdict, unknown>;
 
 /** What one may have read about the matter of a chapter, and how it is. */
 export function Cards({ chapter }: { readonly chapter: Chapter }) {
-  const cards = CORRECTIONS.filter(({ id }) => chapter.corrections.includes(id));
+  const cards = MISCONCEPTIONS.filter(({ id }) => chapter.corrections.includes(id));
   if (cards.length === 0) return null;
   return (
-    <section aria-label={LIST_TITLES.read} className={styles['cards']}>
+    <section aria-label={APPENDIX_TITLES.read} className={styles['cards']}>
       {cards.map((card) => (
         <Card key={card.id} card={card} />
       ))}
@@ -25,7 +25,7 @@ export function Cards({ chapter }: { readonly chapter: Chapter }) {
 }
 
 /** What is made of something that one may have read: a mark, and the word. */
-function VerdictLabel({ verdict }: { readonly verdict: PassageVerdict }) {
+function VerdictLabel({ verdict }: { readonly verdict: MisconceptionVerdict }) {
   const Icon = ICONS[verdict];
   return (
     <p className={styles['verdict']}>
@@ -35,7 +35,7 @@ function VerdictLabel({ verdict }: { readonly verdict: PassageVerdict }) {
 }
 
 interface CardProps {
-  readonly card: Correction;
+  readonly card: Misconception;
   /** What leads on from here. */
   readonly children?: ReactNode;
 }
@@ -44,7 +44,7 @@ interface CardProps {
 export function Card({ card, children }: CardProps) {
   return (
     <article className={styles['card']} data-verdict={card.verdict}>
-      <p className={styles['read']}>“{card.read}”</p>
+      <p className={styles['read']}>“{card.claim}”</p>
       <VerdictLabel verdict={card.verdict} />
       <p>{card.correction}</p>
       <p className={styles['source']}>Source: {card.source}</p>

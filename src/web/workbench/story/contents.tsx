@@ -1,9 +1,13 @@
 import { Check, Play } from 'lucide-react';
 import { puzzleName } from '../../../app/story/puzzling.ts';
-import { numberOf } from '../../../lessons/chapters/chapter-number.ts';
-import { chaptersInOrder, extentOf, PUZZLES_CHAPTER } from '../../../lessons/contents.ts';
+import { chapterNumberOf } from '../../../lessons/chapters/chapter-number.ts';
+import {
+  chaptersWithPuzzles,
+  describeStoryLength,
+  PUZZLES_CHAPTER,
+} from '../../../lessons/contents.ts';
 import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
-import { printPlace } from '../../../lessons/steps/place.ts';
+import { formatStepRef } from '../../../lessons/steps/place.ts';
 import type { Chapter } from '../../../lessons/steps/step.ts';
 import { useApp, usePage } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
@@ -16,12 +20,15 @@ export function Contents({ chapters }: { readonly chapters: readonly Chapter[] }
   const begun = last !== null;
   return (
     <>
-      <p>A guided tour of Aurora in {extentOf(chapters)}. You run the simulation at every step.</p>
+      <p>
+        A guided tour of Aurora in {describeStoryLength(chapters)}. You run the simulation at every
+        step.
+      </p>
       <Button kind="primary" icon={Play} onClick={() => void story.open()}>
         {begun ? 'Continue the story' : 'Start the story'}
       </Button>
       <ol start={0} className={styles['chapters']}>
-        {chaptersInOrder(chapters).map((chapter) =>
+        {chaptersWithPuzzles(chapters).map((chapter) =>
           'steps' in chapter ? (
             <ChapterLine key={chapter.id} chapter={chapter} done={done} />
           ) : (
@@ -47,7 +54,7 @@ function ChapterLine({
   const { story } = usePage();
   const [first] = chapter.steps;
   const isRead = chapter.steps.every(({ id }) =>
-    done.includes(printPlace({ chapter: chapter.id, step: id })),
+    done.includes(formatStepRef({ chapter: chapter.id, step: id })),
   );
   return (
     <li>
@@ -56,7 +63,7 @@ function ChapterLine({
         className={styles['chapter']}
         onClick={() => void story.open({ chapter: chapter.id, step: first.id })}
       >
-        <span className={styles['number']}>{numberOf(chapter)}</span>
+        <span className={styles['number']}>{chapterNumberOf(chapter)}</span>
         <span>
           <span className={styles['title']}>{chapter.title}</span>
           <span className={styles['subtitle']}>{chapter.question}</span>
@@ -81,7 +88,7 @@ function PuzzlesLine({ done }: { readonly done: readonly string[] }) {
         className={styles['chapter']}
         onClick={() => store.getState().setStoryPage('puzzles')}
       >
-        <span className={styles['number']}>{numberOf(PUZZLES_CHAPTER)}</span>
+        <span className={styles['number']}>{chapterNumberOf(PUZZLES_CHAPTER)}</span>
         <span>
           <span className={styles['title']}>{PUZZLES_CHAPTER.title}</span>
           <span className={styles['subtitle']}>{PUZZLES_CHAPTER.question}</span>

@@ -1,7 +1,7 @@
-import { CORRECTIONS } from '../../../lessons/articles/corrections.ts';
-import { numberOf } from '../../../lessons/chapters/chapter-number.ts';
+import { MISCONCEPTIONS } from '../../../lessons/articles/corrections.ts';
+import { chapterNumberOf } from '../../../lessons/chapters/chapter-number.ts';
 import { MISCONCEPTIONS_INTRO } from '../../../lessons/contents.ts';
-import { readPlace } from '../../../lessons/steps/place.ts';
+import { parseStepRef } from '../../../lessons/steps/place.ts';
 import type { Chapter } from '../../../lessons/steps/step.ts';
 import { Card } from './cards.tsx';
 import styles from './pages.module.css';
@@ -13,8 +13,8 @@ export function Corrections({ chapters }: { readonly chapters: readonly Chapter[
     <>
       <p>{MISCONCEPTIONS_INTRO}</p>
       <ol className={styles['cards']}>
-        {CORRECTIONS.map((card) => {
-          const place = readPlace(card.shownIn);
+        {MISCONCEPTIONS.map((card) => {
+          const place = parseStepRef(card.shownIn);
           const chapter = chapters.find(({ id }) => id === place?.chapter);
           return (
             <li key={card.id}>
@@ -22,7 +22,7 @@ export function Corrections({ chapters }: { readonly chapters: readonly Chapter[
                 {place && chapter ? (
                   <SeeStep
                     place={place}
-                    label={`Show me, in chapter ${numberOf(chapter)}: ${card.read}`}
+                    label={`Show me, in chapter ${chapterNumberOf(chapter)}: ${card.claim}`}
                   >
                     Show me
                   </SeeStep>

@@ -1,7 +1,7 @@
 import { ArrowLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { StoryPage } from '../../../app/store/story.ts';
-import { LIST_TITLES, PUZZLES_CHAPTER } from '../../../lessons/contents.ts';
+import { APPENDIX_TITLES, PUZZLES_CHAPTER } from '../../../lessons/contents.ts';
 import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
 import type { Chapter } from '../../../lessons/steps/step.ts';
 import { useApp, usePage } from '../hooks/page.ts';
@@ -16,7 +16,7 @@ import { useArrival } from './use-arrival.ts';
 type ListName = Exclude<StoryPage, 'questions'>;
 
 const TITLES: Readonly<Record<ListName, string>> = {
-  read: LIST_TITLES.read,
+  read: APPENDIX_TITLES.read,
   chapters: 'The story',
   puzzles: PUZZLES_CHAPTER.title,
 };

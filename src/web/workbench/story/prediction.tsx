@@ -1,12 +1,12 @@
 import { Check, X } from 'lucide-react';
 import type { Storyteller } from '../../../app/story/storyteller.ts';
-import type { Prediction } from '../../../lessons/steps/step.ts';
+import type { PredictionQuiz } from '../../../lessons/steps/step.ts';
 import { useApp } from '../hooks/page.ts';
 import { Prose } from './prose.tsx';
 import styles from './story.module.css';
 
 interface PredictionFormProps {
-  readonly prediction: Prediction;
+  readonly prediction: PredictionQuiz;
   readonly controller: Storyteller;
   /** The step's text, shown above the prediction. */
   readonly after: string;
@@ -22,20 +22,20 @@ export function PredictionForm({ prediction, controller, after }: PredictionForm
         <Prose text={prediction.question} after={after} />
       </p>
       <ul aria-labelledby="story-asks">
-        {prediction.choices.map(({ text, right }, i) => (
+        {prediction.choices.map(({ text, correct }, i) => (
           <li key={text}>
             <button
               type="button"
               className={styles['choice']}
               aria-pressed={choice === i}
-              data-right={(choice !== null && right) || undefined}
+              data-right={(choice !== null && correct) || undefined}
               onClick={() => controller.choose(i)}
             >
               <span>{text}</span>
-              {choice !== null && right ? (
+              {choice !== null && correct ? (
                 <Check className={styles['icon']} data-good aria-label="Correct" />
               ) : null}
-              {choice === i && !right ? (
+              {choice === i && !correct ? (
                 <X className={styles['icon']} aria-label="Incorrect" />
               ) : null}
             </button>

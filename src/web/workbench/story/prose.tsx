@@ -1,7 +1,7 @@
 import { useMemo, useRef } from 'react';
-import { explainedPieces } from '../../../lessons/glossary/explained.ts';
-import { isTerm, type TermKey } from '../../../lessons/glossary/glossary.ts';
-import type { ProsePiece } from '../../../lessons/glossary/prose.ts';
+import { parseProseWithAutoTerms } from '../../../lessons/glossary/explained.ts';
+import { isTermKey, type TermKey } from '../../../lessons/glossary/glossary.ts';
+import type { ProseToken } from '../../../lessons/glossary/prose.ts';
 import { usePage } from '../hooks/page.ts';
 import { StageGlyph } from '../kit/glyphs/glyph.tsx';
 import { Term } from '../kit/term.tsx';
@@ -20,7 +20,7 @@ const NO_VALUES: ReadonlyMap<string, string> = new Map();
 
 /** A text of the story: its words of the glossary explain themselves and point at the stage, its figures are the run's. */
 export function Prose({ text, figures = NO_VALUES, after }: ProseProps) {
-  const pieces = useMemo(() => explainedPieces(text, after), [text, after]);
+  const pieces = useMemo(() => parseProseWithAutoTerms(text, after), [text, after]);
   return pieces.map((piece, i) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of a text keep their order.
     <PieceOfProse key={i} piece={piece} figures={figures} />
@@ -30,12 +30,12 @@ export function Prose({ text, figures = NO_VALUES, after }: ProseProps) {
 function PieceOfProse({
   piece,
   figures,
-}: { readonly piece: ProsePiece } & Required<Pick<ProseProps, 'figures'>>) {
+}: { readonly piece: ProseToken } & Required<Pick<ProseProps, 'figures'>>) {
   if (piece.kind === 'text') return piece.text;
   if (piece.kind === 'figure') {
     return <span className={styles['figure']}>{figures.get(piece.name) ?? '…'}</span>;
   }
-  if (!isTerm(piece.term)) return piece.text;
+  if (!isTermKey(piece.term)) return piece.text;
   if (piece.automatic) return <Term name={piece.term}>{piece.text}</Term>;
   return <HighlightingTerm term={piece.term} text={piece.text} />;
 }

@@ -1,6 +1,6 @@
 import { Check, Lightbulb, Link, List, RotateCcw, Target, X } from 'lucide-react';
 import { beginPuzzle } from '../../../app/story/puzzling.ts';
-import type { Judgement } from '../../../lessons/puzzles/judge.ts';
+import type { PuzzleVerdict } from '../../../lessons/puzzles/judge.ts';
 import type { Puzzle } from '../../../lessons/puzzles/puzzle.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { useCommand, usePage, useSummary } from '../hooks/page.ts';
@@ -32,7 +32,7 @@ export function PuzzlePanel({ puzzle, hints }: PuzzlePanelProps) {
         <h3 id="puzzle-rules">Rules</h3>
         <ul className={styles['rules']}>
           {puzzle.rules.map(({ id, message }) => (
-            <li key={id} data-broken={judgement?.broken?.rule === id || undefined}>
+            <li key={id} data-broken={judgement?.violation?.rule === id || undefined}>
               <Prose text={message} after={puzzle.goal} />
             </li>
           ))}
@@ -56,15 +56,15 @@ export function PuzzlePanel({ puzzle, hints }: PuzzlePanelProps) {
 }
 
 /** How the run stands, said as soon as it changes. */
-function Outcome({ judgement }: { readonly judgement: Judgement | null }) {
+function Outcome({ judgement }: { readonly judgement: PuzzleVerdict | null }) {
   const copyLink = useCommand('copy-link');
-  const solved = judgement?.solved ?? null;
+  const solved = judgement?.solvedAt ?? null;
   const plays = useSummary(({ state }) => state === 'playing');
   return (
     <div className={styles['outcome']}>
       <p role="status" data-solved={solved !== null || undefined}>
         {solved ? <Check className={story['icon']} data-good aria-hidden="true" /> : null}
-        {judgement?.broken ? <X className={story['icon']} aria-hidden="true" /> : null}{' '}
+        {judgement?.violation ? <X className={story['icon']} aria-hidden="true" /> : null}{' '}
         {judgement ? sentenceOf(judgement, plays) : ''}
       </p>
       {solved ? (
@@ -76,14 +76,14 @@ function Outcome({ judgement }: { readonly judgement: Judgement | null }) {
   );
 }
 
-function sentenceOf({ solved, broken }: Judgement, plays: boolean): string {
-  if (solved) return `Solved at ${formatClockTime(solved.timeUs)}, with no rules broken.`;
-  if (!broken && plays)
+function sentenceOf({ solvedAt, violation }: PuzzleVerdict, plays: boolean): string {
+  if (solvedAt) return `Solved at ${formatClockTime(solvedAt.timeUs)}, with no rules broken.`;
+  if (!violation && plays)
     return 'The simulation is running. Pause it or click Check to see the result.';
-  if (!broken)
+  if (!violation)
     return 'Not solved yet, and no rules broken. You may need to let the simulation run longer.';
-  if (broken.rule === null) return `${broken.message} Start over to try the puzzle.`;
-  return `Rule broken at ${formatClockTime(broken.at.timeUs)}: ${broken.message} Undo your action, or start over.`;
+  if (violation.rule === null) return `${violation.message} Start over to try the puzzle.`;
+  return `Rule broken at ${formatClockTime(violation.at.timeUs)}: ${violation.message} Undo your action, or start over.`;
 }
 
 function Hints({ puzzle, hints }: PuzzlePanelProps) {

@@ -1,10 +1,10 @@
 import { Check } from 'lucide-react';
 import type { StoryPage } from '../../../app/store/story.ts';
-import { numberOf } from '../../../lessons/chapters/chapter-number.ts';
-import { LIST_TITLES, PUZZLES_CHAPTER } from '../../../lessons/contents.ts';
+import { chapterNumberOf } from '../../../lessons/chapters/chapter-number.ts';
+import { APPENDIX_TITLES, PUZZLES_CHAPTER } from '../../../lessons/contents.ts';
 import type { QuestionName } from '../../../lessons/questions/names.ts';
-import { QUESTIONS } from '../../../lessons/questions/words.ts';
-import { readPlace } from '../../../lessons/steps/place.ts';
+import { QUESTION_SUMMARIES } from '../../../lessons/questions/words.ts';
+import { parseStepRef } from '../../../lessons/steps/place.ts';
 import { glyphOf } from '../../landing/questions/glyphs.ts';
 import { useApp, usePage } from '../hooks/page.ts';
 import styles from './questions.module.css';
@@ -27,7 +27,7 @@ export function Questions() {
         Twelve questions
       </h2>
       <ol className={styles['questions']}>
-        {QUESTIONS.map(({ name, question }) => (
+        {QUESTION_SUMMARIES.map(({ name, question }) => (
           <li key={name}>
             <button type="button" onClick={() => void questions.show(name)}>
               <Glyph of={name} />
@@ -44,8 +44,8 @@ export function Questions() {
             {title}
           </button>
         ))}
-        <a href="./papers.html">{LIST_TITLES.papers}</a>
-        <a href="./glossary.html">{LIST_TITLES.glossary}</a>
+        <a href="./papers.html">{APPENDIX_TITLES.papers}</a>
+        <a href="./glossary.html">{APPENDIX_TITLES.glossary}</a>
       </nav>
     </div>
   );
@@ -60,11 +60,11 @@ const Glyph = ({ of }: { readonly of: QuestionName }) => (
 function GoOn() {
   const { story } = usePage();
   const last = useApp((state) => state.settings.story.last);
-  const place = last === null ? null : readPlace(last);
+  const place = last === null ? null : parseStepRef(last);
   if (!place) return null;
   return (
     <button type="button" data-begun onClick={() => void story.open()}>
-      Continue chapter {numberOf({ id: place.chapter })}
+      Continue chapter {chapterNumberOf({ id: place.chapter })}
     </button>
   );
 }

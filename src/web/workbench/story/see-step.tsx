@@ -1,10 +1,10 @@
 import { Play } from 'lucide-react';
-import type { StoryPlace } from '../../../lessons/steps/place.ts';
+import type { StoryStepRef } from '../../../lessons/steps/place.ts';
 import { usePage } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 
 interface SeeStepProps {
-  readonly place: StoryPlace;
+  readonly place: StoryStepRef;
   /** What is seen, for whoever hears one button after another; it begins with what stands on the button. */
   readonly label?: string;
   readonly children: string;

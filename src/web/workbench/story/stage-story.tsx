@@ -2,7 +2,7 @@ import { ArrowLeft, ArrowRight, Play, RotateCcw, X } from 'lucide-react';
 import { useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Storyteller } from '../../../app/story/storyteller.ts';
-import { printPlace } from '../../../lessons/steps/place.ts';
+import { formatStepRef } from '../../../lessons/steps/place.ts';
 import { STORY_ID } from '../../landing/simple-stage.ts';
 import { usePage } from '../hooks/page.ts';
 import { Button, IconButton } from '../kit/button.tsx';
@@ -31,7 +31,7 @@ function Step({ reading, controller }: StepProps) {
   const { now, chapter, chapterNumber, step, stepNumber } = reading;
   const terms = useChapterTerms(reading, controller.chapters);
   // There is no room for both, so the definitions replace the text until the step or its result changes.
-  const view = `${printPlace(now)} ${now.done}`;
+  const view = `${formatStepRef(now)} ${now.done}`;
   const [termsShownFor, setTermsShownFor] = useState<string | null>(null);
   const showsTerms = termsShownFor === view;
   return (
@@ -80,10 +80,14 @@ function Text({ reading: { now, step }, controller }: StepProps) {
   return (
     <>
       <p>
-        {now.done ? <Prose text={step.out} figures={now.figures} /> : <Prose text={step.intro} />}
+        {now.done ? (
+          <Prose text={step.outcome} figures={now.figures} />
+        ) : (
+          <Prose text={step.intro} />
+        )}
       </p>
-      {step.predict && !now.done ? (
-        <PredictionForm prediction={step.predict} controller={controller} after={step.intro} />
+      {step.prediction && !now.done ? (
+        <PredictionForm prediction={step.prediction} controller={controller} after={step.intro} />
       ) : null}
     </>
   );

@@ -10,8 +10,8 @@ import {
 } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useRef } from 'react';
 import { AT_ONCE, type Storyteller } from '../../../app/story/storyteller.ts';
-import { numberOf } from '../../../lessons/chapters/chapter-number.ts';
-import { printPlace } from '../../../lessons/steps/place.ts';
+import { chapterNumberOf } from '../../../lessons/chapters/chapter-number.ts';
+import { formatStepRef } from '../../../lessons/steps/place.ts';
 import type { Chapter } from '../../../lessons/steps/step.ts';
 import { useApp, usePage } from '../hooks/page.ts';
 import { Button, IconButton } from '../kit/button.tsx';
@@ -35,7 +35,7 @@ export function StepPanel({ reading, controller }: StepPanelProps) {
   const terms = useChapterTerms(reading, controller.chapters);
   const last = chapter.steps.length - 1;
   const box = useRef<HTMLDivElement>(null);
-  const name = printPlace(now);
+  const name = formatStepRef(now);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new step begins at its top.
   useEffect(() => {
     box.current?.scrollTo({ top: 0 });
@@ -67,13 +67,13 @@ export function StepPanel({ reading, controller }: StepPanelProps) {
         <p>
           <Prose text={step.intro} />
         </p>
-        {step.predict ? (
-          <PredictionForm prediction={step.predict} controller={controller} after={step.intro} />
+        {step.prediction ? (
+          <PredictionForm prediction={step.prediction} controller={controller} after={step.intro} />
         ) : null}
         <StepActionPrompt reading={reading} controller={controller} />
         {now.done ? <Outcome reading={reading} /> : null}
         {now.done && stepNumber === last ? <Cards chapter={chapter} /> : null}
-        {presenting ? <p className={styles['notes']}>{step.notes}</p> : null}
+        {presenting ? <p className={styles['notes']}>{step.presenterNotes}</p> : null}
       </div>
       <Turn
         controller={controller}
@@ -96,7 +96,7 @@ function Head({ reading, last }: { readonly reading: ReadingPlace; readonly last
     <div className={styles['head']}>
       <IconButton label="All chapters" icon={List} onClick={leave} />
       <p>
-        Chapter {chapterNumber} of {numberOf(last)} · step {stepNumber + 1} of{' '}
+        Chapter {chapterNumber} of {chapterNumberOf(last)} · step {stepNumber + 1} of{' '}
         {chapter.steps.length}
       </p>
       <IconButton
@@ -161,7 +161,7 @@ function Outcome({ reading: { now, step } }: Pick<StepPanelProps, 'reading'>) {
       </h3>
       {now.atOnce ? <p className={styles['hint']}>{AT_ONCE}</p> : null}
       <p ref={text} className={styles['out']}>
-        <Prose text={step.out} figures={now.figures} after={step.intro} />
+        <Prose text={step.outcome} figures={now.figures} after={step.intro} />
       </p>
     </>
   );

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { judgeNow } from '../../../app/story/puzzling.ts';
-import type { Judgement } from '../../../lessons/puzzles/judge.ts';
+import type { PuzzleVerdict } from '../../../lessons/puzzles/judge.ts';
 import type { Puzzle } from '../../../lessons/puzzles/puzzle.ts';
 import { usePage, useSummary } from '../hooks/page.ts';
 
@@ -9,14 +9,14 @@ const CHECK_DEBOUNCE_MS = 300;
 
 interface Judged {
   /** Null before there is anything to judge. */
-  readonly judgement: Judgement | null;
+  readonly judgement: PuzzleVerdict | null;
   check(): void;
 }
 
 /** How the run on the page stands to a puzzle: judged when asked, when something was done, and where it stands still. */
 export function useJudgement(puzzle: Puzzle): Judged {
   const { player, store, frames } = usePage();
-  const [judgement, setJudgement] = useState<Judgement | null>(null);
+  const [judgement, setJudgement] = useState<PuzzleVerdict | null>(null);
   const solvedBy = useRef<unknown>(null);
   const judged = useRef<unknown>(null);
   const stop = useRef<(() => void) | null>(null);
@@ -25,7 +25,7 @@ export function useJudgement(puzzle: Puzzle): Judged {
     const { interventions } = player.run();
     judged.current = interventions;
     stop.current = judgeNow({ player, store, frames }, puzzle, (found) => {
-      solvedBy.current = found.solved ? interventions : null;
+      solvedBy.current = found.solvedAt ? interventions : null;
       setJudgement(found);
     });
   }, [player, store, frames, puzzle]);

@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useState } from 'react';
 import type { StoryNow } from '../../../app/store/story.ts';
 import type { Storyteller } from '../../../app/story/storyteller.ts';
-import { numberOf } from '../../../lessons/chapters/chapter-number.ts';
+import { chapterNumberOf } from '../../../lessons/chapters/chapter-number.ts';
 import type { Chapter, StoryStep } from '../../../lessons/steps/step.ts';
 import { useApp, usePage } from '../hooks/page.ts';
 
@@ -49,6 +49,6 @@ export function useReading(controller: Storyteller | null): ReadingPlace | null 
   const stepNumber = chapter?.steps.findIndex(({ id }) => id === now.step) ?? -1;
   const step = chapter?.steps[stepNumber];
   return chapter && step
-    ? { now, chapter, chapterNumber: numberOf(chapter), step, stepNumber }
+    ? { now, chapter, chapterNumber: chapterNumberOf(chapter), step, stepNumber }
     : null;
 }

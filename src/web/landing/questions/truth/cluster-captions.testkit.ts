@@ -1,4 +1,4 @@
-import type { Moment } from '../../../../lessons/questions/question.ts';
+import type { QuestionMoment } from '../../../../lessons/questions/question.ts';
 import {
   alive,
   canWrite,
@@ -18,7 +18,7 @@ import {
 } from './run-facts.testkit.ts';
 
 /** `A1 and B1`, or `three nodes`: exactly the storage nodes that are restarting. */
-function areRestarting(moment: Moment, subject = ''): boolean {
+function areRestarting(moment: QuestionMoment, subject = ''): boolean {
   const ids = moment.view.hosts.filter(({ id }) => starts(moment, id)).map(({ id }) => id);
   const names = namesIn(subject);
   return names.length > 0

@@ -8,14 +8,14 @@ import {
   sceneTexts,
 } from '../../../../graphics/scene/texts.testkit.ts';
 import type {
-  Moment,
   QuestionCaption,
-  WorldPicture,
+  QuestionMoment,
+  QuestionPicture,
 } from '../../../../lessons/questions/question.ts';
 import { count, dead, findNode, last, namesIn, starts } from './run-facts.testkit.ts';
 
 interface Drawn {
-  readonly moment: Moment;
+  readonly moment: QuestionMoment;
   readonly items: readonly DisplayItem[];
   readonly texts: readonly string[];
   /** The number in the middle of the hexagon. */
@@ -104,7 +104,7 @@ const CLAIMS: readonly (readonly [RegExp, (drawn: Drawn, found: RegExpMatchArray
 /** Every node or instance that has a place is hatched if and only if it is down. A restarting one may be either. */
 function wronglyHatched(
   { moment, items }: Drawn,
-  places: WorldPicture['places'],
+  places: QuestionPicture['boxes'],
 ): readonly string[] {
   return Object.keys(places).filter((id) => {
     if (!findNode(moment, id) || starts(moment, id)) return false;
@@ -120,7 +120,7 @@ function wronglyHatched(
 }
 
 /** AZ A is the third to the left of the hexagon's center, AZ B the one below, and AZ C the one to the right. */
-function misplacedZones({ items }: Drawn, { group }: WorldPicture['places']): readonly string[] {
+function misplacedZones({ items }: Drawn, { group }: QuestionPicture['boxes']): readonly string[] {
   if (!group) return [];
   const { x, y } = center(group);
   return items.flatMap((item) => {
@@ -133,10 +133,10 @@ function misplacedZones({ items }: Drawn, { group }: WorldPicture['places']): re
 
 /** Everything in which a picture contradicts its caption or the run. `isQuestionCaption`: the question wrote the caption for it. */
 export function disagreements(
-  { headline, why }: Pick<QuestionCaption, 'headline' | 'why'>,
+  { headline, detail }: Pick<QuestionCaption, 'headline' | 'detail'>,
   isQuestionCaption: boolean,
-  { scene, places }: WorldPicture,
-  moment: Moment,
+  { scene, boxes }: QuestionPicture,
+  moment: QuestionMoment,
 ): readonly string[] {
   const items = sceneItems(scene);
   const drawn = {
@@ -145,17 +145,17 @@ export function disagreements(
     texts: sceneTexts(scene),
     middle: textOf(items, /(?:^|\.)count$/),
   };
-  const caption = `${headline} ${why}`;
+  const caption = `${headline} ${detail}`;
   const failed = CLAIMS.filter(([pattern, holds]) => {
     const found = caption.match(pattern);
     return found && !holds(drawn, found);
   });
-  const missing = isQuestionCaption ? namesIn(caption).filter((id) => !(id in places)) : [];
+  const missing = isQuestionCaption ? namesIn(caption).filter((id) => !(id in boxes)) : [];
   return [
     ...failed.map(([pattern]) => `contradicts ${pattern}: ${drawn.texts.join(' | ')}`),
     ...missing.map((id) => `does not draw ${id}`),
-    ...wronglyHatched(drawn, places).map((id) => `shows the wrong state for ${id}`),
-    ...misplacedZones(drawn, places),
+    ...wronglyHatched(drawn, boxes).map((id) => `shows the wrong state for ${id}`),
+    ...misplacedZones(drawn, boxes),
     ...findIllegibleTexts(scene).map((text) => `illegible: ${text}`),
   ];
 }

@@ -1,11 +1,11 @@
 import { SYSTEM_COMPARISONS } from '../../../../lessons/papers/comparisons.ts';
-import { type GuideRow, PAPER_GUIDE } from '../../../../lessons/papers/guide.ts';
+import { PAPER_GUIDE, type PaperGuideRow } from '../../../../lessons/papers/guide.ts';
 import type { PaletteLine } from './palette-lines.ts';
 
 /** A claim is a whole sentence, so it matches many words. Lessons and commands on the same subject come first. */
 const CLAIM_WEIGHT = 0.7;
 
-function claimLine(row: GuideRow): PaletteLine {
+function claimLine(row: PaperGuideRow): PaletteLine {
   const { id, paper, section, exhibits = [], claim, caveat } = row;
   const cited = `SIGMOD ${paper} §${section}`;
   return {

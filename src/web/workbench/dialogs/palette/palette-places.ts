@@ -1,11 +1,15 @@
 import { openPuzzle } from '../../../../app/story/puzzling.ts';
 import { openStoryList } from '../../../../app/story/story-list.ts';
-import { numberOf } from '../../../../lessons/chapters/chapter-number.ts';
+import { chapterNumberOf } from '../../../../lessons/chapters/chapter-number.ts';
 import { CHAPTERS } from '../../../../lessons/chapters/chapters.ts';
-import { chaptersInOrder, LIST_TITLES, PUZZLES_CHAPTER } from '../../../../lessons/contents.ts';
-import { GLOSSARY, type GlossaryEntry, isTerm } from '../../../../lessons/glossary/glossary.ts';
+import {
+  APPENDIX_TITLES,
+  chaptersWithPuzzles,
+  PUZZLES_CHAPTER,
+} from '../../../../lessons/contents.ts';
+import { GLOSSARY, type GlossaryEntry, isTermKey } from '../../../../lessons/glossary/glossary.ts';
 import { PUZZLES } from '../../../../lessons/puzzles/puzzles.ts';
-import { QUESTIONS } from '../../../../lessons/questions/words.ts';
+import { QUESTION_SUMMARIES } from '../../../../lessons/questions/words.ts';
 import type { Chapter } from '../../../../lessons/steps/step.ts';
 import type { PageParts } from '../../hooks/page.ts';
 import type { PaletteLine } from './palette-lines.ts';
@@ -24,10 +28,10 @@ const chapterPlace = (chapter: Chapter): PalettePlace => {
   return {
     item: `chapter ${id}`,
     name: title,
-    is: `chapter · ${numberOf(chapter)}`,
+    is: `chapter · ${chapterNumberOf(chapter)}`,
     description: question,
     others: [
-      `chapter ${numberOf(chapter)}`,
+      `chapter ${chapterNumberOf(chapter)}`,
       ...(CHAPTER_KEYWORDS[id] ?? []),
       ...steps.map((step) => step.title),
     ],
@@ -38,15 +42,15 @@ const chapterPlace = (chapter: Chapter): PalettePlace => {
 const PUZZLES_PLACE: PalettePlace = {
   item: `chapter ${PUZZLES_CHAPTER.id}`,
   name: PUZZLES_CHAPTER.title,
-  is: `chapter · ${numberOf(PUZZLES_CHAPTER)}`,
+  is: `chapter · ${chapterNumberOf(PUZZLES_CHAPTER)}`,
   description: PUZZLES_CHAPTER.question,
-  others: [`chapter ${numberOf(PUZZLES_CHAPTER)}`, 'exercises', 'challenges', 'quiz'],
+  others: [`chapter ${chapterNumberOf(PUZZLES_CHAPTER)}`, 'exercises', 'challenges', 'quiz'],
   open: ({ store, story }) => openStoryList(store, story, 'puzzles'),
 };
 
 /** The chapters of the story in order, the puzzles, and the lists to look things up in. */
 const STORY_PLACES: readonly PalettePlace[] = [
-  ...chaptersInOrder(CHAPTERS).map((each) =>
+  ...chaptersWithPuzzles(CHAPTERS).map((each) =>
     'steps' in each ? chapterPlace(each) : PUZZLES_PLACE,
   ),
   ...PUZZLES.map(
@@ -64,7 +68,7 @@ const STORY_PLACES: readonly PalettePlace[] = [
   ),
   {
     item: 'list glossary',
-    name: LIST_TITLES.glossary,
+    name: APPENDIX_TITLES.glossary,
     is: 'story',
     description: 'Definitions of the terms that Redoscope uses, with their sources.',
     others: ['words', 'terms', 'acronyms', 'definitions'],
@@ -74,31 +78,33 @@ const STORY_PLACES: readonly PalettePlace[] = [
 
 /** Each glossary term with its definition. Choosing one opens the run that shows it. */
 export const GLOSSARY_DESTINATIONS: readonly PalettePlace[] = Object.keys(GLOSSARY)
-  .filter(isTerm)
+  .filter(isTermKey)
   .map((key) => {
-    const { term, acronym, definition, showMe }: GlossaryEntry = GLOSSARY[key];
+    const { term, acronym, definition, demoLink }: GlossaryEntry = GLOSSARY[key];
     return {
       item: `word ${key}`,
       name: acronym ? `${term} (${acronym})` : term,
       is: 'term',
       description: definition,
       others: [term, ...(acronym ? [acronym] : []), ...(GLOSSARY_KEYWORDS[key] ?? [])],
-      open: () => location.assign(showMe),
+      open: () => location.assign(demoLink),
     };
   });
 
 /** The twelve questions, each as it begins. */
-export const QUESTION_PLACES: readonly PalettePlace[] = QUESTIONS.map(({ name, question }, i) => ({
-  item: `question ${name}`,
-  name: question,
-  is: `question · ${i + 1}`,
-  others: [`question ${i + 1}`, ...(QUESTION_KEYWORDS[name] ?? [])],
-  open: ({ questions, story, store }) => {
-    story.close();
-    store.getState().setLanding(true);
-    void questions.open(name, true);
-  },
-}));
+export const QUESTION_PLACES: readonly PalettePlace[] = QUESTION_SUMMARIES.map(
+  ({ name, question }, i) => ({
+    item: `question ${name}`,
+    name: question,
+    is: `question · ${i + 1}`,
+    others: [`question ${i + 1}`, ...(QUESTION_KEYWORDS[name] ?? [])],
+    open: ({ questions, story, store }) => {
+      story.close();
+      store.getState().setLanding(true);
+      void questions.open(name, true);
+    },
+  }),
+);
 
 /** The story, and what its words mean. */
 export const PLACES: readonly PalettePlace[] = [...STORY_PLACES, ...GLOSSARY_DESTINATIONS];

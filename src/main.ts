@@ -4,14 +4,14 @@ import './web/workbench/fonts/fonts.css';
 import './web/workbench/base.css';
 import {
   browserStorage,
-  fragmentNow,
+  currentUrlFragment,
   prefersReducedMotion,
   whenIdle,
 } from './app/browser/browser.ts';
 import { onDroppedFile } from './app/browser/dropped-files.ts';
 import type { ConsoleApi } from './app/console/console-api.ts';
-import type { Playing } from './app/player/begin-playing.ts';
-import { storedSettings } from './app/store/stored.ts';
+import type { PlayerHandle } from './app/player/begin-playing.ts';
+import { readRawSettings } from './app/store/stored.ts';
 import type { RestOfPage } from './web/landing/header.ts';
 import { beginSimply, type FirstStage, playFirst } from './web/landing/start.ts';
 import { showLoadFailure } from './web/workbench/notices/incomplete.ts';
@@ -21,7 +21,7 @@ const found = document.getElementById('root');
 if (!found) throw new Error('index.html has no element with the id "root"');
 const root = found;
 
-const { simple, motion } = storedSettings(browserStorage);
+const { simple, motion } = readRawSettings(browserStorage);
 const reducedMotion = (): boolean =>
   motion === 'reduced' || (motion !== 'full' && prefersReducedMotion());
 
@@ -59,7 +59,7 @@ function startWorkbench(): void {
 }
 
 /** The simple stage stands first; what it can do without comes when it is asked for, or in a quiet moment. */
-function openSimply(playing: Playing): void {
+function openSimply(playing: PlayerHandle): void {
   root.replaceChildren();
   let rest: Promise<WorkbenchHandle> | null = null;
   const ensureWorkbench = (): Promise<WorkbenchHandle> => {
@@ -100,6 +100,6 @@ if (/([#&;]|%26)embed/i.test(location.hash)) {
     showLoadFailure(root);
     throw error;
   });
-} else if (simple === true && fragmentNow() === '') setTimeout(beginInParts);
+} else if (simple === true && currentUrlFragment() === '') setTimeout(beginInParts);
 // In a task of its own: with developer tools open, the browser reads all of a script again that asks for another.
 else setTimeout(startWorkbench);

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { ALL_FORMATS, BufferSource, Input } from 'mediabunny';
-import { VIEWS, type ViewTab } from '../../src/app/store/views.ts';
+import { VIEW_TABS, type ViewTab } from '../../src/app/store/views.ts';
 import { open } from '../../src/node/package/redoscope.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
@@ -107,7 +107,7 @@ test('a link that is shared opens the same moment, here and in Node', async ({ v
 
 test('the workbench draws every view, and answers SQL', async ({ visitor, site }) => {
   await visitor.open(site.address + linkTo('lab'));
-  for (const { title } of VIEWS.toReversed()) {
+  for (const { title } of VIEW_TABS.toReversed()) {
     await visitor.click(title);
     await visitor.reads('[aria-label=Views] [aria-selected=true]', title);
     await soon(() => visitor.count('main [aria-busy=true]')).toBe(0);

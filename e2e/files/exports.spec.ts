@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { inflateSync } from 'node:zlib';
 import type { Download, Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
-import { VIEWS } from '../../src/app/store/views.ts';
+import { VIEW_TABS } from '../../src/app/store/views.ts';
 import { decodeLink } from '../../src/scenario/links/link.ts';
 import { decodePerfettoTrace } from '../../src/scenario/tools/trace.testkit.ts';
 import { expect, expectAccessible, expectAccessibleInBothThemes, test } from '../fixtures.ts';
@@ -98,7 +98,7 @@ const readSvg = (page: Page, text: string): Promise<ReadSvg> =>
 test('every view is saved as PNG and as SVG, with time, link and legend', async ({ page }) => {
   test.slow();
   await begin(page);
-  for (const { id, title, description } of VIEWS) {
+  for (const { id, title, description } of VIEW_TABS) {
     await test.step(title, async () => {
       await viewTab(page, title).click();
       await expectViewBuilt(page);
@@ -172,11 +172,11 @@ test('all views are saved in one file, and what was on screen is on screen again
   const address = page.url();
   const entries = await page.evaluate(() => history.length);
   await openTab(page, 'Picture');
-  await choose(page, 'Export', `all ${VIEWS.length} views`);
+  await choose(page, 'Export', `all ${VIEW_TABS.length} views`);
   await expectAccessible(page);
   const files = unzipSync(await saved(page, 'SVG'));
-  expect(Object.keys(files)).toEqual(VIEWS.map(({ id }, i) => `${i + 1}-${id}.svg`));
-  for (const [i, { title }] of VIEWS.entries()) {
+  expect(Object.keys(files)).toEqual(VIEW_TABS.map(({ id }, i) => `${i + 1}-${id}.svg`));
+  for (const [i, { title }] of VIEW_TABS.entries()) {
     const svg = await readSvg(page, strFromU8(Object.values(files)[i]!));
     expect(svg.title).toContain(title);
     expect(svg.source).toContain('#v1.');
@@ -184,7 +184,7 @@ test('all views are saved in one file, and what was on screen is on screen again
     expect(svg.marks).toBeGreaterThan(20);
   }
   await expect(
-    page.getByText(`${VIEWS.length} pictures saved in one ZIP file.`).first(),
+    page.getByText(`${VIEW_TABS.length} pictures saved in one ZIP file.`).first(),
   ).toBeVisible();
   await expect(dialogOf(page).getByRole('button', { name: 'SVG' })).toBeFocused();
   const [first] = Object.values(unzipSync(await saved(page, 'PNG')));
@@ -200,7 +200,7 @@ test('a view with nothing to show is left out of all of them, which is said', as
   await begin(page);
   await openRun(page, 'quiet');
   await openTab(page, 'Picture');
-  await choose(page, 'Export', `all ${VIEWS.length} views`);
+  await choose(page, 'Export', `all ${VIEW_TABS.length} views`);
   const names = Object.keys(unzipSync(await saved(page, 'SVG')));
   expect(names).not.toContain('5-metrics.svg');
   await expect(page.getByText(/Empty views were skipped: .*Metrics/).first()).toBeVisible();

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { readingMs } from '../../src/app/story/watching.ts';
+import { readingTimeMs } from '../../src/app/story/watching.ts';
 import { CHAPTERS } from '../../src/lessons/chapters/chapters.ts';
 import { parseProse } from '../../src/lessons/glossary/prose.ts';
 import type { Chapter, StoryStep } from '../../src/lessons/steps/step.ts';
@@ -72,9 +72,9 @@ test('the story plays by itself from its first step to its last, at the pace of 
       const here = article(page, chapter, step);
       await expect(here).toBeVisible();
       await expect(here.getByRole('button', { name: 'Show me' })).toBeVisible();
-      await page.clock.fastForward(readingMs(step.intro));
+      await page.clock.fastForward(readingTimeMs(step.intro));
       await expect(here.getByText(filled(step.outcome))).toBeVisible();
-      await page.clock.fastForward(readingMs(step.outcome));
+      await page.clock.fastForward(readingTimeMs(step.outcome));
     }
   }
   await expect(page.getByRole('button', { name: /^Autoplay/ })).toBeVisible();

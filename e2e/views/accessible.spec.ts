@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { VIEWS, type ViewTab } from '../../src/app/store/views.ts';
+import { VIEW_TABS, type ViewTab } from '../../src/app/store/views.ts';
 import { expect, expectAccessible, expectAccessibleInBothThemes, soon, test } from '../fixtures.ts';
 import { openPage, openRun, rest, seek } from '../in-page.ts';
 import { controls, drawnWords, words } from '../in-sight.ts';
@@ -14,7 +14,7 @@ const SIZES = [
 /** Looks at a view by its key, with nothing focused that would want the key for itself. */
 async function lookAt(page: Page, id: ViewTab): Promise<void> {
   await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
-  await page.keyboard.press(String(1 + VIEWS.findIndex((view) => view.id === id)));
+  await page.keyboard.press(String(1 + VIEW_TABS.findIndex((view) => view.id === id)));
   await expect(page.locator(`#views-${id}-panel`)).toBeVisible();
   await expectViewBuilt(page);
 }
@@ -26,7 +26,7 @@ for (const [width, height] of SIZES) {
     await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
     await openPage(page);
     await openRun(page, 'zone-and-one');
-    for (const { id, title } of VIEWS) {
+    for (const { id, title } of VIEW_TABS) {
       await test.step(title, async () => {
         await lookAt(page, id);
         // Colours depend on the theme and not on the size.
@@ -44,7 +44,7 @@ test('every view has few controls and few words, those in its picture counted', 
   await openPage(page);
   await openRun(page, 'one-group');
   await seek(page, 300_000);
-  for (const { id } of VIEWS.filter((view) => view.id !== 'cluster')) {
+  for (const { id } of VIEW_TABS.filter((view) => view.id !== 'cluster')) {
     await lookAt(page, id);
     if (id === 'lab') await soon(page.getByText(/^Simulated: 20 runs/)).toBeVisible();
     await rest(page);
@@ -72,7 +72,7 @@ test('every view can be a table with a caption, headed columns and rows, and a p
   const tables = page.getByRole('main').getByRole('table');
   // Below tables that the view itself has.
   const table = tables.last();
-  for (const { id } of VIEWS) {
+  for (const { id } of VIEW_TABS) {
     await lookAt(page, id);
     const beside = await tables.count();
     await page.keyboard.press('Shift+T');

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { VIEWS } from '../../src/app/store/views.ts';
+import { VIEW_TABS } from '../../src/app/store/views.ts';
 import { expect, test } from '../fixtures.ts';
 import { atRest, openPage, openRun, pressInTurn, rest, stateOf } from '../in-page.ts';
 import { begin, captionRegion, expectViewBuilt, find, onStage, openPanel } from '../journey.ts';
@@ -35,7 +35,7 @@ const smallerThan = (page: Page, minPx: number) =>
 
 async function throughViews(page: Page, check: (view: string) => Promise<void>): Promise<void> {
   await openPage(page);
-  for (const [i, { id, title }] of VIEWS.entries()) {
+  for (const [i, { id, title }] of VIEW_TABS.entries()) {
     await page.keyboard.press(String(i + 1));
     await expect(page.locator(`#views-${id}-panel`)).toBeVisible();
     await expectViewBuilt(page);

@@ -15,7 +15,7 @@ import { buildClusterView } from '../../src/sim/aurora/view/cluster-view.ts';
 import { Kernel } from '../../src/sim/engine/kernel/kernel.ts';
 import { endOfInstant } from '../../src/sim/engine/time.ts';
 import { Timeline } from '../../src/sim/engine/timeline.ts';
-import { Checker } from '../../src/verify/checker.ts';
+import { InvariantChecker } from '../../src/verify/checker.ts';
 import { quantile, type Spread, spreadOf } from './table.ts';
 
 type AuroraRun = Timeline<AuroraSystem>;
@@ -126,7 +126,7 @@ function kernelAlone(): (events: number) => void {
 
 function checked(): (events: number) => void {
   const kernel = newKernel();
-  const checker = new Checker(kernel);
+  const checker = new InvariantChecker(kernel);
   return (events) => {
     for (let i = 0; i < events; i++) {
       const event = kernel.step();

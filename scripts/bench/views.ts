@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { VIEWS } from '../../src/app/store/views.ts';
+import { VIEW_TABS } from '../../src/app/store/views.ts';
 import { interactions } from './interactions.ts';
 import { close, moved, open, perSecond, type Served, type Subject, watch } from './subject.ts';
 import { figure, quantile, type Row } from './table.ts';
@@ -34,7 +34,7 @@ async function playing(served: Served): Promise<readonly Row[]> {
   await subject.page.evaluate(() => window.redoscope?.seek(300_000));
   await subject.page.evaluate(() => window.redoscope?.play());
   const rows: Row[] = [];
-  for (const [at, { title }] of VIEWS.entries()) {
+  for (const [at, { title }] of VIEW_TABS.entries()) {
     await switchToView(subject.page, at);
     const seen = await watch(subject, WATCH_MS);
     const script = seen.scriptMs / seen.frames;
@@ -56,7 +56,7 @@ async function benchmarkLargestFleet(served: Served): Promise<readonly Row[]> {
   await begin(subject, 'first-write');
   await switchToView(
     page,
-    VIEWS.findIndex(({ id }) => id === 'fleet'),
+    VIEW_TABS.findIndex(({ id }) => id === 'fleet'),
   );
   const sizes = page.getByLabel('Volume size');
   const largest = await sizes.locator('option').last().getAttribute('value');
@@ -115,7 +115,7 @@ async function answering(served: Served): Promise<readonly Row[]> {
       },
     ],
     ['step', 50, (i) => page.keyboard.press(i % 2 === 0 ? ',' : '.')],
-    ['view change', 50, (i) => page.keyboard.press(String(1 + (i % VIEWS.length)))],
+    ['view change', 50, (i) => page.keyboard.press(String(1 + (i % VIEW_TABS.length)))],
     [
       'seek',
       100,

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Browser, chromium, type Page } from '@playwright/test';
 import { build, preview } from 'vite';
-import { VIEWS, type ViewTab } from '../../src/app/store/views.ts';
+import { VIEW_TABS, type ViewTab } from '../../src/app/store/views.ts';
 import { findBrowser } from '../setup/browser.mjs';
 
 const SIZES = [
@@ -52,7 +52,7 @@ const seek = (page: Page, timeUs: number): Promise<void> =>
   page.evaluate((us) => window.redoscope?.seek(us), timeUs);
 
 const shots: readonly Shot[] = [
-  ...VIEWS.flatMap(({ id }) => MOMENTS.map((moment) => ({ ...moment, view: id }))),
+  ...VIEW_TABS.flatMap(({ id }) => MOMENTS.map((moment) => ({ ...moment, view: id }))),
   ...OTHERS,
   ...VISIONS.flatMap((vision) =>
     (['cluster', 'log', 'spacetime'] as const).map((view) => ({
@@ -80,7 +80,7 @@ async function take(browser: Browser, address: string, shot: Shot): Promise<void
         await window.redoscope?.open(source);
         await window.redoscope?.pause();
       }, shot.source);
-      await keys(page, String(1 + VIEWS.findIndex(({ id }) => id === shot.view)));
+      await keys(page, String(1 + VIEW_TABS.findIndex(({ id }) => id === shot.view)));
       if (shot.vision) {
         const browser = await context.newCDPSession(page);
         await browser.send('Emulation.setEmulatedVisionDeficiency', { type: shot.vision });

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { Run } from '../scenario/run.ts';
 import type { Statement } from '../sim/database/statements/statement.ts';
 import { err, ok } from '../sim/engine/result.ts';
-import { openedApp, testApp } from './app.testkit.ts';
-import type { AppParts } from './app.ts';
+import { createPausedTestApp, createTestApp } from './app.testkit.ts';
+import type { AppServices } from './app.ts';
 
 const SELECT: Statement = {
   kind: 'select',
@@ -15,8 +15,8 @@ const SELECT: Statement = {
 
 describe('a cold open', () => {
   it('plays the default scenario', async () => {
-    const { app, frames } = await openedApp();
-    frames.pass(5_000);
+    const { app, frames } = await createTestApp();
+    frames.advance(5_000);
     const { killMode, summary } = app.store.getState();
     expect([killMode, app.player.state(), summary.scenarioId]).toEqual([
       false,
@@ -25,35 +25,35 @@ describe('a cold open', () => {
     ]);
     expect(summary.view?.counters.commits).toBeGreaterThan(0);
     expect(summary.eventRows.length).toBeGreaterThan(10);
-    expect(summary.sentence).not.toBe('');
+    expect(summary.caption).not.toBe('');
   });
 
   it('stands still under reduced motion', async () => {
-    const { app, frames } = await openedApp({ reduced: true });
-    frames.pass(5_000);
+    const { app, frames } = await createTestApp({ reducedMotion: true });
+    frames.advance(5_000);
     expect([app.player.state(), app.player.count()]).toEqual(['paused', 0]);
   });
 });
 
 it('a run that somebody acts on before links can be opened goes on as their own', async () => {
   const acted: Run[] = [];
-  const early = ({ player }: AppParts): void => {
+  const beforeStart = ({ player }: AppServices): void => {
     player.intervene({ op: 'crash', target: 'B2' });
     acted.push(player.run());
   };
-  const { app, address } = await openedApp({ early });
+  const { app, address } = await createTestApp({ beforeStart });
   expect(address.fragment()).toContain('#v1.');
   expect(acted).toContain(app.player.run());
 });
 
 describe('the summary', () => {
   it('is renewed at most ten times a second while playing, and at once when paused', async () => {
-    const { app, frames } = await openedApp();
+    const { app, frames } = await createTestApp();
     let renewed = 0;
     app.store.subscribe((state, before) => {
       if (state.summary !== before.summary) renewed++;
     });
-    frames.pass(2_000);
+    frames.advance(2_000);
     expect(renewed).toBeGreaterThan(15);
     expect(renewed).toBeLessThanOrEqual(20);
     app.player.pause();
@@ -62,8 +62,8 @@ describe('the summary', () => {
   });
 
   it('dims what was computed but lies ahead', async () => {
-    const { app, frames } = await openedApp();
-    frames.pass(4_000);
+    const { app, frames } = await createTestApp();
+    frames.advance(4_000);
     app.player.seek({ timeUs: 1_500, n: 0 });
     const { eventRows } = app.store.getState().summary;
     expect(eventRows.some(({ future }) => future)).toBe(true);
@@ -71,8 +71,8 @@ describe('the summary', () => {
   });
 
   it('shows only what passes the filter', async () => {
-    const { app, frames } = await openedApp();
-    frames.pass(4_000);
+    const { app, frames } = await createTestApp();
+    frames.advance(4_000);
     app.store.getState().setFilter({ text: 'commit' });
     const { eventRows } = app.store.getState().summary;
     expect(eventRows.length).toBeGreaterThan(0);
@@ -82,7 +82,7 @@ describe('the summary', () => {
 
 describe('who the writer is', () => {
   it('is told as it was at each moment, in events as in what was done', async () => {
-    const { app, api } = await testApp();
+    const { app, api } = await createPausedTestApp();
     await api.open('failover');
     await api.seek(2_000_000);
     const told = () => app.store.getState().summary.eventRows.map(({ sentence }) => sentence);
@@ -103,21 +103,21 @@ describe('who the writer is', () => {
 
 describe('pause on', () => {
   it.each(['fourth ack', 'commit'] as const)('%s stops there', async (moment) => {
-    const { app, frames } = await testApp();
+    const { app, frames } = await createPausedTestApp();
     app.store.getState().togglePauseOn(moment);
     app.player.play();
-    frames.pass(20_000);
+    frames.advance(20_000);
     expect(app.player.state()).toBe('paused');
     const notes = app.player.eventAt(app.player.count())?.notes.map(({ type }) => type);
     expect(notes).toContain(moment === 'commit' ? 'commit-returned' : 'acked');
   });
 
   it('stops where nothing moves, too', async () => {
-    const { app, frames } = await testApp();
-    app.store.getState().change({ motion: 'reduced' });
+    const { app, frames } = await createPausedTestApp();
+    app.store.getState().updateSettings({ motion: 'reduced' });
     app.store.getState().togglePauseOn('fourth ack');
     app.player.play();
-    frames.pass(60_000);
+    frames.advance(60_000);
     expect(app.player.state()).toBe('paused');
     expect(app.player.eventAt(app.player.count())?.notes).toContainEqual(
       expect.objectContaining({ type: 'acked', copies: 4 }),
@@ -125,24 +125,24 @@ describe('pause on', () => {
   });
 
   it('quorum lost stops when writes have to wait', async () => {
-    const { app, frames } = await testApp();
+    const { app, frames } = await createPausedTestApp();
     app.store.getState().togglePauseOn('quorum lost');
     app.player.play();
-    frames.pass(1_000);
+    frames.advance(1_000);
     for (const target of ['A1', 'A2', 'B1', 'B2']) app.player.intervene({ op: 'crash', target });
-    frames.pass(5_000);
+    frames.advance(5_000);
     expect(app.player.state()).toBe('paused');
   });
 });
 
 describe('SQL typed by a person', () => {
   it('shows in a session what a run came with, once that was asked, and what came of it', async () => {
-    const { app } = await testApp({ parse: async () => ok([SELECT]) });
+    const { app } = await createPausedTestApp({ parse: async () => ok([SELECT]) });
     app.player.seek({ timeUs: 5_000, n: 0 });
     const { activeSession, setDraft } = app.store.getState();
     setDraft(activeSession, 'SELECT COUNT(*) FROM orders');
     await app.sqlRunner.run(activeSession);
-    const elsewhere = await testApp();
+    const elsewhere = await createPausedTestApp();
     const asked = () =>
       elsewhere.app.store
         .getState()
@@ -154,9 +154,9 @@ describe('SQL typed by a person', () => {
   });
 
   it('is answered in the history of its session', async () => {
-    const { app, frames } = await testApp({ parse: async () => ok([SELECT]) });
+    const { app, frames } = await createPausedTestApp({ parse: async () => ok([SELECT]) });
     app.player.play();
-    frames.pass(500);
+    frames.advance(500);
     const { activeSession, setDraft } = app.store.getState();
     setDraft(activeSession, 'SELECT COUNT(*) FROM orders');
     await app.sqlRunner.run(activeSession);
@@ -164,23 +164,23 @@ describe('SQL typed by a person', () => {
     expect(history()).toMatchObject([
       { text: 'SELECT COUNT(*) FROM orders', outcome: { kind: 'waiting' } },
     ]);
-    frames.pass(10_000);
+    frames.advance(10_000);
     expect(history()).toMatchObject([
       { outcome: { kind: 'result', tables: [{ rows: [[expect.any(Number)]] }] } },
     ]);
     app.player.undo();
     expect(history()).toMatchObject([
       {
-        outcome: { kind: 'problem', sentence: expect.stringMatching(/^This statement was undone/) },
+        outcome: { kind: 'problem', message: expect.stringMatching(/^This statement was undone/) },
       },
     ]);
     app.player.redo();
-    frames.pass(100);
+    frames.advance(100);
     expect(history()).toMatchObject([{ outcome: { kind: 'result' } }]);
   });
 
   it('is read by the real parser and changes the real table', async () => {
-    const { app, frames } = await testApp();
+    const { app, frames } = await createPausedTestApp();
     app.player.setRate(50_000);
     app.player.play();
     const { activeSession, setDraft } = app.store.getState();
@@ -188,28 +188,32 @@ describe('SQL typed by a person', () => {
     await app.sqlRunner.run(activeSession);
     setDraft(activeSession, 'SELECT * FROM orders WHERE id = 901');
     await app.sqlRunner.run(activeSession);
-    frames.pass(2_000);
+    frames.advance(2_000);
     expect(app.store.getState().sessions[0]!.history).toMatchObject([
       { outcome: { kind: 'result' } },
-      { outcome: { kind: 'result', tables: [{ rows: [[901, 'a blue pen']], sentence: '1 row' }] } },
+      { outcome: { kind: 'result', tables: [{ rows: [[901, 'a blue pen']], message: '1 row' }] } },
     ]);
   });
 
   it('goes back into the box when it cannot be read', async () => {
-    const { app } = await testApp({ parse: async () => err('JOIN is not supported yet.') });
+    const { app } = await createPausedTestApp({
+      parse: async () => err('JOIN is not supported yet.'),
+    });
     const { activeSession, setDraft } = app.store.getState();
     setDraft(activeSession, 'SELECT 1 JOIN');
     await app.sqlRunner.run(activeSession);
     const [session] = app.store.getState().sessions;
     expect(session).toMatchObject({
       draft: 'SELECT 1 JOIN',
-      history: [{ outcome: { kind: 'problem', sentence: 'JOIN is not supported yet.' } }],
+      history: [{ outcome: { kind: 'problem', message: 'JOIN is not supported yet.' } }],
     });
     expect(app.player.run().interventions).toEqual([]);
   });
 
   it('is not lost when the parser cannot be loaded', async () => {
-    const { app } = await testApp({ parse: () => Promise.reject(new Error('offline')) });
+    const { app } = await createPausedTestApp({
+      parse: () => Promise.reject(new Error('offline')),
+    });
     const { activeSession, setDraft } = app.store.getState();
     setDraft(activeSession, 'SELECT 1');
     await app.sqlRunner.run(activeSession);
@@ -222,10 +226,10 @@ describe('SQL typed by a person', () => {
 
 describe('screen readers', () => {
   it('hear at most one sentence in four seconds while it plays', async () => {
-    const { app, frames, announcements } = await testApp();
+    const { app, frames, announcements } = await createPausedTestApp();
     app.player.setRate(5_000);
     app.player.play();
-    frames.pass(20_000);
+    frames.advance(20_000);
     expect(announcements.length).toBeGreaterThan(2);
     expect(announcements.length).toBeLessThanOrEqual(6);
     for (const sentence of announcements)
@@ -233,7 +237,7 @@ describe('screen readers', () => {
   });
 
   it('hear a step at once', async () => {
-    const { app, announcements } = await testApp();
+    const { app, announcements } = await createPausedTestApp();
     app.player.step('beat', 1);
     app.player.finishStep();
     expect(announcements).toHaveLength(1);

@@ -1,25 +1,25 @@
 import { expect, it } from 'vitest';
 import { IDLE_CONFIG } from '../scenario/demonstrations/base-config.ts';
-import { testApp } from './app.testkit.ts';
+import { createPausedTestApp } from './app.testkit.ts';
 
 /** Half a minute from the crash of the writer until clients are back at the next one. */
 const { detection } = IDLE_CONFIG;
 const SLOW = { ...IDLE_CONFIG, detection: { ...detection, instanceUs: 23_000_000 } };
 
 it('guided pace shows a failover of half a minute in less than fifteen seconds', async () => {
-  const { app, frames } = await testApp();
+  const { app, frames } = await createPausedTestApp();
   const { player, store } = app;
   const scenario = { ...player.run().scenario, config: SLOW };
   player.open({ scenario, seed: 1, interventions: [] }, { timeUs: 5_000, n: 0 });
   player.intervene({ op: 'crash', target: 'W' });
-  store.getState().change({ pace: 'guided' });
+  store.getState().updateSettings({ pace: 'guided' });
   player.play();
   const beganMs = frames.nowMs;
   const isOver = (): boolean =>
     player.view().endpoint.writer === 'R1' && player.view().control.failover === null;
   const skipped = new Set<number>();
   while (!isOver() && frames.nowMs - beganMs < 60_000) {
-    frames.pass(16);
+    frames.advance(16);
     skipped.add(player.skipped()?.fromUs ?? 0);
   }
   expect(frames.nowMs - beganMs).toBeLessThan(15_000);

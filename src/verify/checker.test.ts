@@ -8,7 +8,7 @@ import {
   testConfig,
 } from '../sim/aurora/integration/trial.testkit.ts';
 import type { Act, Intervention } from '../sim/aurora/intervention.ts';
-import { Checker } from './checker.ts';
+import { InvariantChecker } from './checker.ts';
 import { INVARIANTS } from './invariants/catalogue.ts';
 
 /** Clusters small enough that everything meets: few pages cached, several groups, slow disks. */
@@ -59,7 +59,7 @@ describe('whatever fails and comes back', () => {
     fc.assert(
       fc.property(faultyRun, ({ changes, seed, faults, requests }) => {
         const trial = new TestCluster(testConfig(changes), [...faults, ...requests], { seed });
-        const checker = new Checker(trial.kernel);
+        const checker = new InvariantChecker(trial.kernel);
         trial.watch((event) => checker.observe(event, trial.kernel));
         trial.runTo(lengthMs(changes));
         checker.runPeriodicChecks();

@@ -34,7 +34,7 @@ type ChecksByType<S> = ReadonlyMap<string, readonly Check<S>[]>;
  * Holds a run to every invariant after each event. It looks only at what the event touched, keeps books
  * of its own, and never changes anything. Call `observe` after every event of the run, from its first one.
  */
-export class Checker {
+export class InvariantChecker {
   readonly #ledger: Ledger;
   readonly #ledgerUpdater: LedgerUpdater;
   readonly #history: ClientHistory;

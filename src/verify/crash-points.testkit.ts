@@ -4,7 +4,7 @@ import type { Act, Intervention } from '../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../sim/aurora/notes/notes.ts';
 import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
 import { type Micros, millis, type Position } from '../sim/engine/time.ts';
-import { Checker } from './checker.ts';
+import { InvariantChecker } from './checker.ts';
 
 /** A short run in which something goes on that may be interrupted anywhere. */
 export interface CrashTestScenario {
@@ -77,7 +77,7 @@ export function runWithFaultsAt(
     (a, b) => a.at.timeUs - b.at.timeUs || a.at.n - b.at.n,
   );
   const cluster = new TestCluster(config, all, { seed });
-  const checker = new Checker(cluster.kernel);
+  const checker = new InvariantChecker(cluster.kernel);
   cluster.watch((event) => checker.observe(event, cluster.kernel));
   cluster.runTo((at.timeUs + HEAL_DELAY_US) / 1_000);
   const isSettled = (): boolean =>

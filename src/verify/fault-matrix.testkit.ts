@@ -12,7 +12,7 @@ import { hostIds, initialHostOf, type Slot } from '../sim/aurora/volume/topology
 import { DEFAULT_KEYS } from '../sim/database/volume.ts';
 import type { ActorId } from '../sim/engine/effect.ts';
 import { type Micros, millis } from '../sim/engine/time.ts';
-import { Checker } from './checker.ts';
+import { InvariantChecker } from './checker.ts';
 
 /** When it begins to go wrong, when it is mended, and when the load stops; in milliseconds. */
 export const FAULT_START_MS = 100;
@@ -118,7 +118,7 @@ interface Commit {
 /** A row of the matrix, played once with every invariant looking on. */
 export class FaultCaseRun {
   readonly cluster: TestCluster;
-  readonly checker: Checker;
+  readonly checker: InvariantChecker;
   readonly commits: Commit[] = [];
   readonly #faultCase: FaultCase;
 
@@ -132,7 +132,7 @@ export class FaultCaseRun {
     const acts = [...faultCase.interventions(seed), ...readRequests, ...after];
     this.#faultCase = faultCase;
     this.cluster = new TestCluster(faultMatrixConfig(faultCase.overrides), acts, { seed });
-    this.checker = new Checker(this.cluster.kernel);
+    this.checker = new InvariantChecker(this.cluster.kernel);
     this.cluster.watch((event) => {
       this.checker.observe(event, this.cluster.kernel);
       for (const note of event.notes)

@@ -8,7 +8,7 @@ import {
   testConfig,
 } from '../sim/aurora/integration/trial.testkit.ts';
 import { millis } from '../sim/engine/time.ts';
-import { Checker } from './checker.ts';
+import { InvariantChecker } from './checker.ts';
 import { checkCommitsIndependentOfReplicas } from './invariants/twin.ts';
 
 describe('what replicas may do to the writer (I24)', () => {
@@ -31,7 +31,7 @@ describe('what a replica may fail to show (I25)', () => {
       actAt(20, sqlAct(105, [selectOrders(7)], 'R1')),
       actAt(21, sqlAct(106, [selectOrders(7)])),
     ]);
-    const checker = new Checker(trial.kernel);
+    const checker = new InvariantChecker(trial.kernel);
     const answers: (readonly [from: string, rows: number])[] = [];
     trial.watch((event) => {
       checker.observe(event, trial.kernel);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { actAt, TestCluster, testConfig } from '../sim/aurora/integration/trial.testkit.ts';
 import type { MutationName } from '../sim/aurora/settings/mutations.ts';
-import { Checker } from './checker.ts';
+import { InvariantChecker } from './checker.ts';
 
 const FULL = ['0/a', '0/c', '0/e'];
 const HOSTS_OF_FULL = ['A1', 'B1', 'C1'];
@@ -19,7 +19,7 @@ function played(mutations: readonly MutationName[], acts: ReturnType<typeof actA
     workload: { perSecond: 40, readPermille: 0 },
   });
   const trial = new TestCluster(cluster, acts);
-  const checker = new Checker(trial.kernel);
+  const checker = new InvariantChecker(trial.kernel);
   trial.watch((event) => checker.observe(event, trial.kernel));
   return { trial, checker };
 }

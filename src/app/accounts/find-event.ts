@@ -3,30 +3,30 @@ import type { SlicedTask } from '../clock/errand.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
 /** Below 0 for what comes before the event wanted, above 0 for what comes after it; null when it does not say. */
-export type EventOrder = (event: AuroraEvent) => number | null;
+export type EventComparator = (event: AuroraEvent) => number | null;
 
-type Events = Pick<RunPlayer, 'cachedRange' | 'eventAt'>;
+type EventLog = Pick<RunPlayer, 'cachedRange' | 'eventAt'>;
 
 /** Accounts let go of are computed anew so many at a time. */
-const CHUNK = 512;
+const EVENTS_PER_YIELD = 512;
 
-interface Placed {
+interface ComparedEvent {
   readonly event: AuroraEvent;
-  readonly place: number;
+  readonly comparison: number;
 }
 
 /** The first event of a stretch that says where it lies. */
-function* firstPlaced(
-  player: Events,
-  order: EventOrder,
+function* findFirstComparable(
+  player: EventLog,
+  compare: EventComparator,
   from: number,
   to: number,
-): SlicedTask<Placed | null> {
-  for (let at = from; at <= to; at++) {
-    const event = player.eventAt(at);
-    const place = event && order(event);
-    if (event && place !== null) return { event, place };
-    if (at % CHUNK === 0) yield;
+): SlicedTask<ComparedEvent | null> {
+  for (let index = from; index <= to; index++) {
+    const event = player.eventAt(index);
+    const comparison = event && compare(event);
+    if (event && comparison !== null) return { event, comparison };
+    if (index % EVENTS_PER_YIELD === 0) yield;
   }
   return null;
 }
@@ -37,19 +37,19 @@ function* firstPlaced(
  * whether there can still be one.
  */
 export function* findEvent(
-  player: Events,
-  order: EventOrder,
+  player: EventLog,
+  compare: EventComparator,
 ): SlicedTask<AuroraEvent | 'never' | 'not yet'> {
   const { from, to } = player.cachedRange();
   let [low, high] = [1, to];
-  let isPassed = false;
+  let sawLaterEvent = false;
   for (let next = from; low <= high; next = (low + high) >> 1) {
-    const placed = yield* firstPlaced(player, order, next, high);
-    if (placed?.place === 0) return placed.event;
-    if (placed && placed.place < 0) low = placed.event.count + 1;
+    const compared = yield* findFirstComparable(player, compare, next, high);
+    if (compared?.comparison === 0) return compared.event;
+    if (compared && compared.comparison < 0) low = compared.event.count + 1;
     else high = next - 1;
-    isPassed ||= placed !== null && placed.place > 0;
+    sawLaterEvent ||= compared !== null && compared.comparison > 0;
     yield;
   }
-  return isPassed ? 'never' : 'not yet';
+  return sawLaterEvent ? 'never' : 'not yet';
 }

@@ -3,8 +3,8 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import { SLOTS, type Slot, segmentId } from '../../sim/aurora/volume/topology.ts';
-import { Follower } from './follow.ts';
-import type { Following, FollowSubject } from './following.ts';
+import { TransactionTracer } from './follow.ts';
+import type { TraceTarget, TransactionTrace } from './following.ts';
 
 const HOSTS: Readonly<Record<Slot, string>> = {
   a: 'A1',
@@ -14,7 +14,7 @@ const HOSTS: Readonly<Record<Slot, string>> = {
   e: 'C1',
   f: 'C2',
 };
-const subject: FollowSubject = {
+const subject: TraceTarget = {
   txn: 17,
   replicas: ['R1'],
   hostOf: (segment) => HOSTS[SLOTS.find((slot) => segment.endsWith(slot)) ?? 'a'],
@@ -77,16 +77,16 @@ const view = (to: number): AuroraNote => ({
 });
 
 /** One event a microsecond, each with one note. */
-function follow(...notes: readonly AuroraNote[]): Following {
-  const follower = new Follower(subject);
+function follow(...notes: readonly AuroraNote[]): TransactionTrace {
+  const follower = new TransactionTracer(subject);
   notes.forEach((note, i) => {
-    follower.read({ timeUs: i + 1, n: 1, notes: [note] } as unknown as AuroraEvent);
+    follower.onEvent({ timeUs: i + 1, n: 1, notes: [note] } as unknown as AuroraEvent);
   });
   return follower.result();
 }
 
 const WRITE = [begun, closed(17, record(1_040), record(1_041), record(1_042)), queued] as const;
-const stageOf = (following: Following, kind: string) =>
+const stageOf = (following: TransactionTrace, kind: string) =>
   following.stages.find((stage) => stage.kind === kind)!;
 
 describe('following a write', () => {
@@ -100,7 +100,7 @@ describe('following a write', () => {
       doneAt: { timeUs: 3, n: 1 },
       points: [{ text }],
     });
-    expect(following.present).toBe('records');
+    expect(following.currentStage).toBe('records');
   });
 
   it('counts acknowledgements one by one, and the fourth finishes', () => {
@@ -140,7 +140,7 @@ describe('following a write', () => {
       ...[acked('a', 1), acked('b', 2), acked('c', 3), acked('d', 4)],
       ...[kept('e'), acked('e', 5), gossip],
     );
-    expect(stageOf(following, 'stored').points.map(({ where }) => where)).toEqual([
+    expect(stageOf(following, 'stored').points.map(({ actor }) => actor)).toEqual([
       'A1',
       'A2',
       'B1',
@@ -149,9 +149,9 @@ describe('following a write', () => {
     expect(stageOf(following, 'stragglers')).toMatchObject({
       done: true,
       points: [
-        { where: 'C1', text: 'on disk' },
-        { where: 'C1', text: 'ack 5 of 6' },
-        { where: 'C2', text: 'from A1 by gossip' },
+        { actor: 'C1', text: 'on disk' },
+        { actor: 'C1', text: 'ack 5 of 6' },
+        { actor: 'C2', text: 'from A1 by gossip' },
       ],
     });
   });

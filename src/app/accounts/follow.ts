@@ -15,306 +15,325 @@ import type { Position } from '../../sim/engine/time.ts';
 import { runningReplicas } from '../../status/components/machines.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import {
-  type Following,
-  type FollowPoint,
-  type FollowSubject,
   type SegmentAck,
-  type StageKind,
-  TITLES,
+  TRACE_STAGE_TITLES,
+  type TracePoint,
+  type TraceStageKind,
+  type TraceTarget,
   type TransactionFailure,
+  type TransactionTrace,
 } from './following.ts';
 
-const KINDS = Object.keys(TITLES) as readonly StageKind[];
+const STAGE_KINDS = Object.keys(TRACE_STAGE_TITLES) as readonly TraceStageKind[];
 
-interface Stage {
+interface StageProgress {
   doneAt: Position | null;
-  points: FollowPoint[];
+  points: TracePoint[];
 }
 
 /** Reads the events of a run in order and keeps what belongs to one transaction. */
-export class Follower {
-  readonly #subject: FollowSubject;
-  readonly #stages: Readonly<Record<StageKind, Stage>>;
+export class TransactionTracer {
+  readonly #target: TraceTarget;
+  readonly #stages: Readonly<Record<TraceStageKind, StageProgress>>;
   /** The newest record of the write in each protection group it touches. */
-  readonly #tails = new Map<GroupId, Lsn>();
+  readonly #lastLsnByGroup = new Map<GroupId, Lsn>();
   readonly #records: LogRecord[] = [];
   #acks: readonly SegmentAck[] = [];
   readonly #sent = new Set<GroupId>();
   readonly #stored = new Set<SegmentId>();
   readonly #acked = new Set<SegmentId>();
-  readonly #sealed = new Set<GroupId>();
+  readonly #quorumReached = new Set<GroupId>();
   /** How many copies can answer. */
-  readonly #members = new Map<GroupId, number>();
-  readonly #caughtUp = new Set<ActorId>();
-  readonly #statements = new Map<SessionId, FollowPoint>();
+  readonly #memberCounts = new Map<GroupId, number>();
+  readonly #caughtUpReplicas = new Set<ActorId>();
+  readonly #statements = new Map<SessionId, TracePoint>();
   #session: SessionId | null = null;
   #instance: ActorId = INITIAL_WRITER_ID;
   #commitLsn: Lsn | null = null;
   #failure: TransactionFailure | null = null;
   /** The event with which it was answered, or ended badly. */
-  #endedWith: number | null = null;
+  #endEventIndex: number | null = null;
   #at: Position = { timeUs: 0, n: 0 };
-  #event = 0;
+  #eventIndex = 0;
 
-  constructor(subject: FollowSubject) {
-    this.#subject = subject;
-    const stage = (): Stage => ({ doneAt: null, points: [] });
-    this.#stages = Object.fromEntries(KINDS.map((kind) => [kind, stage()])) as Record<
-      StageKind,
-      Stage
+  constructor(target: TraceTarget) {
+    this.#target = target;
+    const stage = (): StageProgress => ({ doneAt: null, points: [] });
+    this.#stages = Object.fromEntries(STAGE_KINDS.map((kind) => [kind, stage()])) as Record<
+      TraceStageKind,
+      StageProgress
     >;
   }
 
   /** Nothing is left to come of it, or what is left was not heard of since an event. */
-  isOver(since: number): boolean {
-    const isAllDone = KINDS.every((kind) => this.#stages[kind].doneAt !== null);
-    const isAllAcked = [...this.#tails.keys()].every(
-      (group) => this.#count(this.#acked, group) >= (this.#members.get(group) ?? 1),
+  isFinished(since: number): boolean {
+    const isAllDone = STAGE_KINDS.every((kind) => this.#stages[kind].doneAt !== null);
+    const isAllAcked = [...this.#lastLsnByGroup.keys()].every(
+      (group) => this.#countInGroup(this.#acked, group) >= (this.#memberCounts.get(group) ?? 1),
     );
-    return (isAllDone && isAllAcked) || (this.#endedWith !== null && this.#endedWith < since);
+    return (
+      (isAllDone && isAllAcked) || (this.#endEventIndex !== null && this.#endEventIndex < since)
+    );
   }
 
-  read({ count, timeUs, n, notes }: AuroraEvent): void {
+  onEvent({ count, timeUs, n, notes }: AuroraEvent): void {
     this.#at = { timeUs, n };
-    this.#event = count;
-    for (const note of notes) this.#note(note);
+    this.#eventIndex = count;
+    for (const note of notes) this.#onNote(note);
   }
 
-  result(): Following {
-    const stages = KINDS.map((kind) => {
+  result(): TransactionTrace {
+    const stages = STAGE_KINDS.map((kind) => {
       const { doneAt, points } = this.#stages[kind];
-      return { kind, title: TITLES[kind], done: doneAt !== null, doneAt, points: [...points] };
+      return {
+        kind,
+        title: TRACE_STAGE_TITLES[kind],
+        done: doneAt !== null,
+        doneAt,
+        points: [...points],
+      };
     });
     return {
-      txn: this.#subject.txn,
+      txn: this.#target.txn,
       session: this.#session,
       records: [...this.#records],
       acks: this.#acks,
       stages,
-      present: stages.find(({ done }) => !done)?.kind ?? null,
+      currentStage: stages.find(({ done }) => !done)?.kind ?? null,
       failure: this.#failure,
     };
   }
 
-  #note(note: AuroraNote): void {
+  #onNote(note: AuroraNote): void {
     switch (note.type) {
       case 'statement':
-        this.#statement(note);
+        this.#onStatement(note);
         break;
       case 'transaction-begun':
-        this.#begun(note);
+        this.#onTransactionBegun(note);
         break;
       case 'mtr-closed':
-        this.#closed(note);
+        this.#onMtrClosed(note);
         break;
       case 'commit-queued':
-        this.#queued(note);
+        this.#onCommitQueued(note);
         break;
       case 'batch-sent':
-        this.#left(note);
+        this.#onBatchSent(note);
         break;
       case 'persisted':
       case 'gossip-filled':
         this.#onPersisted(note);
         break;
       case 'acked':
-        this.#acknowledged(note);
+        this.#onAck(note);
         break;
       case 'vdl':
-        this.#durable(note.to);
+        this.#onVdlAdvanced(note.to);
         break;
       case 'commit-returned':
-        this.#returned(note);
+        this.#onCommitReturned(note);
         break;
       case 'replica-applied':
       case 'replica-skipped':
-        this.#reachedReplica(note);
+        this.#onReplicaRecord(note);
         break;
       case 'read-view':
-        this.#seenBy(note);
+        this.#onReadView(note);
         break;
       case 'rolled-back':
-        if (note.txn === this.#subject.txn) this.#ended('rolled back');
+        if (note.txn === this.#target.txn) this.#fail('rolled back');
         break;
       case 'range-recorded':
-        this.#annulled(note);
+        this.#onRangeAnnulled(note);
         break;
       case 'fenced':
-        this.#cutOff(note.instance);
+        this.#onInstanceLost(note.instance);
         break;
       case 'instance':
-        if (note.state === 'down') this.#cutOff(note.instance);
+        if (note.state === 'down') this.#onInstanceLost(note.instance);
     }
   }
 
-  #add(kind: StageKind, where: ActorId, text: string, segment: SegmentId | null = null): void {
-    this.#stages[kind].points.push({ where, segment, at: this.#at, text });
+  #addPoint(
+    kind: TraceStageKind,
+    actor: ActorId,
+    text: string,
+    segment: SegmentId | null = null,
+  ): void {
+    this.#stages[kind].points.push({ actor, segment, at: this.#at, text });
   }
 
-  #finish(kind: StageKind): void {
+  #finishStage(kind: TraceStageKind): void {
     this.#stages[kind].doneAt ??= this.#at;
   }
 
   /** Statements come before anybody knows which transaction they will begin. */
-  #statement({ instance, session, text }: NoteOf<'statement'>): void {
-    const point = { where: instance, segment: null, at: this.#at, text };
+  #onStatement({ instance, session, text }: NoteOf<'statement'>): void {
+    const point = { actor: instance, segment: null, at: this.#at, text };
     if (session === this.#session && this.#commitLsn === null) {
       this.#stages.statement.points.push(point);
     } else this.#statements.set(session, point);
   }
 
-  #begun({ txn, session }: NoteOf<'transaction-begun'>): void {
-    if (txn !== this.#subject.txn) return;
+  #onTransactionBegun({ txn, session }: NoteOf<'transaction-begun'>): void {
+    if (txn !== this.#target.txn) return;
     this.#session = session;
     const statement = this.#statements.get(session);
     if (statement) {
       this.#stages.statement.points.push(statement);
-      this.#instance = statement.where;
+      this.#instance = statement.actor;
     }
-    this.#finish('statement');
+    this.#finishStage('statement');
   }
 
-  #closed({ txn, records }: NoteOf<'mtr-closed'>): void {
-    if (txn !== this.#subject.txn) return;
+  #onMtrClosed({ txn, records }: NoteOf<'mtr-closed'>): void {
+    if (txn !== this.#target.txn) return;
     // Bare records are asked for by nobody.
-    this.#finish('statement');
+    this.#finishStage('statement');
     this.#records.push(...records);
     for (const { group, lsn } of records) {
-      this.#tails.set(group, lsn);
-      this.#beginAnew(group);
+      this.#lastLsnByGroup.set(group, lsn);
+      this.#resetGroup(group);
     }
     const first = records[0]?.lsn ?? 0;
     const last = records.at(-1)?.lsn ?? 0;
     const text = formatLsnRange(first, last);
-    this.#add('records', this.#instance, text);
+    this.#addPoint('records', this.#instance, text);
   }
 
   /** A newer record of the group is not sent, stored or acknowledged because an older one was. */
-  #beginAnew(group: GroupId): void {
-    const isOf = (id: SegmentId | null): boolean =>
+  #resetGroup(group: GroupId): void {
+    const isInGroup = (id: SegmentId | null): boolean =>
       id !== null && parseSegmentId(id).group === group;
     this.#sent.delete(group);
-    this.#sealed.delete(group);
-    this.#acks = this.#acks.filter(({ segment }) => !isOf(segment));
+    this.#quorumReached.delete(group);
+    this.#acks = this.#acks.filter(({ segment }) => !isInGroup(segment));
     for (const set of [this.#stored, this.#acked]) {
-      for (const segment of set) if (isOf(segment)) set.delete(segment);
+      for (const segment of set) if (isInGroup(segment)) set.delete(segment);
     }
     for (const stage of [this.#stages.stored, this.#stages.acknowledged, this.#stages.stragglers]) {
-      stage.points = stage.points.filter(({ segment }) => !isOf(segment));
+      stage.points = stage.points.filter(({ segment }) => !isInGroup(segment));
     }
   }
 
-  #queued({ txn, lsn }: NoteOf<'commit-queued'>): void {
-    if (txn !== this.#subject.txn) return;
+  #onCommitQueued({ txn, lsn }: NoteOf<'commit-queued'>): void {
+    if (txn !== this.#target.txn) return;
     this.#commitLsn = lsn;
-    this.#finish('records');
+    this.#finishStage('records');
     // Everything may have left, and even arrived, while the statement was still running.
-    this.#check();
+    this.#finishGroupStages();
   }
 
-  #left({ group, first, last }: NoteOf<'batch-sent'>): void {
+  #onBatchSent({ group, first, last }: NoteOf<'batch-sent'>): void {
     if (!this.#records.some(({ lsn }) => first <= lsn && lsn <= last)) return;
-    this.#add('sent', this.#instance, `to the segments of PG ${group}`);
-    const tail = this.#tails.get(group);
-    if (tail !== undefined && tail <= last) this.#sent.add(group);
-    this.#check();
+    this.#addPoint('sent', this.#instance, `to the segments of PG ${group}`);
+    const lastLsn = this.#lastLsnByGroup.get(group);
+    if (lastLsn !== undefined && lastLsn <= last) this.#sent.add(group);
+    this.#finishGroupStages();
   }
 
   #onPersisted(note: NoteOf<'persisted'> | NoteOf<'gossip-filled'>): void {
     const { segment, first, last, sclTo } = note;
-    const tail = this.#tails.get(parseSegmentId(segment).group);
-    if (tail === undefined || this.#stored.has(segment)) return;
-    if (sclTo < tail && !(first <= tail && tail <= last)) return;
+    const lastLsn = this.#lastLsnByGroup.get(parseSegmentId(segment).group);
+    if (lastLsn === undefined || this.#stored.has(segment)) return;
+    if (sclTo < lastLsn && !(first <= lastLsn && lastLsn <= last)) return;
     this.#stored.add(segment);
-    const late = this.#sealed.has(parseSegmentId(segment).group);
-    const how = note.type === 'persisted' ? 'on disk' : `from ${this.#host(note.peer)} by gossip`;
-    this.#add(late ? 'stragglers' : 'stored', this.#host(segment), how, segment);
-    this.#check();
+    const isStraggler = this.#quorumReached.has(parseSegmentId(segment).group);
+    const text =
+      note.type === 'persisted' ? 'on disk' : `from ${this.#hostOf(note.peer)} by gossip`;
+    this.#addPoint(isStraggler ? 'stragglers' : 'stored', this.#hostOf(segment), text, segment);
+    this.#finishGroupStages();
   }
 
-  #acknowledged({ segment, host, scl, copies, members, needed }: NoteOf<'acked'>): void {
+  #onAck({ segment, host, scl, copies, members, needed }: NoteOf<'acked'>): void {
     const { group } = parseSegmentId(segment);
-    const tail = this.#tails.get(group);
-    if (tail === undefined || scl < tail || this.#acked.has(segment)) return;
+    const lastLsn = this.#lastLsnByGroup.get(group);
+    if (lastLsn === undefined || scl < lastLsn || this.#acked.has(segment)) return;
     this.#acked.add(segment);
-    this.#members.set(group, members);
-    const place = [...this.#acked].filter((id) => parseSegmentId(id).group === group).length;
-    const late = place > needed;
-    const text = `ack ${place} of ${members}`;
-    this.#add(late ? 'stragglers' : 'acknowledged', host, text, segment);
-    const seals = copies >= needed && !this.#sealed.has(group);
-    this.#acks = [...this.#acks, { segment, host, at: this.#at, seals }];
-    if (seals) this.#sealed.add(group);
-    this.#check();
+    this.#memberCounts.set(group, members);
+    const ordinal = [...this.#acked].filter((id) => parseSegmentId(id).group === group).length;
+    const isStraggler = ordinal > needed;
+    const text = `ack ${ordinal} of ${members}`;
+    this.#addPoint(isStraggler ? 'stragglers' : 'acknowledged', host, text, segment);
+    const completesQuorum = copies >= needed && !this.#quorumReached.has(group);
+    this.#acks = [...this.#acks, { segment, host, at: this.#at, completesQuorum }];
+    if (completesQuorum) this.#quorumReached.add(group);
+    this.#finishGroupStages();
   }
 
-  #durable(to: Lsn): void {
+  #onVdlAdvanced(to: Lsn): void {
     if (this.#commitLsn === null || to < this.#commitLsn || this.#stages.durable.doneAt) return;
-    this.#add('durable', this.#instance, `durable up to LSN ${to}`);
-    this.#finish('durable');
+    this.#addPoint('durable', this.#instance, `durable up to LSN ${to}`);
+    this.#finishStage('durable');
   }
 
-  #returned({ txn, waitedUs }: NoteOf<'commit-returned'>): void {
-    if (txn !== this.#subject.txn) return;
+  #onCommitReturned({ txn, waitedUs }: NoteOf<'commit-returned'>): void {
+    if (txn !== this.#target.txn) return;
     const text = `after ${(waitedUs / 1_000).toFixed(3)} ms`;
-    this.#add('returned', this.#instance, text);
-    this.#finish('returned');
-    this.#endedWith = this.#event;
-    if (this.#subject.replicas.length === 0) this.#finish('replicas');
+    this.#addPoint('returned', this.#instance, text);
+    this.#finishStage('returned');
+    this.#endEventIndex = this.#eventIndex;
+    if (this.#target.replicas.length === 0) this.#finishStage('replicas');
   }
 
-  #ended(failure: TransactionFailure): void {
+  #fail(failure: TransactionFailure): void {
     this.#failure = failure;
-    this.#endedWith = this.#event;
+    this.#endEventIndex = this.#eventIndex;
   }
 
   /** Its writer is gone: whoever opens the volume next finds out what is left of it. */
-  #cutOff(instance: ActorId): void {
-    const isInProgress = this.#records.length > 0 && this.#endedWith === null;
+  #onInstanceLost(instance: ActorId): void {
+    const isInProgress = this.#records.length > 0 && this.#endEventIndex === null;
     if (isInProgress && instance === this.#instance) this.#failure = 'unheard';
   }
 
-  #annulled({ above, upTo }: NoteOf<'range-recorded'>): void {
+  #onRangeAnnulled({ above, upTo }: NoteOf<'range-recorded'>): void {
     const last = this.#commitLsn ?? this.#records[0]?.lsn ?? 0;
     const wasAcknowledged = this.#stages.returned.doneAt !== null;
-    if (!wasAcknowledged && above < last && last <= upTo) this.#ended('lost');
+    if (!wasAcknowledged && above < last && last <= upTo) this.#fail('lost');
   }
 
-  #reachedReplica(note: NoteOf<'replica-applied'> | NoteOf<'replica-skipped'>): void {
+  #onReplicaRecord(note: NoteOf<'replica-applied'> | NoteOf<'replica-skipped'>): void {
     if (!this.#records.some(({ lsn }) => lsn === note.lsn)) return;
-    const what = note.type === 'replica-applied' ? 'applies' : 'skips';
-    this.#add('replicas', note.replica, `${what} LSN ${note.lsn}`);
+    const verb = note.type === 'replica-applied' ? 'applies' : 'skips';
+    this.#addPoint('replicas', note.replica, `${verb} LSN ${note.lsn}`);
   }
 
-  #seenBy({ replica, to }: NoteOf<'read-view'>): void {
-    if (this.#commitLsn === null || to < this.#commitLsn || this.#caughtUp.has(replica)) return;
-    this.#caughtUp.add(replica);
-    this.#add('replicas', replica, `reads as of LSN ${to}`);
-    if (this.#subject.replicas.every((id) => this.#caughtUp.has(id))) this.#finish('replicas');
+  #onReadView({ replica, to }: NoteOf<'read-view'>): void {
+    if (this.#commitLsn === null || to < this.#commitLsn || this.#caughtUpReplicas.has(replica))
+      return;
+    this.#caughtUpReplicas.add(replica);
+    this.#addPoint('replicas', replica, `reads as of LSN ${to}`);
+    if (this.#target.replicas.every((id) => this.#caughtUpReplicas.has(id)))
+      this.#finishStage('replicas');
   }
 
   /** Stages that are done when every group the write touches is. Only once all records are cut. */
-  #check(): void {
+  #finishGroupStages(): void {
     if (this.#commitLsn === null) return;
-    const groups = [...this.#tails.keys()];
-    const stored = (group: GroupId): number => this.#count(this.#stored, group);
-    if (groups.every((group) => this.#sent.has(group))) this.#finish('sent');
-    if (groups.every((group) => stored(group) >= 4)) this.#finish('stored');
-    if (groups.every((group) => this.#sealed.has(group))) this.#finish('acknowledged');
-    if (groups.every((group) => stored(group) === 6)) this.#finish('stragglers');
+    const groups = [...this.#lastLsnByGroup.keys()];
+    const stored = (group: GroupId): number => this.#countInGroup(this.#stored, group);
+    if (groups.every((group) => this.#sent.has(group))) this.#finishStage('sent');
+    if (groups.every((group) => stored(group) >= 4)) this.#finishStage('stored');
+    if (groups.every((group) => this.#quorumReached.has(group))) this.#finishStage('acknowledged');
+    if (groups.every((group) => stored(group) === 6)) this.#finishStage('stragglers');
   }
 
-  #count(segments: ReadonlySet<SegmentId>, group: GroupId): number {
+  #countInGroup(segments: ReadonlySet<SegmentId>, group: GroupId): number {
     return [...segments].filter((id) => parseSegmentId(id).group === group).length;
   }
 
-  #host(segment: SegmentId): HostId {
-    return this.#subject.hostOf(segment);
+  #hostOf(segment: SegmentId): HostId {
+    return this.#target.hostOf(segment);
   }
 }
 
 /** What has to be known to follow a transaction of a run from now on. */
-export function followSubject(player: Pick<RunPlayer, 'run' | 'view'>, txn: TxnId): FollowSubject {
+export function createTraceTarget(
+  player: Pick<RunPlayer, 'run' | 'view'>,
+  txn: TxnId,
+): TraceTarget {
   const { hostsPerZone } = player.run().scenario.config;
   return {
     txn,

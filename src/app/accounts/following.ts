@@ -5,7 +5,7 @@ import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Position } from '../../sim/engine/time.ts';
 
 /** The stages of a write's way, in their order. */
-export type StageKind =
+export type TraceStageKind =
   | 'statement'
   | 'records'
   | 'sent'
@@ -17,21 +17,21 @@ export type StageKind =
   | 'stragglers';
 
 /** One thing that happened to the write. */
-export interface FollowPoint {
+export interface TracePoint {
   /** The instance, host or client it happened at. */
-  readonly where: ActorId;
+  readonly actor: ActorId;
   readonly segment: SegmentId | null;
   readonly at: Position;
   readonly text: string;
 }
 
-export interface FollowStage {
-  readonly kind: StageKind;
+export interface TraceStage {
+  readonly kind: TraceStageKind;
   readonly title: string;
   readonly done: boolean;
   /** When the stage was finished; null before. */
   readonly doneAt: Position | null;
-  readonly points: readonly FollowPoint[];
+  readonly points: readonly TracePoint[];
 }
 
 /** That a copy has all that a write put into its protection group. */
@@ -40,14 +40,14 @@ export interface SegmentAck {
   readonly host: HostId;
   readonly at: Position;
   /** It completed the write quorum. */
-  readonly seals: boolean;
+  readonly completesQuorum: boolean;
 }
 
 /** How a transaction ended that nobody was told of as committed. */
 export type TransactionFailure = 'rolled back' | 'lost' | 'unheard';
 
 /** One write on its way, as far as it has come. */
-export interface Following {
+export interface TransactionTrace {
   readonly txn: TxnId;
   /** The connection it was asked on; null when it has none. */
   readonly session: SessionId | null;
@@ -55,21 +55,21 @@ export interface Following {
   readonly records: readonly LogRecord[];
   /** Copies that the writer has heard of, in that order. */
   readonly acks: readonly SegmentAck[];
-  readonly stages: readonly FollowStage[];
+  readonly stages: readonly TraceStage[];
   /** The first stage that is not done: where the eye belongs. Null when all is done. */
-  readonly present: StageKind | null;
+  readonly currentStage: TraceStageKind | null;
   readonly failure: TransactionFailure | null;
 }
 
 /** What has to be known beside the events. */
-export interface FollowSubject {
+export interface TraceTarget {
   readonly txn: TxnId;
   readonly replicas: readonly ActorId[];
   hostOf(segment: SegmentId): HostId;
 }
 
 /** What each stage is called. */
-export const TITLES: Readonly<Record<StageKind, string>> = {
+export const TRACE_STAGE_TITLES: Readonly<Record<TraceStageKind, string>> = {
   statement: 'The statement arrives',
   records: 'The writer generates redo records',
   sent: 'The writer sends them to storage',

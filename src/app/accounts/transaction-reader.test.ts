@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
-import { openedApp } from '../app.testkit.ts';
-import { finishedAtOnce } from '../clock/errand.ts';
+import { createTestApp } from '../app.testkit.ts';
+import { runToCompletion } from '../clock/errand.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { RecordReader } from './find-record.ts';
-import type { Following } from './following.ts';
+import { LogRecordReader } from './find-record.ts';
+import type { TransactionTrace } from './following.ts';
 import { TransactionReader } from './transaction-reader.ts';
 
-function told(player: RunPlayer, txn: number): Following {
-  const account = finishedAtOnce(new TransactionReader(player, txn).now());
+function told(player: RunPlayer, txn: number): TransactionTrace {
+  const account = runToCompletion(new TransactionReader(player, txn).read());
   if (account.kind !== 'told') throw new Error(`transaction ${txn} is ${account.kind}`);
-  return account.following;
+  return account.trace;
 }
 
 const returned = (player: RunPlayer): readonly NoteOf<'commit-returned'>[] =>
@@ -21,8 +21,8 @@ const returned = (player: RunPlayer): readonly NoteOf<'commit-returned'>[] =>
 
 describe('the account of a transaction', () => {
   it('tells each stage with its moment, in order', async () => {
-    const { app, frames } = await openedApp();
-    frames.pass(12_000);
+    const { app, frames } = await createTestApp();
+    frames.advance(12_000);
     const [first] = returned(app.player);
     const { stages, acks: answers } = told(app.player, first!.txn);
     expect(stages.map(({ kind, done }) => [kind, done])).toEqual([
@@ -42,13 +42,20 @@ describe('the account of a transaction', () => {
     const acks = stages[4]!.points.map(({ segment }) => segment?.split('/')[0]);
     expect(acks.filter((group) => group === acks.at(-1))).toHaveLength(4);
     const last = answers.filter(({ segment }) => segment.startsWith(`${acks.at(-1)}/`));
-    expect(last.map(({ seals }) => seals)).toEqual([false, false, false, true, false, false]);
+    expect(last.map(({ completesQuorum }) => completesQuorum)).toEqual([
+      false,
+      false,
+      false,
+      true,
+      false,
+      false,
+    ]);
   });
 
   it('is the same long after accounts of its events were let go of', {
     timeout: 60_000,
   }, async () => {
-    const { app, api } = await openedApp();
+    const { app, api } = await createTestApp();
     await api.open('busy');
     await api.seek(30_000);
     const [first] = returned(app.player);
@@ -61,18 +68,18 @@ describe('the account of a transaction', () => {
     expect(now.stages.slice(0, 7)).toEqual(then.stages.slice(0, 7));
     expect(app.player.count()).toBe(count);
     const { lsn } = then.records[0]!;
-    expect(finishedAtOnce(new RecordReader(app.player, lsn).now())).toMatchObject({
+    expect(runToCompletion(new LogRecordReader(app.player, lsn).read())).toMatchObject({
       lsn,
       txn: first!.txn,
     });
   });
 
   it('says when there is none yet, and when there will be none', async () => {
-    const { app, api } = await openedApp();
+    const { app, api } = await createTestApp();
     await api.seek(20_000);
     const [first] = returned(app.player);
     const kindOf = (txn: number) =>
-      finishedAtOnce(new TransactionReader(app.player, txn).now()).kind;
+      runToCompletion(new TransactionReader(app.player, txn).read()).kind;
     expect([kindOf(1), kindOf(999_999)]).toEqual(['older', 'unknown']);
     await api.seek(0);
     expect(kindOf(first!.txn)).toBe('ahead');

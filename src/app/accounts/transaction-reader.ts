@@ -7,13 +7,13 @@ import type { Position } from '../../sim/engine/time.ts';
 import type { SlicedTask } from '../clock/errand.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { findEvent } from './find-event.ts';
-import { beginningOf } from './find-record.ts';
-import { Follower, followSubject } from './follow.ts';
-import type { Following } from './following.ts';
+import { txnStartComparator } from './find-record.ts';
+import { createTraceTarget, TransactionTracer } from './follow.ts';
+import type { TransactionTrace } from './following.ts';
 
 /** What is known of a transaction at the present moment. */
 export type TransactionLookup =
-  | { readonly kind: 'told'; readonly following: Following }
+  | { readonly kind: 'told'; readonly trace: TransactionTrace }
   /** It begins later. */
   | { readonly kind: 'ahead'; readonly at: Position }
   /** What it wrote came with the volume. */
@@ -22,22 +22,22 @@ export type TransactionLookup =
   | { readonly kind: 'unknown' };
 
 /** Events between a statement and its first change, which may wait for pages or locks. */
-const FARTHEST_BACK = 5_000;
+const MAX_LOOKBACK_EVENTS = 5_000;
 /** Copies that say nothing for so many events after the answer are not waited for. */
-const FARTHEST_ON = 20_000;
+const MAX_STRAGGLER_EVENTS = 20_000;
 /** Events read between two looks at the clock. */
-const CHUNK = 128;
+const EVENTS_PER_YIELD = 128;
 
 /** Tells what became of one transaction up to the present moment, however long ago it was. */
 export class TransactionReader {
   readonly #player: RunPlayer;
   readonly #txn: TxnId;
   #run: Run | null = null;
-  #begun: AuroraEvent | 'never' | 'not yet' = 'not yet';
+  #startEvent: AuroraEvent | 'never' | 'not yet' = 'not yet';
   /** Where its statement came in, and how far it was read from there. */
-  #first = 0;
-  #count = 0;
-  #follower: Follower | null = null;
+  #firstEventIndex = 0;
+  #lastReadIndex = 0;
+  #tracer: TransactionTracer | null = null;
 
   constructor(player: RunPlayer, txn: TxnId) {
     this.#player = player;
@@ -45,50 +45,53 @@ export class TransactionReader {
   }
 
   /** Only what has happened since it was asked last is read. */
-  *now(): SlicedTask<TransactionLookup> {
+  *read(): SlicedTask<TransactionLookup> {
     const run = this.#player.run();
     const { config } = run.scenario;
     if (this.#txn < bootstrapVolume(config.volume, config).nextTxn) return { kind: 'older' };
-    if (run !== this.#run) this.#begun = 'not yet';
+    if (run !== this.#run) this.#startEvent = 'not yet';
     this.#run = run;
-    if (this.#begun === 'not yet') yield* this.#find();
-    if (typeof this.#begun === 'string') return { kind: 'unknown' };
-    const { count, timeUs, n } = this.#begun;
+    if (this.#startEvent === 'not yet') yield* this.#findStart();
+    if (typeof this.#startEvent === 'string') return { kind: 'unknown' };
+    const { count, timeUs, n } = this.#startEvent;
     if (count > this.#player.count()) return { kind: 'ahead', at: { timeUs, n } };
-    return { kind: 'told', following: yield* this.#follow() };
+    return { kind: 'told', trace: yield* this.#trace() };
   }
 
-  *#find(): SlicedTask {
-    this.#follower = null;
-    this.#begun = yield* findEvent(this.#player, beginningOf(this.#txn));
-    if (typeof this.#begun === 'string') return;
-    const { count } = this.#begun;
-    const session = sessionIn(this.#begun, this.#txn);
-    this.#first = count;
-    for (let at = count; at > Math.max(0, count - FARTHEST_BACK); at--) {
+  *#findStart(): SlicedTask {
+    this.#tracer = null;
+    this.#startEvent = yield* findEvent(this.#player, txnStartComparator(this.#txn));
+    if (typeof this.#startEvent === 'string') return;
+    const { count } = this.#startEvent;
+    const session = sessionIn(this.#startEvent, this.#txn);
+    this.#firstEventIndex = count;
+    for (let at = count; at > Math.max(0, count - MAX_LOOKBACK_EVENTS); at--) {
       const event = this.#player.eventAt(at);
       if (event && isStatementOfSession(event, session)) {
-        this.#first = at;
+        this.#firstEventIndex = at;
         return;
       }
-      if (at % CHUNK === 0) yield;
+      if (at % EVENTS_PER_YIELD === 0) yield;
     }
   }
 
-  *#follow(): SlicedTask<Following> {
-    const now = this.#player.count();
-    if (this.#follower === null || now < this.#count) {
-      this.#follower = new Follower(followSubject(this.#player, this.#txn));
-      this.#count = this.#first - 1;
+  *#trace(): SlicedTask<TransactionTrace> {
+    const currentCount = this.#player.count();
+    if (this.#tracer === null || currentCount < this.#lastReadIndex) {
+      this.#tracer = new TransactionTracer(createTraceTarget(this.#player, this.#txn));
+      this.#lastReadIndex = this.#firstEventIndex - 1;
     }
-    const follower = this.#follower;
-    while (this.#count < now && !follower.isOver(this.#count - FARTHEST_ON)) {
-      this.#count++;
-      const event = this.#player.eventAt(this.#count);
-      if (event) follower.read(event);
-      if (this.#count % CHUNK === 0) yield;
+    const tracer = this.#tracer;
+    while (
+      this.#lastReadIndex < currentCount &&
+      !tracer.isFinished(this.#lastReadIndex - MAX_STRAGGLER_EVENTS)
+    ) {
+      this.#lastReadIndex++;
+      const event = this.#player.eventAt(this.#lastReadIndex);
+      if (event) tracer.onEvent(event);
+      if (this.#lastReadIndex % EVENTS_PER_YIELD === 0) yield;
     }
-    return follower.result();
+    return tracer.result();
   }
 }
 

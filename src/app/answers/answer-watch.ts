@@ -9,7 +9,7 @@ export const expectsReply = ({ op }: Act): boolean =>
   op === 'sql' || op === 'write' || op === 'read';
 
 /** Statements that a client has not heard the answer to. */
-const unanswered = ({ waitingSinceUs, queued }: ClientView): number =>
+const pendingStatementCount = ({ waitingSinceUs, queued }: ClientView): number =>
   queued + (waitingSinceUs === null ? 0 : 1);
 
 /**
@@ -20,7 +20,7 @@ export class ReplyTracker {
   readonly #act: Act;
   readonly #view: () => ClusterView;
   /** Messages under way that carry the question, by their order. */
-  readonly #carriers = new Set<number>();
+  readonly #requestsInFlight = new Set<number>();
   /** The connections that were asked, and how many statements others have asked of them since. */
   readonly #waitingClients = new Map<ActorId, number>();
   #lastReplyUs = 0;
@@ -37,36 +37,38 @@ export class ReplyTracker {
   }
 
   /** Nothing is left to wait for. */
-  get isOver(): boolean {
-    return this.#waitingClients.size === 0 && this.#carriers.size === 0;
+  get isComplete(): boolean {
+    return this.#waitingClients.size === 0 && this.#requestsInFlight.size === 0;
   }
 
   /** Whether a connection still waits for an answer to the act. */
-  waits = (client: ActorId): boolean => this.#waitingClients.has(client);
+  isWaiting = (client: ActorId): boolean => this.#waitingClients.has(client);
 
-  read(event: AuroraEvent): void {
+  onEvent(event: AuroraEvent): void {
     const { envelope, accepted, timeUs } = event;
-    this.#passedOn(event);
-    const others = this.#waitingClients.get(envelope.to);
-    if (envelope.type !== 'REPLY' || !accepted || others === undefined) return;
+    this.#trackForwarding(event);
+    const laterStatements = this.#waitingClients.get(envelope.to);
+    if (envelope.type !== 'REPLY' || !accepted || laterStatements === undefined) return;
     this.#lastReplyUs = timeUs;
     const client = this.#view().clients.find(({ id }) => id === envelope.to);
-    if (!client || unanswered(client) <= others) this.#waitingClients.delete(envelope.to);
+    if (!client || pendingStatementCount(client) <= laterStatements)
+      this.#waitingClients.delete(envelope.to);
   }
 
-  #passedOn({ envelope, sent }: AuroraEvent): void {
+  #trackForwarding({ envelope, sent }: AuroraEvent): void {
     const { type, message, order, to } = envelope;
     // What an act asks for is put on its way just before the act itself is accounted for.
     if (type === 'INTERVENTION' && message.intervention.act === this.#act)
-      this.#carriers.add(order - 1);
-    const carries = this.#carriers.delete(order);
-    if (type === 'SUBMIT') this.#submitted(to, message, carries);
-    else if (carries) for (const { order } of sent) this.#carriers.add(order);
+      this.#requestsInFlight.add(order - 1);
+    const carriesRequest = this.#requestsInFlight.delete(order);
+    if (type === 'SUBMIT') this.#onSubmit(to, message, carriesRequest);
+    else if (carriesRequest) for (const { order } of sent) this.#requestsInFlight.add(order);
   }
 
-  #submitted(client: ActorId, { statements }: SubmitStatementsMessage, isOurs: boolean): void {
-    const others = this.#waitingClients.get(client);
-    if (isOurs) this.#waitingClients.set(client, 0);
-    else if (others !== undefined) this.#waitingClients.set(client, others + statements.length);
+  #onSubmit(client: ActorId, { statements }: SubmitStatementsMessage, isTracked: boolean): void {
+    const laterStatements = this.#waitingClients.get(client);
+    if (isTracked) this.#waitingClients.set(client, 0);
+    else if (laterStatements !== undefined)
+      this.#waitingClients.set(client, laterStatements + statements.length);
   }
 }

@@ -11,59 +11,62 @@ import {
   isNodeReachable,
 } from '../../status/components/machines.ts';
 import { segmentAvailabilityText } from '../reading/cluster-words.ts';
-import { waitsForSomebody } from '../reading/standstill.ts';
+import { needsManualRecovery } from '../reading/standstill.ts';
 import { type SqlSession, sessionNumber } from '../store/sql-sessions.ts';
 
 /** Whether a client has not heard the answer to everything that it was asked. */
-export const isWaiting = ({ waitingSinceUs, queued }: ClientView): boolean =>
+export const isAwaitingReply = ({ waitingSinceUs, queued }: ClientView): boolean =>
   waitingSinceUs !== null || queued > 0;
 
 /** Whether a session asks whoever writes, and has not found anybody who does. */
-export function seeksWriter(session: SqlSession, view: ClusterView): boolean {
+export function isLookingForWriter(session: SqlSession, view: ClusterView): boolean {
   const client = view.clients.find(({ id }) => id === clientOfSession(session.id));
   const writer = currentWriter(view);
   // Who has asked nothing yet finds whoever writes at once.
-  const knows = client === undefined || client.endpoint === writer?.id;
-  return session.endpoint === CLUSTER_ENDPOINT && !(writer && isActiveWriter(writer) && knows);
+  const isEndpointCurrent = client === undefined || client.endpoint === writer?.id;
+  return (
+    session.endpoint === CLUSTER_ENDPOINT &&
+    !(writer && isActiveWriter(writer) && isEndpointCurrent)
+  );
 }
 
 /**
  * Why a client that waits for an answer will not get one before somebody does something, and what that is; null
  * when it only takes its time.
  */
-export function hindranceOf(client: ClientView, view: ClusterView): string | null {
-  const instance = workingFor(client, view);
-  const session = sessionAt(instance, client);
+export function clientBlockedReason(client: ClientView, view: ClusterView): string | null {
+  const instance = findServingInstance(client, view);
+  const session = findClientSession(instance, client);
   const heldBy = session?.heldBy ?? null;
   if (heldBy !== null) {
     const holder = view.clients.find(({ id }) => id === clientOfSession(heldBy));
     if (!holder) return null;
     // Who holds the row may wait as well; an application always goes on.
-    if (isWaiting(holder)) return hindranceOf(holder, view);
+    if (isAwaitingReply(holder)) return clientBlockedReason(holder, view);
     return holder.kind === 'console'
       ? `Session ${sessionNumber(heldBy)} holds a row lock that this statement needs. Run COMMIT or ROLLBACK in that session.`
       : null;
   }
   // A read needs one copy, however many a write would take.
-  if (instance && session?.state === 'reading a page') return unreadable(instance, view);
-  return session?.state === 'running' ? null : unwritable(instance, view);
+  if (instance && session?.state === 'reading a page') return readBlockedReason(instance, view);
+  return session?.state === 'running' ? null : writeBlockedReason(instance, view);
 }
 
-const sessionAt = (instance: InstanceView | undefined, { id }: ClientView) =>
+const findClientSession = (instance: InstanceView | undefined, { id }: ClientView) =>
   instance?.sessions.find((each) => each.session === sessionOfClient(id));
 
 /** Whom a client has asked, or the writer if that one has forwarded it. */
-function workingFor(client: ClientView, view: ClusterView): InstanceView | undefined {
+function findServingInstance(client: ClientView, view: ClusterView): InstanceView | undefined {
   const instance = findInstanceView(view, client.endpoint);
-  return sessionAt(instance, client)?.state === 'waiting for the writer'
+  return findClientSession(instance, client)?.state === 'waiting for the writer'
     ? currentWriter(view)
     : instance;
 }
 
 /** Why nobody answers who has to write. */
-function unwritable(instance: InstanceView | undefined, view: ClusterView): string | null {
+function writeBlockedReason(instance: InstanceView | undefined, view: ClusterView): string | null {
   const worst = leastHealthyGroup(view);
-  if (worst && waitsForSomebody(view))
+  if (worst && needsManualRecovery(view))
     return `${segmentAvailabilityText(worst)}, too few for a write quorum. Restart or reconnect a storage node, then resume playback.`;
   // Who asks at an old address finds the new writer by itself.
   if (view.instances.some(isActiveWriter)) return null;
@@ -75,7 +78,7 @@ function unwritable(instance: InstanceView | undefined, view: ClusterView): stri
 }
 
 /** Why nobody can make a page that an instance has asked for. */
-function unreadable({ pendingReads }: InstanceView, view: ClusterView): string | null {
+function readBlockedReason({ pendingReads }: InstanceView, view: ClusterView): string | null {
   const group = view.groups.find(
     (each) =>
       !canGroupServeReads(view, each) &&

@@ -15,35 +15,35 @@ import type { RunPlayer } from '../run/run-player.ts';
  * looks for no rows.
  */
 export function listPagesVisited(
-  player: Pick<RunPlayer, 'view' | 'see'>,
+  player: Pick<RunPlayer, 'view' | 'inspect'>,
   session: SessionId,
   statement: Statement,
 ): readonly VisitedPage[] {
   if (statement.kind !== 'select' && statement.kind !== 'update') return [];
-  return player.see((world) => {
+  return player.inspect((world) => {
     const { cache, sessions } = getCurrentWriter(world).context.db;
-    const getPage = (no: number): Page | undefined =>
-      peekPage(cache, no) ?? reconstructLatestPage({ view: player.view() }, world, no);
+    const getPage = (pageNo: number): Page | undefined =>
+      peekPage(cache, pageNo) ?? reconstructLatestPage({ view: player.view() }, world, pageNo);
     const catalog = getPage(CATALOG_PAGE);
     if (!catalog) return [];
-    const begun = lazyQueries.module.startExplainScan(
+    const started = lazyQueries.module.startExplainScan(
       { kind: 'explain', of: statement },
       catalogBodyOf(catalog),
       get(sessions, session)?.database ?? null,
     );
-    return begun.ok ? surveyed(begun.value, getPage) : [];
+    return started.ok ? runExplainScan(started.value, getPage) : [];
   });
 }
 
-function surveyed(
-  begun: ExplainScan,
-  getPage: (no: number) => Page | undefined,
+function runExplainScan(
+  initial: ExplainScan,
+  getPage: (pageNo: number) => Page | undefined,
 ): readonly VisitedPage[] {
-  let survey = begun;
-  while (survey.rest !== null) {
-    const next = lazyQueries.module.stepExplainScan(survey, survey.rest, getPage);
+  let scan = initial;
+  while (scan.rest !== null) {
+    const next = lazyQueries.module.stepExplainScan(scan, scan.rest, getPage);
     if (next.stop) return [];
-    survey = next.scan;
+    scan = next.scan;
   }
-  return survey.pages;
+  return scan.pages;
 }

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { testApp } from '../app.testkit.ts';
+import { createPausedTestApp } from '../app.testkit.ts';
 
 it('repeats only the beginning of a text that is too long, and leaves all of it in the box', async () => {
-  const { store, sqlRunner } = (await testApp()).app;
+  const { store, sqlRunner } = (await createPausedTestApp()).app;
   const text = `SELECT '${'a'.repeat(1_200_000)}'`;
   const { activeSession, setDraft } = store.getState();
   setDraft(activeSession, text);

@@ -5,7 +5,7 @@ import { DEFAULT_RUN, findPreset } from '../../scenario/presets.ts';
 import type { Scenario } from '../../scenario/run.ts';
 import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
 import { endOfInstant, type Position } from '../../sim/engine/time.ts';
-import { testApp } from '../app.testkit.ts';
+import { createPausedTestApp } from '../app.testkit.ts';
 import { openScenario } from './open-scenario.ts';
 
 const LOSSY = findPreset('lossy')!;
@@ -13,13 +13,13 @@ const CUSTOM = { ...DEFAULT_RUN.scenario, says: 'Homework 3: <b>kill</b> two nod
 const LATER = endOfInstant(2_000);
 
 it('describes a chosen scenario until the run uses another one', async () => {
-  const { player, store } = (await testApp()).app;
-  expect(store.getState().described).toBeNull();
+  const { player, store } = (await createPausedTestApp()).app;
+  expect(store.getState().describedScenario).toBeNull();
   openScenario(player, store, 'lossy');
   player.seek(LATER);
-  expect(store.getState().described?.says).toBe(LOSSY.says);
+  expect(store.getState().describedScenario?.says).toBe(LOSSY.says);
   player.open(DEFAULT_RUN);
-  expect(store.getState().described).toBeNull();
+  expect(store.getState().describedScenario).toBeNull();
 });
 
 it.each<[string, boolean, Scenario, Position | null, LinkUiSettings]>([
@@ -32,7 +32,7 @@ it.each<[string, boolean, Scenario, Position | null, LinkUiSettings]>([
   ['the Lab', false, CUSTOM, null, { view: 'lab' }],
 ])('a link with %s shows a description: %s', async (_, isShown, scenario, at, ui) => {
   const hash = encodeLink({ run: { ...DEFAULT_RUN, scenario }, at, play: false, title: '', ui });
-  const { store } = (await testApp({ hash })).app;
+  const { store } = (await createPausedTestApp({ hash })).app;
   expect(store.getState().linkProblem).toBeNull();
-  expect(store.getState().described?.says).toBe(isShown ? scenario.says : undefined);
+  expect(store.getState().describedScenario?.says).toBe(isShown ? scenario.says : undefined);
 });

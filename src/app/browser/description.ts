@@ -8,13 +8,13 @@ import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
 
 /** The scenarios that the page opens with. Reloading one must not add anything to the default screen. */
-const DEFAULTS: readonly string[] = [DEFAULT_RUN.scenario.id, SIX_COPIES_PRESET.id];
+const DEFAULT_SCENARIO_IDS: readonly string[] = [DEFAULT_RUN.scenario.id, SIX_COPIES_PRESET.id];
 
 /**
  * Shows the description of a scenario that was opened from a link or a file. A custom description is always shown,
  * and a built-in one only at time zero or where its script opens. Story steps, questions and the Lab have their own text.
  */
-export function describeOpened(
+export function showScenarioDescription(
   store: AppStore,
   scenario: Scenario,
   at: Position | null,
@@ -24,12 +24,15 @@ export function describeOpened(
   const isCustom = scenario.says !== '' && PRESETS.every(({ says }) => says !== scenario.says);
   const startTimes = [0, findPresetRun(scenario.id)?.at.timeUs];
   const isStart =
-    startTimes.includes(at?.timeUs ?? 0) && scenario.says !== '' && !DEFAULTS.includes(scenario.id);
-  store.getState().setDescribed(!hasOwnText && (isCustom || isStart) ? scenario : null);
+    startTimes.includes(at?.timeUs ?? 0) &&
+    scenario.says !== '' &&
+    !DEFAULT_SCENARIO_IDS.includes(scenario.id);
+  store.getState().setDescribedScenario(!hasOwnText && (isCustom || isStart) ? scenario : null);
 }
 
 /** Hides the description once the run uses another scenario or other settings. */
-export function dropStaleDescription(player: RunPlayer, store: AppStore): void {
-  const { described, setDescribed } = store.getState();
-  if (described !== null && described !== player.run().scenario) setDescribed(null);
+export function hideStaleDescription(player: RunPlayer, store: AppStore): void {
+  const { describedScenario, setDescribedScenario } = store.getState();
+  if (describedScenario !== null && describedScenario !== player.run().scenario)
+    setDescribedScenario(null);
 }

@@ -1,12 +1,12 @@
 import type { AppStore } from '../store/app-store.ts';
-import { panelNow } from '../store/settings.ts';
+import { activePanel } from '../store/settings.ts';
 
 /** What is selected shows in its panel, unless somebody reads the story, which selects things to speak of them. */
-export function inspectSelected(store: AppStore): void {
-  store.subscribe((now, before) => {
-    const { selection, isLanding, story, showPanel } = now;
-    if (selection === null || selection === before.selection || isLanding) return;
-    const reads = story !== null && panelNow(now) === 'story';
-    if (!reads) showPanel('inspect');
+export function openInspectorOnSelect(store: AppStore): void {
+  store.subscribe((state, previous) => {
+    const { selection, isLanding, story, showPanel } = state;
+    if (selection === null || selection === previous.selection || isLanding) return;
+    const isReadingStory = story !== null && activePanel(state) === 'story';
+    if (!isReadingStory) showPanel('inspect');
   });
 }

@@ -1,7 +1,7 @@
 import type { AppState, AppStore } from '../store/app-store.ts';
 
 /** What only the workbench shows, and how each stands while nothing of it is asked for. */
-const AT_REST = {
+const WORKBENCH_DEFAULTS = {
   tab: 'cluster',
   asTable: false,
   legend: false,
@@ -10,16 +10,20 @@ const AT_REST = {
   storyPage: 'questions',
   puzzle: null,
 } as const satisfies Partial<AppState>;
-const TOOLS = Object.keys(AT_REST) as readonly (keyof typeof AT_REST)[];
+const WORKBENCH_KEYS = Object.keys(
+  WORKBENCH_DEFAULTS,
+) as readonly (keyof typeof WORKBENCH_DEFAULTS)[];
 
 /** Whoever asks on the simple stage for something that it does not show gets the workbench, with that in it. */
-export function openToolsWhenNeeded(store: AppStore): void {
-  store.subscribe((now, before) => {
-    if (!now.isLanding || !before.isLanding) return;
+export function openWorkbenchWhenNeeded(store: AppStore): void {
+  store.subscribe((state, previous) => {
+    if (!state.isLanding || !previous.isLanding) return;
     const needsWorkbench =
-      TOOLS.some((name) => now[name] !== before[name] && now[name] !== AT_REST[name]) ||
-      (now.focusGroup === 'all' && before.focusGroup !== 'all' && now.story === null) ||
-      now.settings.panel !== before.settings.panel;
+      WORKBENCH_KEYS.some(
+        (name) => state[name] !== previous[name] && state[name] !== WORKBENCH_DEFAULTS[name],
+      ) ||
+      (state.focusGroup === 'all' && previous.focusGroup !== 'all' && state.story === null) ||
+      state.settings.panel !== previous.settings.panel;
     if (needsWorkbench) store.getState().setLanding(false);
   });
 }

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { createAppStore } from '../store/app-store.ts';
-import { settingsStorage } from '../store/storage.ts';
+import { createSettingsStorage } from '../store/storage.ts';
 import { warnWhenSettingsNotSaved } from './not-kept.ts';
 
 function toldAfterTwoThemes(setItem: () => void): readonly string[] {
-  const store = createAppStore(settingsStorage(() => ({ getItem: () => null, setItem })));
+  const store = createAppStore(createSettingsStorage(() => ({ getItem: () => null, setItem })));
   warnWhenSettingsNotSaved(store);
-  store.getState().change({ theme: 'dark' });
-  store.getState().change({ theme: 'light' });
+  store.getState().updateSettings({ theme: 'dark' });
+  store.getState().updateSettings({ theme: 'light' });
   return store.getState().toasts.map(({ text }) => text);
 }
 
@@ -17,9 +17,9 @@ it.each([
   [{ prices: { io: 1 } }, 1],
   [{ simple: false }, 0],
 ] as const)('says so of all that somebody chooses, and of nothing else: %j', (change, told) => {
-  const store = createAppStore(settingsStorage(() => null));
+  const store = createAppStore(createSettingsStorage(() => null));
   warnWhenSettingsNotSaved(store);
-  store.getState().change(change);
+  store.getState().updateSettings(change);
   expect(store.getState().toasts).toHaveLength(told);
 });
 

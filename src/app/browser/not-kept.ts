@@ -11,10 +11,14 @@ const USER_PREFERENCE_KEYS = [
 
 /** Says once that how somebody wants the page cannot be kept. */
 export function warnWhenSettingsNotSaved(store: AppStore): void {
-  const stop = store.subscribe(({ settings, storageBlocked, toast }, { settings: before }) => {
-    const preferenceChanged = USER_PREFERENCE_KEYS.some((name) => settings[name] !== before[name]);
-    if (!storageBlocked || !preferenceChanged) return;
-    stop();
-    toast(STORAGE_BLOCKED_MESSAGE, { tone: 'problem' });
-  });
+  const unsubscribe = store.subscribe(
+    ({ settings, storageBlocked, toast }, { settings: previous }) => {
+      const preferenceChanged = USER_PREFERENCE_KEYS.some(
+        (name) => settings[name] !== previous[name],
+      );
+      if (!storageBlocked || !preferenceChanged) return;
+      unsubscribe();
+      toast(STORAGE_BLOCKED_MESSAGE, { tone: 'problem' });
+    },
+  );
 }

@@ -12,5 +12,5 @@ export function openScenario(player: RunPlayer, store: AppStore, id: string): vo
   const { run, at } = opening;
   const { seed } = player.run();
   player.open(run.interventions.length > 0 ? run : { ...run, seed }, at);
-  store.getState().setDescribed(run.scenario);
+  store.getState().setDescribedScenario(run.scenario);
 }

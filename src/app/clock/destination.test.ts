@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
-import { lsnIn, numberedIn, typedMomentUs } from './destination.ts';
+import { parseLsn, parseTimeUs, parseTxnOrPageRef } from './destination.ts';
 
 describe('where somebody wants to go', () => {
   it.each([
@@ -13,14 +13,14 @@ describe('where somebody wants to go', () => {
     ['2 min', 120_000_000],
     ['01:31.2', 91_200_000],
   ])('reads %s as a moment', (text, us) => {
-    expect(typedMomentUs(text)).toBe(us);
+    expect(parseTimeUs(text)).toBe(us);
   });
 
   it('understands what the clock shows, to the digit it shows', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 3_000_000_000 }), (us) => {
         const shown = formatClockTime(us);
-        const read = typedMomentUs(shown);
+        const read = parseTimeUs(shown);
         expect(read).not.toBeNull();
         expect(formatClockTime(read ?? -1)).toBe(shown);
       }),
@@ -30,14 +30,14 @@ describe('where somebody wants to go', () => {
   it.each(['', '12', 'ms', '-3 ms', '1e9 s', '12 hours', '1:99', '1042'])(
     'takes "%s" for no moment',
     (text) => {
-      expect(typedMomentUs(text)).toBeNull();
+      expect(parseTimeUs(text)).toBeNull();
     },
   );
 
   it('reads an LSN with and without its name, and nothing else as one', () => {
-    for (const text of ['1042', '#1042', 'LSN 1042', 'lsn1042']) expect(lsnIn(text)).toBe(1_042);
+    for (const text of ['1042', '#1042', 'LSN 1042', 'lsn1042']) expect(parseLsn(text)).toBe(1_042);
     for (const text of ['', 'B2', '10.5', '12 ms', '-4', '9'.repeat(13)])
-      expect(lsnIn(text)).toBeNull();
+      expect(parseLsn(text)).toBeNull();
   });
 });
 
@@ -48,5 +48,5 @@ it.each([
   ['transaction', null],
   ['20', null],
 ])('%s leads to %j', (text, expected) => {
-  expect(numberedIn(text)).toEqual(expected);
+  expect(parseTxnOrPageRef(text)).toEqual(expected);
 });

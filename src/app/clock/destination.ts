@@ -1,39 +1,39 @@
 import type { Micros } from '../../sim/engine/time.ts';
 
-const UNITS: Readonly<Record<string, Micros>> = {
+const US_PER_UNIT: Readonly<Record<string, Micros>> = {
   µs: 1,
   us: 1,
   ms: 1_000,
   s: 1_000_000,
   min: 60_000_000,
 };
-const TIME = /^(\d{1,9}(?:\.\d{1,6})?)\s*(µs|us|ms|s|min)$/;
-const CLOCK = /^(\d{1,4}):([0-5]?\d(?:\.\d{1,3})?)$/;
+const DURATION_PATTERN = /^(\d{1,9}(?:\.\d{1,6})?)\s*(µs|us|ms|s|min)$/;
+const CLOCK_PATTERN = /^(\d{1,4}):([0-5]?\d(?:\.\d{1,3})?)$/;
 
 /** A moment as people write one: `12.85 ms`, `350us`, `1.2 s`, `01:31.2`. Null for anything else. */
-export function typedMomentUs(text: string): Micros | null {
+export function parseTimeUs(text: string): Micros | null {
   const normalized = text.trim().toLowerCase();
-  const clock = CLOCK.exec(normalized);
+  const clock = CLOCK_PATTERN.exec(normalized);
   if (clock) return Math.round((Number(clock[1]) * 60 + Number(clock[2])) * 1_000_000);
-  const [, amount, unit = ''] = TIME.exec(normalized) ?? [];
-  const factor = UNITS[unit];
+  const [, amount, unit = ''] = DURATION_PATTERN.exec(normalized) ?? [];
+  const factor = US_PER_UNIT[unit];
   return amount === undefined || factor === undefined ? null : Math.round(Number(amount) * factor);
 }
 
 /** The number of a record as people write one: `1042`, `#1042`, `LSN 1042`. Null for anything else. */
-export function lsnIn(text: string): number | null {
+export function parseLsn(text: string): number | null {
   const [, digits] = /^(?:#|lsn\s*)?(\d{1,12})$/i.exec(text.trim()) ?? [];
   return digits === undefined ? null : Number(digits);
 }
 
-const NUMBERED = { transaction: 'transaction', txn: 'transaction', page: 'page' } as const;
+const KIND_BY_KEYWORD = { transaction: 'transaction', txn: 'transaction', page: 'page' } as const;
 
 /** A transaction or page as people write one: `transaction 20`, `txn 20`, `page 7`. Null for anything else. */
-export function numberedIn(
+export function parseTxnOrPageRef(
   text: string,
 ): { readonly kind: 'transaction' | 'page'; readonly id: string } | null {
   const [, kind = '', id] = /^(transaction|txn|page)\s*#?(\d{1,12})$/i.exec(text.trim()) ?? [];
   return id === undefined
     ? null
-    : { kind: NUMBERED[kind.toLowerCase() as keyof typeof NUMBERED], id };
+    : { kind: KIND_BY_KEYWORD[kind.toLowerCase() as keyof typeof KIND_BY_KEYWORD], id };
 }

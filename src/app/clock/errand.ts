@@ -1,25 +1,25 @@
 /** Time that work may take of one frame, so that a frame stays a frame. */
-export const SLICE_MS = 8;
+export const TIME_SLICE_MS = 8;
 
 /** Events computed between two looks at the wall clock. */
-export const CHUNK = 128;
+export const EVENTS_PER_CLOCK_CHECK = 128;
 
 /** The share of a frame that is being used up. */
 export class TimeSlice {
   readonly #now: () => number;
-  #until = 0;
+  #deadlineMs = 0;
 
   /** `now`: the wall clock, in milliseconds. */
   constructor(now: () => number) {
     this.#now = now;
   }
 
-  begin(forMs = SLICE_MS): void {
-    this.#until = this.#now() + forMs;
+  start(durationMs = TIME_SLICE_MS): void {
+    this.#deadlineMs = this.#now() + durationMs;
   }
 
-  late(): boolean {
-    return this.#now() >= this.#until;
+  isExpired(): boolean {
+    return this.#now() >= this.#deadlineMs;
   }
 }
 
@@ -30,7 +30,7 @@ export class TimeSlice {
 export type SlicedTask<T = void> = Generator<void, T, void>;
 
 /** Does all of it at once. */
-export function finishedAtOnce<T>(task: SlicedTask<T>): T {
+export function runToCompletion<T>(task: SlicedTask<T>): T {
   let step = task.next();
   while (!step.done) step = task.next();
   return step.value;

@@ -1,7 +1,7 @@
-import type { Frames } from './frames.ts';
+import type { FrameScheduler } from './frames.ts';
 
 /** Frames remembered: ten seconds of them. */
-const REMEMBERED = 600;
+const MAX_SAMPLES = 600;
 
 export interface FrameReport {
   /** Frames drawn since the page opened. */
@@ -16,19 +16,19 @@ export interface FrameReport {
 export class FrameStats {
   #frames = 0;
   #requestedWhilePaused = 0;
-  readonly #ms: number[] = [];
+  readonly #durationsMs: number[] = [];
 
-  frame(ms: number): void {
-    this.#ms[this.#frames % REMEMBERED] = ms;
+  recordFrame(ms: number): void {
+    this.#durationsMs[this.#frames % MAX_SAMPLES] = ms;
     this.#frames++;
   }
 
-  requested(paused: boolean): void {
+  recordRequest(paused: boolean): void {
     if (paused) this.#requestedWhilePaused++;
   }
 
   report(): FrameReport {
-    const sorted = this.#ms.toSorted((a, b) => a - b);
+    const sorted = this.#durationsMs.toSorted((a, b) => a - b);
     const quantile = (permille: number): number =>
       sorted[Math.min(sorted.length - 1, Math.floor((sorted.length * permille) / 1_000))] ?? 0;
     return {
@@ -41,20 +41,24 @@ export class FrameStats {
 }
 
 /** The same frames, with every request and every callback accounted for. */
-export function measured(frames: Frames, stats: FrameStats, isPaused: () => boolean): Frames {
+export function withFrameStats(
+  frames: FrameScheduler,
+  stats: FrameStats,
+  isPaused: () => boolean,
+): FrameScheduler {
   return {
     now: () => frames.now(),
     request: (callback) => {
-      stats.requested(isPaused());
+      stats.recordRequest(isPaused());
       return frames.request((nowMs) => {
         const startMs = frames.now();
         callback(nowMs);
-        stats.frame(frames.now() - startMs);
+        stats.recordFrame(frames.now() - startMs);
       });
     },
     cancel: (request) => frames.cancel(request),
     after: (ms, callback) => frames.after(ms, callback),
-    visible: () => frames.visible(),
-    onVisibility: (listener) => frames.onVisibility(listener),
+    isVisible: () => frames.isVisible(),
+    onVisibilityChange: (listener) => frames.onVisibilityChange(listener),
   };
 }

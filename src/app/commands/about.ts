@@ -1,11 +1,11 @@
-import { statusNow } from '../feeds/announcer.ts';
-import { workloadOf } from '../run/workload.ts';
+import { statusAnnouncement } from '../feeds/announcer.ts';
+import { currentWorkload } from '../run/workload.ts';
 import type { DialogName } from '../store/app-store.ts';
-import { always } from './always.ts';
+import { alwaysEnabled } from './always.ts';
 import type { Command, CommandContext, CommandGroup } from './command.ts';
 
 /** Dialogs, links, status, and ways around the page. */
-export function aboutCommands(context: CommandContext): readonly Command[] {
+export function generalCommands(context: CommandContext): readonly Command[] {
   const { shell, store } = context;
   return [
     {
@@ -13,7 +13,7 @@ export function aboutCommands(context: CommandContext): readonly Command[] {
       group: 'Copy',
       title: () => 'Copy link to this moment',
       keys: ['C'],
-      enabled: always,
+      enabled: alwaysEnabled,
       run: () => shell.copyLink(),
     },
     dialogCommand(context, { id: 'share', group: 'Copy', title: 'Share', keys: ['S'] }),
@@ -22,20 +22,20 @@ export function aboutCommands(context: CommandContext): readonly Command[] {
       group: 'Copy',
       title: () => 'Print this moment',
       keys: [],
-      enabled: always,
+      enabled: alwaysEnabled,
       run: () => shell.print(),
     },
-    statusCommand(context),
+    announceStatusCommand(context),
     {
       id: 'filter',
       group: 'Page',
       title: () => 'Filter events',
       keys: ['/'],
-      enabled: always,
+      enabled: alwaysEnabled,
       run: () => shell.focusFilter(),
     },
-    regionCommand(context, 1),
-    regionCommand(context, -1),
+    focusRegionCommand(context, 1),
+    focusRegionCommand(context, -1),
     dialogCommand(context, {
       id: 'palette',
       group: 'Page',
@@ -56,7 +56,7 @@ export function aboutCommands(context: CommandContext): readonly Command[] {
       group: 'Page',
       title: () => 'Reload to update Redoscope',
       keys: [],
-      enabled: () => store.getState().newer || 'No newer version has been found.',
+      enabled: () => store.getState().updateAvailable || 'No newer version has been found.',
       run: () => shell.reload(),
     },
   ];
@@ -77,31 +77,31 @@ const dialogCommand = (
   group,
   title: () => title,
   keys,
-  enabled: always,
+  enabled: alwaysEnabled,
   run: () => store.getState().openDialog(id),
 });
 
-const statusCommand = ({ player, shell }: CommandContext): Command => ({
+const announceStatusCommand = ({ player, shell }: CommandContext): Command => ({
   id: 'say-status',
   group: 'Page',
   title: () => 'Announce status to screen reader',
   keys: ['N'],
-  enabled: always,
+  enabled: alwaysEnabled,
   run: () =>
     shell.announce(
-      statusNow(player.view(), {
+      statusAnnouncement(player.view(), {
         shownUs: player.shownUs(),
         state: player.state(),
-        workload: workloadOf(player),
+        workload: currentWorkload(player),
       }),
     ),
 });
 
-const regionCommand = ({ shell }: CommandContext, direction: 1 | -1): Command => ({
+const focusRegionCommand = ({ shell }: CommandContext, direction: 1 | -1): Command => ({
   id: direction === 1 ? 'next-region' : 'previous-region',
   group: 'Page',
   title: () => (direction === 1 ? 'Focus next page region' : 'Focus previous page region'),
   keys: [direction === 1 ? 'F6' : 'Shift+F6'],
-  enabled: always,
+  enabled: alwaysEnabled,
   run: () => shell.focusRegion(direction),
 });

@@ -26,57 +26,63 @@ export function selectedNodeOrInstance(
   }
 }
 
-const hostIn = (view: ClusterView, id: ActorId | null): HostView | undefined =>
+const findHost = (view: ClusterView, id: ActorId | null): HostView | undefined =>
   view.hosts.find((host) => host.id === id);
-const instanceIn = (view: ClusterView, id: ActorId | null): InstanceView | undefined =>
+const findInstance = (view: ClusterView, id: ActorId | null): InstanceView | undefined =>
   view.instances.find((instance) => instance.id === id);
 
 /** The Availability Zone that a selection is, or lies in. */
-export function zoneOfSelected(selection: EntityRef | null, view: ClusterView): Az | null {
+export function selectedZone(selection: EntityRef | null, view: ClusterView): Az | null {
   if (selection?.kind === 'zone') return AZS.find((az) => az === selection.id) ?? null;
   const actorId = selectedNodeOrInstance(selection, view);
-  return hostIn(view, actorId)?.az ?? instanceIn(view, actorId)?.az ?? null;
+  return findHost(view, actorId)?.az ?? findInstance(view, actorId)?.az ?? null;
 }
 
 /** What an act brings about arrives within its own microsecond: while time stands, that passes. */
-export function letArrive(player: RunPlayer): void {
+export function flushImmediateEvents(player: RunPlayer): void {
   if (player.state() === 'paused') player.seek(endOfInstant(player.position().timeUs));
 }
 
 /** Does an act and says so in a toast that offers to take it back. */
-export function perform(player: RunPlayer, store: AppStore, act: Act): void {
+export function performActWithToast(player: RunPlayer, store: AppStore, act: Act): void {
   const { toast } = store.getState();
-  const [before, run] = [player.branches()[0], player.run()];
-  const stood = isPausedOrAwaiting(player);
-  let sentence = '';
-  player.together(() => {
-    sentence = player.intervene(act);
+  const [branchBefore, run] = [player.branches()[0], player.run()];
+  const wasPaused = isPausedOrAwaiting(player);
+  let message = '';
+  player.batch(() => {
+    message = player.intervene(act);
     if (player.run() === run) return;
-    if (stood) playUntilReply(player, store, act);
-    letArrive(player);
+    if (wasPaused) playUntilReply(player, store, act);
+    flushImmediateEvents(player);
   });
   if (player.run() === run) {
-    toast(sentence, { tone: 'problem' });
+    toast(message, { tone: 'problem' });
     return;
   }
-  const forked = player.branches()[0] !== before;
+  const forked = player.branches()[0] !== branchBefore;
   if (forked) {
     const branchNotice = 'This starts a new branch. The previous one is kept in the run history.';
-    toast(`${sentence}. ${branchNotice}`, { action: 'switch back' });
-  } else toast(sentence, { action: 'undo' });
+    toast(`${message}. ${branchNotice}`, { action: 'switch back' });
+  } else toast(message, { action: 'undo' });
 }
 
 /** Closes a console session; as when any connection ends, a transaction that is open on it is rolled back. */
-export function leaveSession(player: RunPlayer, store: AppStore, session: SessionId): void {
+export function closeSqlSession(player: RunPlayer, store: AppStore, session: SessionId): void {
   const { sessions, closeSession } = store.getState();
-  const left = sessions.find(({ id }) => id === session);
-  const isOpen = player
+  const closing = sessions.find(({ id }) => id === session);
+  const hasOpenTxn = player
     .view()
     .transactions.some((each) => each.session === session && each.state === 'active');
-  if (left && isOpen) {
-    const { endpoint } = left;
+  if (closing && hasOpenTxn) {
+    const { endpoint } = closing;
     const statements = [{ kind: 'rollback' }] as const;
-    perform(player, store, { op: 'sql', session, endpoint, statements, text: 'ROLLBACK' });
+    performActWithToast(player, store, {
+      op: 'sql',
+      session,
+      endpoint,
+      statements,
+      text: 'ROLLBACK',
+    });
   }
   // Last: what is asked in a session brings it back.
   closeSession(session);

@@ -1,2 +1,2 @@
 /** For commands that can always be done. */
-export const always = (): true => true;
+export const alwaysEnabled = (): true => true;

@@ -4,16 +4,16 @@ import { MAX_INTERVENTIONS } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { submitSqlDraft } from '../answers/answering.ts';
-import { testApp } from '../app.testkit.ts';
-import { leaveSession, perform } from './acts.ts';
+import { createPausedTestApp } from '../app.testkit.ts';
+import { closeSqlSession, performActWithToast } from './acts.ts';
 
 /** A volume at rest, a moment after its beginning. */
-async function desk({ reduced = false, quiet = true } = {}) {
-  const { app, frames, api } = await testApp({ reduced });
+async function desk({ reduced: reducedMotion = false, quiet = true } = {}) {
+  const { app, frames, api } = await createPausedTestApp({ reducedMotion });
   const { player, store } = app;
   if (quiet) player.open(findPresetRun('quiet')!.run);
   await api.seek(1_000);
-  const act = (what: Act): void => perform(player, store, what);
+  const act = (what: Act): void => performActWithToast(player, store, what);
   const commits = (): number => player.view().counters.commits;
   const toasts = (): readonly string[] => store.getState().toasts.map(({ text }) => text);
   const run = async (sql: string, session = store.getState().activeSession): Promise<void> => {
@@ -24,7 +24,7 @@ async function desk({ reduced = false, quiet = true } = {}) {
     store.getState().sessions.flatMap(({ history }) => history.map(({ outcome }) => outcome.kind));
   /** As long as anybody would wait. */
   const pass = (): void => {
-    for (let ms = 0; ms < 30_000 && player.plays(); ms += 100) frames.pass(100);
+    for (let ms = 0; ms < 30_000 && player.isPlaying(); ms += 100) frames.advance(100);
   };
   return { app, player, store, frames, act, commits, toasts, run, answers, pass };
 }
@@ -33,12 +33,12 @@ it('in a run that stands, a write is played until it is answered, and not longer
   const { player, frames, act, commits } = await desk();
   act({ op: 'write', count: 1 });
   expect([player.state(), player.position().timeUs, commits()]).toEqual(['playing', 1_000, 0]);
-  frames.pass(10_000);
+  frames.advance(10_000);
   expect([player.state(), commits()]).toEqual(['paused', 1]);
   const { timeUs } = player.position();
   expect(timeUs).toBeLessThan(5_000);
   act({ op: 'read', target: 'R1' });
-  frames.pass(10_000);
+  frames.advance(10_000);
   expect(player.state()).toBe('paused');
   expect(player.view().clients.every(({ waitingSinceUs }) => waitingSinceUs === null)).toBe(true);
   expect(player.position().timeUs).toBeGreaterThan(timeUs);
@@ -49,7 +49,7 @@ it('many writes are waited for, also where the application is busy with others',
   const before = commits();
   act({ op: 'write', count: 20 });
   act({ op: 'write', count: 1 });
-  frames.pass(20_000);
+  frames.advance(20_000);
   expect(player.state()).toBe('paused');
   expect(commits() - before).toBeGreaterThanOrEqual(21);
   expect(player.position().timeUs).toBeLessThan(15_000);
@@ -59,7 +59,7 @@ it('SQL that is typed is answered, too', async () => {
   const { player, frames, run, answers } = await desk();
   await run('SELECT * FROM orders WHERE id = 1010');
   expect([player.state(), answers()]).toEqual(['playing', ['waiting']]);
-  frames.pass(5_000);
+  frames.advance(5_000);
   expect([player.state(), answers()]).toEqual(['paused', ['result']]);
 });
 
@@ -69,7 +69,7 @@ it('what cannot be answered is said, and the run stands again', async () => {
   act({ op: 'crash', target: 'B1' });
   player.seek({ timeUs: 3_000, n: 0 });
   act({ op: 'write', count: 1 });
-  frames.pass(10_000);
+  frames.advance(10_000);
   expect(player.state()).toBe('paused');
   expect(toasts().at(-1)).toMatch(/^No reply yet\. /);
 });
@@ -90,10 +90,10 @@ it('a read needs one copy: with none it is told so, and not what a write would n
 it('a row that another session has locked is not waited for long', async () => {
   const { player, store, frames, run, answers, toasts } = await desk();
   await run("BEGIN; UPDATE orders SET item = 'ink' WHERE id = 1010");
-  frames.pass(10_000);
+  frames.advance(10_000);
   const other = store.getState().openSession('cluster');
   await run("UPDATE orders SET item = 'tea' WHERE id = 1010", other);
-  frames.pass(10_000);
+  frames.advance(10_000);
   expect([player.state(), answers()]).toEqual(['paused', ['result', 'waiting']]);
   expect(toasts().at(-1)).toMatch(/Session 1 holds a row lock/);
 });
@@ -101,9 +101,9 @@ it('a row that another session has locked is not waited for long', async () => {
 it('with reduced motion the answer comes at once after a moment in which one can step instead', async () => {
   const { player, frames, act, commits } = await desk({ reduced: true });
   act({ op: 'write', count: 1 });
-  frames.pass(1_000);
+  frames.advance(1_000);
   expect([player.position().timeUs, commits()]).toEqual([1_000, 0]);
-  frames.pass(1_000);
+  frames.advance(1_000);
   expect([player.state(), commits()]).toEqual(['paused', 1]);
   expect(player.position().timeUs).toBeLessThan(5_000);
 });
@@ -112,31 +112,31 @@ it('whoever plays, steps, goes elsewhere or takes it back is not paused by an an
   const { player, frames, act } = await desk();
   act({ op: 'write', count: 1 });
   player.undo();
-  expect([player.state(), player.awaits()]).toEqual(['paused', false]);
+  expect([player.state(), player.isWaiting()]).toEqual(['paused', false]);
   act({ op: 'write', count: 1 });
   player.pause();
   player.play();
-  frames.pass(10_000);
+  frames.advance(10_000);
   expect(player.state()).toBe('playing');
   player.seek(START_POSITION);
   act({ op: 'write', count: 1 });
   player.step('event', 1);
-  frames.pass(5_000);
-  expect([player.state(), player.awaits()]).toEqual(['paused', false]);
+  frames.advance(5_000);
+  expect([player.state(), player.isWaiting()]).toEqual(['paused', false]);
 });
 
 it('a run that plays goes on playing', async () => {
   const { player, frames, act } = await desk();
   player.play();
   act({ op: 'write', count: 1 });
-  frames.pass(10_000);
+  frames.advance(10_000);
   expect(player.state()).toBe('playing');
 });
 
 it('who asks during a step, or on a long way, is answered as well', async () => {
   const { player, frames, act, commits, pass } = await desk({ quiet: false });
   player.step('beat', 1);
-  frames.pass(32);
+  frames.advance(32);
   expect(player.state()).toBe('stepping');
   const before = commits();
   act({ op: 'write', count: 1 });
@@ -146,7 +146,7 @@ it('who asks during a step, or on a long way, is answered as well', async () => 
   player.seek({ timeUs: 900_000, n: 0 });
   expect(player.state()).toBe('seeking');
   act({ op: 'read', target: 'R1' });
-  expect(player.awaits()).toBe(true);
+  expect(player.isWaiting()).toBe(true);
 });
 
 it('a COMMIT lets everybody go on who waited for it, and they are heard as well', async () => {
@@ -173,7 +173,7 @@ it('closing a session gives back what its open transaction has locked', async ()
   const other = store.getState().openSession('cluster');
   await run("BEGIN; UPDATE orders SET item = 'ink' WHERE id = 1010", other);
   pass();
-  leaveSession(player, store, other);
+  closeSqlSession(player, store, other);
   pass();
   expect(app.player.view().transactions).toEqual([]);
   await run("UPDATE orders SET item = 'tea' WHERE id = 1010", 101);
@@ -219,7 +219,7 @@ it('a question that was taken back and is asked again is answered, and not waite
   const { app, player, frames, act, commits, pass } = await desk();
   const redo = app.commands.find(({ id }) => id === 'redo')!;
   act({ op: 'write', count: 1 });
-  frames.pass(200);
+  frames.advance(200);
   player.undo();
   void redo.run();
   pass();
@@ -241,8 +241,8 @@ it('the end of a script and the past are places to ask as well', async () => {
     interventions: [{ at: START_POSITION, act: { op: 'write', count: 1 } }],
   });
   player.play();
-  frames.pass(5_000);
-  expect(player.replays()).toBe(true);
+  frames.advance(5_000);
+  expect(player.isAtScriptEnd()).toBe(true);
   const before = commits();
   act({ op: 'write', count: 1 });
   pass();

@@ -1,5 +1,5 @@
 import { PALETTE_NAMES, paletteTitles } from '../../graphics/scene/theme/palettes.ts';
-import { always } from './always.ts';
+import { alwaysEnabled } from './always.ts';
 import type { Command, CommandContext } from './command.ts';
 
 const THEMES = ['system', 'light', 'dark'] as const;
@@ -12,11 +12,11 @@ export function appearanceCommands({ store }: CommandContext): readonly Command[
       group: 'Page',
       title: () => `Theme: ${store.getState().settings.theme}`,
       keys: [],
-      enabled: always,
+      enabled: alwaysEnabled,
       run: () => {
-        const { change, settings } = store.getState();
+        const { updateSettings, settings } = store.getState();
         const next = THEMES[(THEMES.indexOf(settings.theme) + 1) % THEMES.length] ?? 'system';
-        change({ theme: next });
+        updateSettings({ theme: next });
       },
     },
     {
@@ -27,11 +27,11 @@ export function appearanceCommands({ store }: CommandContext): readonly Command[
           ? 'Show more message labels'
           : 'Show fewer message labels',
       keys: [],
-      enabled: always,
-      pressed: () => store.getState().settings.labels === 'few',
+      enabled: alwaysEnabled,
+      isPressed: () => store.getState().settings.labels === 'few',
       run: () => {
-        const { change, settings } = store.getState();
-        change({ labels: settings.labels === 'few' ? 'usual' : 'few' });
+        const { updateSettings, settings } = store.getState();
+        updateSettings({ labels: settings.labels === 'few' ? 'usual' : 'few' });
       },
     },
     ...PALETTE_NAMES.map(
@@ -40,9 +40,9 @@ export function appearanceCommands({ store }: CommandContext): readonly Command[
         group: 'Page',
         title: () => `Colors: ${paletteTitles[palette]}`,
         keys: [],
-        enabled: always,
-        pressed: () => store.getState().settings.palette === palette,
-        run: () => store.getState().change({ palette }),
+        enabled: alwaysEnabled,
+        isPressed: () => store.getState().settings.palette === palette,
+        run: () => store.getState().updateSettings({ palette }),
       }),
     ),
   ];

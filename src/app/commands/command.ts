@@ -1,7 +1,7 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore, EntityRef } from '../store/app-store.ts';
-import type { StoryShelf } from '../story/story-shelf.ts';
+import type { StoryLoader } from '../story/story-shelf.ts';
 
 export type CommandGroup = 'Time' | 'Workload' | 'Fault' | 'Inspect' | 'Story' | 'Copy' | 'Page';
 
@@ -17,7 +17,7 @@ export interface Command {
   /** Keys that count anywhere but where one types, in menus and in dialogs. */
   readonly keys: readonly string[];
   /** What people call it who do not know its name. */
-  readonly others?: readonly string[] | undefined;
+  readonly keywords?: readonly string[] | undefined;
   /** Keys that count only while no widget has a use for them: focus on the stage or nowhere. */
   readonly stageKeys?: readonly string[];
   /** Keys that count only while the timeline has focus. */
@@ -27,7 +27,7 @@ export interface Command {
   /** True, or a sentence saying why not. */
   enabled(): true | string;
   /** For toggles: whether it is on. */
-  pressed?(): boolean;
+  isPressed?(): boolean;
   /** What it would do to the run now; null when nothing. Left out where it never does anything to it. */
   act?(): Act | null;
   /** Does it, or says in a toast why not. */
@@ -35,15 +35,15 @@ export interface Command {
 }
 
 /** What commands need of the page and cannot do themselves. */
-export interface Shell {
+export interface PageShell {
   /** Moves keyboard focus to the next (1) or previous (-1) region of the page. */
   focusRegion(direction: 1 | -1): void;
   /** Puts the caret into the Events filter. */
   focusFilter(): void;
   /** What keyboard focus is on, of all that can be selected; null when it is elsewhere. */
-  focused(): EntityRef | null;
+  focusedEntity(): EntityRef | null;
   /** Says a sentence through the page's status region at once. */
-  announce(sentence: string): void;
+  announce(message: string): void;
   /** Prints the present moment as a page of its own. */
   print(): void;
   /** Loads the page anew, at the address it has. */
@@ -56,6 +56,6 @@ export interface Shell {
 export interface CommandContext {
   readonly player: RunPlayer;
   readonly store: AppStore;
-  readonly shell: Shell;
-  readonly story: Pick<StoryShelf, 'open' | 'turn'>;
+  readonly shell: PageShell;
+  readonly story: Pick<StoryLoader, 'open' | 'navigate'>;
 }

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { testApp } from '../app.testkit.ts';
+import { createPausedTestApp } from '../app.testkit.ts';
 import type { EntityRef } from '../store/app-store.ts';
-import { panelNow } from '../store/settings.ts';
+import { activePanel } from '../store/settings.ts';
 
 async function desk() {
-  const test = await testApp();
+  const test = await createPausedTestApp();
   const { app } = test;
   app.player.seek({ timeUs: 1_000, n: 0 });
   const command = (id: string) => app.commands.find((each) => each.id === id)!;
@@ -53,7 +53,7 @@ describe('crash and restore', () => {
     const { app, command } = await desk();
     void command('crash').run();
     expect(app.store.getState().killMode).toBe(true);
-    expect(command('crash').pressed?.()).toBe(true);
+    expect(command('crash').isPressed?.()).toBe(true);
     void command('crash').run();
     expect(app.store.getState().killMode).toBe(false);
   });
@@ -64,7 +64,7 @@ describe('crash and restore', () => {
     setKillMode(true);
     for (const leave of [() => setTab('log'), () => setAsTable(true)]) {
       leave();
-      expect(command('crash').pressed?.()).toBe(false);
+      expect(command('crash').isPressed?.()).toBe(false);
       void command('crash').run();
       const { asTable, killMode, tab } = app.store.getState();
       expect({ asTable, killMode, tab }).toEqual({
@@ -122,7 +122,7 @@ describe('other faults', () => {
     select('node', 'C1');
     void command('slow').run();
     await api.seek(2_000);
-    expect([command('slow').pressed?.(), command('slow').title()]).toEqual([
+    expect([command('slow').isPressed?.(), command('slow').title()]).toEqual([
       true,
       'Restore speed of C1',
     ]);
@@ -159,9 +159,9 @@ describe('work', () => {
 
   it('switches the steady workload off and on', async () => {
     const { command, acts } = await desk();
-    expect(command('workload').pressed?.()).toBe(true);
+    expect(command('workload').isPressed?.()).toBe(true);
     void command('workload').run();
-    expect(command('workload').pressed?.()).toBe(false);
+    expect(command('workload').isPressed?.()).toBe(false);
     void command('workload').run();
     expect(acts().map((act) => act.op === 'workload' && act.workload.on)).toEqual([false, true]);
   });
@@ -204,7 +204,7 @@ describe('the page', () => {
         zoomIn: () => asked.push('in'),
         zoomOut: () => asked.push('out'),
         fit: () => asked.push('all'),
-        show: ({ id }) => id === 'B2' && asked.push(id) > 0,
+        zoomTo: ({ id }) => id === 'B2' && asked.push(id) > 0,
       });
       for (const id of ['zoom-in', 'zoom-out', 'zoom-fit']) void command(id).run();
       select('node', 'B2');
@@ -231,9 +231,9 @@ describe('the page', () => {
 
   it('Escape leaves one layer at a time', async () => {
     const { app, command, select } = await desk();
-    const { follow, openDialog, openMenu, setKillMode } = app.store.getState();
+    const { followTxn, openDialog, openMenu, setKillMode } = app.store.getState();
     select('node', 'B2');
-    follow(17);
+    followTxn(17);
     setKillMode(true);
     openDialog('help');
     openMenu({ kind: 'node', id: 'B2' });
@@ -286,7 +286,7 @@ describe('the page', () => {
     expect(command('labels').title()).toBe('Show more message labels');
     void command('colours-tol').run();
     expect(app.store.getState().settings.palette).toBe('tol');
-    expect([command('colours-tol').title(), command('colours-tol').pressed?.()]).toEqual([
+    expect([command('colours-tol').title(), command('colours-tol').isPressed?.()]).toEqual([
       'Colors: Tol',
       true,
     ]);
@@ -295,7 +295,7 @@ describe('the page', () => {
     expect(app.store.getState().settings.panel.open).toBe(null);
     expect(command('panel').title()).toBe('Open the panel');
     void command('panel').run();
-    expect(panelNow(app.store.getState())).toBe('events');
+    expect(activePanel(app.store.getState())).toBe('events');
   });
 
   it('changes speed in steps and says when there is no further one', async () => {

@@ -1,12 +1,12 @@
 import type { AppStore } from '../store/app-store.ts';
-import { aboutCommands } from './about.ts';
+import { generalCommands } from './about.ts';
 import { appearanceCommands } from './appearance.ts';
 import type { Command, CommandContext } from './command.ts';
-import { courseCommands } from './course.ts';
+import { playbackOptionCommands } from './course.ts';
 import { faultCommands } from './fault.ts';
 import { inspectCommands } from './look.ts';
-import { pageFromLogCommand } from './page-from-log.ts';
-import { simpleCommand } from './simple.ts';
+import { pageReconstructionCommand } from './page-from-log.ts';
+import { toggleSimpleViewCommand } from './simple.ts';
 import { storyCommands } from './story.ts';
 import { timeCommands } from './time.ts';
 import { workloadCommands } from './workload.ts';
@@ -15,21 +15,21 @@ import { workloadCommands } from './workload.ts';
 export function createCommands(context: CommandContext): readonly Command[] {
   const all = [
     ...timeCommands(context),
-    ...courseCommands(context),
+    ...playbackOptionCommands(context),
     ...workloadCommands(context),
-    pageFromLogCommand(context),
+    pageReconstructionCommand(context),
     ...faultCommands(context),
     ...inspectCommands(context),
     ...storyCommands(context),
-    ...aboutCommands(context),
-    simpleCommand(context),
+    ...generalCommands(context),
+    toggleSimpleViewCommand(context),
     ...appearanceCommands(context),
   ];
-  return all.map((command) => guarded(command, context.store));
+  return all.map((command) => withEnabledCheck(command, context.store));
 }
 
 /** A command that cannot be done now says why instead, however it was reached. */
-const guarded = (command: Command, store: AppStore): Command => ({
+const withEnabledCheck = (command: Command, store: AppStore): Command => ({
   ...command,
   run: () => {
     const enabled = command.enabled();

@@ -1,52 +1,53 @@
-import type { Loop } from '../run/course.ts';
+import type { LoopRange } from '../run/course.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
-import { always } from './always.ts';
+import { alwaysEnabled } from './always.ts';
 import type { Command, CommandContext } from './command.ts';
 
 /** How time is played and laid out: pace, scale, loop, and the ways a run has gone. */
-export function courseCommands({ player, store }: CommandContext): readonly Command[] {
+export function playbackOptionCommands({ player, store }: CommandContext): readonly Command[] {
   return [
-    paceCommand(store),
-    scaleCommand(store),
+    skipIdleCommand(store),
+    timeScaleCommand(store),
     ...loopCommands(player),
     {
       id: 'history',
       group: 'Time',
       title: () => 'Run history',
-      others: ['history of this run'],
+      keywords: ['history of this run'],
       keys: [],
-      enabled: always,
+      enabled: alwaysEnabled,
       run: () => store.getState().openDialog('history'),
     },
   ];
 }
 
-function paceCommand(store: AppStore): Command {
+function skipIdleCommand(store: AppStore): Command {
   const isGuided = (): boolean => store.getState().settings.pace === 'guided';
   return {
     id: 'guided-pace',
     group: 'Time',
     title: () => 'Skip idle time',
-    others: ['guided pace'],
+    keywords: ['guided pace'],
     keys: [],
-    enabled: always,
-    pressed: isGuided,
-    run: () => store.getState().change({ pace: isGuided() ? 'steady' : 'guided' }),
+    enabled: alwaysEnabled,
+    isPressed: isGuided,
+    run: () => store.getState().updateSettings({ pace: isGuided() ? 'steady' : 'guided' }),
   };
 }
 
-function scaleCommand(store: AppStore): Command {
-  const isInBeats = (): boolean => store.getState().settings.timeScale === 'beats';
+function timeScaleCommand(store: AppStore): Command {
+  const isScaledByKeyEvents = (): boolean => store.getState().settings.timeScale === 'beats';
   return {
     id: 'beats-scale',
     group: 'Time',
     title: () => 'Scale the timeline by key events',
-    others: ['timeline in beats'],
+    keywords: ['timeline in beats'],
     keys: [],
-    enabled: always,
-    pressed: isInBeats,
-    run: () => store.getState().change({ timeScale: isInBeats() ? 'time' : 'beats' }),
+    enabled: alwaysEnabled,
+    isPressed: isScaledByKeyEvents,
+    run: () =>
+      store.getState().updateSettings({ timeScale: isScaledByKeyEvents() ? 'time' : 'beats' }),
   };
 }
 
@@ -54,32 +55,33 @@ function scaleCommand(store: AppStore): Command {
 const MIN_LOOP_HALF_WIDTH_US = 1_000;
 
 /** Around a moment, within what has been computed. */
-function loopAround(shownUs: number, edgeUs: number): Loop {
-  const sideUs = Math.max(MIN_LOOP_HALF_WIDTH_US, edgeUs / 10);
-  const toUs = Math.min(shownUs + sideUs, Math.max(edgeUs, 2 * sideUs));
-  return { fromUs: Math.max(0, toUs - 2 * sideUs), toUs };
+function loopAround(shownUs: number, edgeUs: number): LoopRange {
+  const halfWidthUs = Math.max(MIN_LOOP_HALF_WIDTH_US, edgeUs / 10);
+  const toUs = Math.min(shownUs + halfWidthUs, Math.max(edgeUs, 2 * halfWidthUs));
+  return { fromUs: Math.max(0, toUs - 2 * halfWidthUs), toUs };
 }
 
 function loopCommands(player: RunPlayer): readonly Command[] {
-  const around = (): Loop => player.loop() ?? loopAround(player.shownUs(), player.edge().timeUs);
+  const currentLoop = (): LoopRange =>
+    player.loop() ?? loopAround(player.shownUs(), player.edge().timeUs);
   return [
     {
       id: 'loop',
       group: 'Time',
       title: () => (player.loop() ? 'Stop looping' : 'Loop around this moment'),
-      others: ['repeat'],
+      keywords: ['repeat'],
       keys: [],
-      enabled: always,
-      pressed: () => player.loop() !== null,
-      run: () => player.setLoop(player.loop() ? null : around()),
+      enabled: alwaysEnabled,
+      isPressed: () => player.loop() !== null,
+      run: () => player.setLoop(player.loop() ? null : currentLoop()),
     },
     {
       id: 'loop-from',
       group: 'Time',
       title: () => 'Set loop start here',
       keys: [],
-      enabled: always,
-      run: () => player.setLoop(startingAt(player.shownUs(), around())),
+      enabled: alwaysEnabled,
+      run: () => player.setLoop(withLoopStart(player.shownUs(), currentLoop())),
     },
     {
       id: 'loop-to',
@@ -87,18 +89,18 @@ function loopCommands(player: RunPlayer): readonly Command[] {
       title: () => 'Set loop end here',
       keys: [],
       enabled: () => player.shownUs() > 0 || 'Already at the start of the run.',
-      run: () => player.setLoop(endingAt(player.shownUs(), around())),
+      run: () => player.setLoop(withLoopEnd(player.shownUs(), currentLoop())),
     },
   ];
 }
 
 /** The other end stays where it is, unless that would be before this one. */
-const startingAt = (fromUs: number, { toUs }: Loop): Loop => ({
+const withLoopStart = (fromUs: number, { toUs }: LoopRange): LoopRange => ({
   fromUs,
   toUs: toUs > fromUs ? toUs : fromUs + MIN_LOOP_HALF_WIDTH_US,
 });
 
-const endingAt = (toUs: number, { fromUs }: Loop): Loop => ({
+const withLoopEnd = (toUs: number, { fromUs }: LoopRange): LoopRange => ({
   fromUs: fromUs < toUs ? fromUs : Math.max(0, toUs - MIN_LOOP_HALF_WIDTH_US),
   toUs,
 });

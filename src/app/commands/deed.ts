@@ -1,31 +1,31 @@
 import { ACTION_PROVIDERS } from '../../scenario/acts/acts.ts';
-import { perform, selectedNodeOrInstance, zoneOfSelected } from './acts.ts';
+import { performActWithToast, selectedNodeOrInstance, selectedZone } from './acts.ts';
 import type { Command, CommandContext } from './command.ts';
 
 /** What is offered with a key, as commands that act on whatever is selected. */
-export const offeredCommands = (
+export const entityActionCommands = (
   { player, store }: CommandContext,
   group: 'Workload' | 'Fault',
 ): readonly Command[] =>
-  ACTION_PROVIDERS.flatMap((offer) => {
-    if (offer.keys === undefined || offer.group !== group) return [];
-    const { id, keys, synonyms, targets } = offer;
-    const target = targets.includes('zone') ? zoneOfSelected : selectedNodeOrInstance;
+  ACTION_PROVIDERS.flatMap((provider) => {
+    if (provider.keys === undefined || provider.group !== group) return [];
+    const { id, keys, synonyms, targets } = provider;
+    const targetOf = targets.includes('zone') ? selectedZone : selectedNodeOrInstance;
     // What it would do depends on the moment, so it is asked for each time.
     const action = () =>
-      offer.action(player.view(), target(store.getState().selection, player.view()));
+      provider.action(player.view(), targetOf(store.getState().selection, player.view()));
     return {
       id,
       group,
-      others: synonyms,
+      keywords: synonyms,
       keys: [keys],
       title: () => action().title,
       enabled: () => action().reason ?? true,
-      pressed: () => action().on,
+      isPressed: () => action().on,
       act: () => action().act,
       run: () => {
         const { act } = action();
-        if (act) perform(player, store, act);
+        if (act) performActWithToast(player, store, act);
       },
     };
   });

@@ -1,29 +1,31 @@
 import { isPausedOrAwaiting, playUntilReply } from '../answers/answering.ts';
-import { killsHere } from '../store/look.ts';
-import { letArrive } from './acts.ts';
-import { always } from './always.ts';
+import { isClickToKillActive } from '../store/look.ts';
+import { flushImmediateEvents } from './acts.ts';
+import { alwaysEnabled } from './always.ts';
 import type { Command, CommandContext } from './command.ts';
-import { offeredCommands } from './deed.ts';
+import { entityActionCommands } from './deed.ts';
 
 /** Breaking things and healing them, and taking it back. */
 export function faultCommands(context: CommandContext): readonly Command[] {
-  const offered = offeredCommands(context, 'Fault');
+  const actionCommands = entityActionCommands(context, 'Fault');
   const killMode = killModeCommand(context);
   /** X crashes or restores the selection, a zone as a whole; with nothing selected it is kill mode. */
-  const meant = (): Command => {
+  const resolveCommand = (): Command => {
     const { selection } = context.store.getState();
     const id = selection?.kind === 'zone' ? 'crash-zone' : 'crash';
-    return (selection && offered.find((command) => command.id === id)) ?? killMode;
+    return (selection && actionCommands.find((command) => command.id === id)) ?? killMode;
   };
   const crash: Partial<Command> = {
-    title: () => meant().title(),
-    enabled: () => meant().enabled(),
-    pressed: () => meant().pressed?.() ?? false,
-    act: () => meant().act?.() ?? null,
-    run: () => meant().run(),
+    title: () => resolveCommand().title(),
+    enabled: () => resolveCommand().enabled(),
+    isPressed: () => resolveCommand().isPressed?.() ?? false,
+    act: () => resolveCommand().act?.() ?? null,
+    run: () => resolveCommand().run(),
   };
   return [
-    ...offered.map((command) => (command.id === 'crash' ? { ...command, ...crash } : command)),
+    ...actionCommands.map((command) =>
+      command.id === 'crash' ? { ...command, ...crash } : command,
+    ),
     killMode,
     ...historyCommands(context),
   ];
@@ -33,11 +35,11 @@ const killModeCommand = ({ store }: CommandContext): Command => ({
   id: 'kill-mode',
   group: 'Fault',
   title: () =>
-    killsHere(store.getState()) ? 'Exit kill mode' : 'Kill mode: click a node to kill it',
+    isClickToKillActive(store.getState()) ? 'Exit kill mode' : 'Kill mode: click a node to kill it',
   keys: [],
-  enabled: always,
-  pressed: () => killsHere(store.getState()),
-  run: () => store.getState().setKillMode(!killsHere(store.getState())),
+  enabled: alwaysEnabled,
+  isPressed: () => isClickToKillActive(store.getState()),
+  run: () => store.getState().setKillMode(!isClickToKillActive(store.getState())),
 });
 
 const historyCommands = ({ player, store }: CommandContext): readonly Command[] => [
@@ -45,7 +47,7 @@ const historyCommands = ({ player, store }: CommandContext): readonly Command[] 
     id: 'undo',
     group: 'Fault',
     title: () => 'Undo last action',
-    others: ['undo the last intervention'],
+    keywords: ['undo the last intervention'],
     keys: ['Ctrl+Z'],
     enabled: () => player.canUndo() || 'There is nothing to undo.',
     run: () => {
@@ -60,12 +62,12 @@ const historyCommands = ({ player, store }: CommandContext): readonly Command[] 
     keys: ['Ctrl+Shift+Z'],
     enabled: () => player.canRedo() || 'There is nothing to redo.',
     run: () => {
-      const stood = isPausedOrAwaiting(player);
-      player.together(() => {
+      const wasPaused = isPausedOrAwaiting(player);
+      player.batch(() => {
         player.redo();
         const last = player.run().interventions.at(-1);
-        if (stood && last) playUntilReply(player, store, last.act);
-        letArrive(player);
+        if (wasPaused && last) playUntilReply(player, store, last.act);
+        flushImmediateEvents(player);
       });
     },
   },
@@ -77,7 +79,7 @@ const historyCommands = ({ player, store }: CommandContext): readonly Command[] 
     enabled: () => player.branches().length > 0 || 'This run has no other branch.',
     run: () => {
       const [branch] = player.branches();
-      if (branch) player.switchTo(branch.id);
+      if (branch) player.switchToBranch(branch.id);
       store.getState().dismissActions();
     },
   },

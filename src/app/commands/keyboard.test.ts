@@ -1,9 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { testApp } from '../app.testkit.ts';
-import { commandFor, type Focus, type KeyPress, type KeyRules } from './keyboard.ts';
+import { createPausedTestApp } from '../app.testkit.ts';
+import {
+  type FocusContext,
+  findCommandForKey,
+  type KeyPress,
+  type ShortcutOptions,
+} from './keyboard.ts';
 
-const { app } = await testApp();
-const RULES: KeyRules = { singleKeys: true, apple: false };
+const { app } = await createPausedTestApp();
+const RULES: ShortcutOptions = { singleKeys: true, isApple: false };
 
 const press = (key: string, more: Partial<KeyPress> = {}): KeyPress => ({
   key,
@@ -18,8 +23,8 @@ const press = (key: string, more: Partial<KeyPress> = {}): KeyPress => ({
   ...more,
 });
 
-const meant = (key: KeyPress, focus: Focus = 'stage', rules = RULES): string | null =>
-  commandFor(key, focus, app.commands, rules)?.id ?? null;
+const meant = (key: KeyPress, focus: FocusContext = 'stage', rules = RULES): string | null =>
+  findCommandForKey(key, focus, app.commands, rules)?.id ?? null;
 
 const shift = { shiftKey: true };
 const ctrl = { ctrlKey: true };
@@ -137,7 +142,7 @@ describe('the keyboard', () => {
   });
 
   it('takes Command for Control on Apple systems', async () => {
-    const apple = { ...RULES, apple: true };
+    const apple = { ...RULES, isApple: true };
     expect(meant(press('z', { metaKey: true }), 'stage', apple)).toBe('undo');
     expect(meant(press('z', ctrl), 'stage', apple)).toBeNull();
   });

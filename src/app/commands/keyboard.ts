@@ -16,18 +16,18 @@ export interface KeyPress {
 }
 
 /** Where keyboard focus is, as far as shortcuts care. */
-export type Focus = 'text' | 'menu or dialog' | 'timeline' | 'widget' | 'stage';
+export type FocusContext = 'text' | 'menu or dialog' | 'timeline' | 'widget' | 'stage';
 
-export interface KeyRules {
+export interface ShortcutOptions {
   /** Bare keys are on: WCAG 2.1.4 asks for a way to switch them off. */
   readonly singleKeys: boolean;
   /** On Apple systems Command takes Control's place. */
-  readonly apple: boolean;
+  readonly isApple: boolean;
 }
 
 const LETTER = /^[A-Z]$/;
 const DIGIT = /^[1-9]$/;
-const NAMED = /^(?:Space|Escape|Home|End|F2|F6|Arrow\w+|Page\w+)$/;
+const NAMED_KEY = /^(?:Space|Escape|Home|End|F2|F6|Arrow\w+|Page\w+)$/;
 
 interface Chord {
   readonly ctrl: boolean;
@@ -35,7 +35,7 @@ interface Chord {
   readonly key: string;
 }
 
-function chordOf(keys: string): Chord {
+function parseChord(keys: string): Chord {
   const parts = keys === '+' ? ['+'] : keys.split('+');
   return {
     ctrl: parts.includes('Ctrl'),
@@ -44,43 +44,45 @@ function chordOf(keys: string): Chord {
   };
 }
 
-const FOREIGN = /^\p{L}$/u;
+const UNICODE_LETTER = /^\p{L}$/u;
 
 /** The letter a key stands for: what it types, or its place where the layout types no Latin letter. */
 function letterOf({ key, code }: KeyPress): string {
   const typed = key.toUpperCase();
-  return !LETTER.test(typed) && FOREIGN.test(typed) ? code.replace(/^Key/, '') : typed;
+  return !LETTER.test(typed) && UNICODE_LETTER.test(typed) ? code.replace(/^Key/, '') : typed;
 }
 
-const named = ({ key }: KeyPress): string => (key === ' ' ? 'Space' : key);
+const keyName = ({ key }: KeyPress): string => (key === ' ' ? 'Space' : key);
 
 /** Shift+1 types another sign on every layout, so digits also go by their place on the keyboard. */
 const digitOf = ({ key, code }: KeyPress): string =>
   DIGIT.test(key) ? key : code.replace(/^Digit/, '');
 
-function isKey(press: KeyPress, { key, shift }: Chord): boolean {
+function matchesKey(press: KeyPress, { key, shift }: Chord): boolean {
   if (LETTER.test(key)) return press.shiftKey === shift && letterOf(press) === key;
   if (DIGIT.test(key)) return press.shiftKey === shift && digitOf(press) === key;
-  if (NAMED.test(key)) return press.shiftKey === shift && named(press) === key;
+  if (NAMED_KEY.test(key)) return press.shiftKey === shift && keyName(press) === key;
   // A symbol is what it types: whether that takes Shift or AltGr is the layout's affair.
   return press.key === key;
 }
 
 /** Whether a key press is the chord written as in the help dialog. */
-function matches(press: KeyPress, keys: string, apple: boolean): boolean {
-  const chord = chordOf(keys);
-  const command = apple ? press.metaKey : press.ctrlKey;
-  const other = apple ? press.ctrlKey : press.metaKey;
+function matchesChord(press: KeyPress, keys: string, apple: boolean): boolean {
+  const chord = parseChord(keys);
+  const primaryModifier = apple ? press.metaKey : press.ctrlKey;
+  const otherModifier = apple ? press.ctrlKey : press.metaKey;
   // AltGr reports itself as Control and Alt on some systems.
-  const modifiersMatch = press.altGraph || (!press.altKey && command === chord.ctrl && !other);
-  return modifiersMatch && isKey(press, chord);
+  const modifiersMatch =
+    press.altGraph || (!press.altKey && primaryModifier === chord.ctrl && !otherModifier);
+  return modifiersMatch && matchesKey(press, chord);
 }
 
 /** Keys that do not write anything and so stay on when single keys are off. */
-const isSingle = (keys: string): boolean => !/^(?:Ctrl\+|(?:Shift\+)?F6$|F2$|Escape$)/.test(keys);
+const isSingleKeyShortcut = (keys: string): boolean =>
+  !/^(?:Ctrl\+|(?:Shift\+)?F6$|F2$|Escape$)/.test(keys);
 
 /** The keys of a command that count where focus is. */
-function keysAt(command: Command, focus: Focus): readonly string[] {
+function activeShortcuts(command: Command, focus: FocusContext): readonly string[] {
   switch (focus) {
     case 'text':
       // Undo belongs to the text; looking for something else to do, and moving on, do not.
@@ -97,16 +99,16 @@ function keysAt(command: Command, focus: Focus): readonly string[] {
 }
 
 /** The command that a key press means, if any. */
-export function commandFor(
+export function findCommandForKey(
   press: KeyPress,
-  focus: Focus,
+  focus: FocusContext,
   commands: readonly Command[],
-  { singleKeys, apple }: KeyRules,
+  { singleKeys, isApple }: ShortcutOptions,
 ): Command | null {
   if (press.isComposing) return null;
   const found = commands.find((command) =>
-    keysAt(command, focus).some(
-      (keys) => (singleKeys || !isSingle(keys)) && matches(press, keys, apple),
+    activeShortcuts(command, focus).some(
+      (keys) => (singleKeys || !isSingleKeyShortcut(keys)) && matchesChord(press, keys, isApple),
     ),
   );
   return found && (found.repeats || !press.repeat) ? found : null;

@@ -1,8 +1,8 @@
 import type { TxnId } from '../../sim/database/ids.ts';
 import type { EntityRef } from '../store/app-store.ts';
-import { killsHere } from '../store/look.ts';
-import { VIEWS } from '../store/views.ts';
-import { always } from './always.ts';
+import { isClickToKillActive } from '../store/look.ts';
+import { VIEW_TABS } from '../store/views.ts';
+import { alwaysEnabled } from './always.ts';
 import type { Command, CommandContext } from './command.ts';
 import { panelCommands } from './panels.ts';
 import { zoomCommands } from './zoom.ts';
@@ -13,14 +13,14 @@ const GROUP_KEYS = [1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
 export function inspectCommands(context: CommandContext): readonly Command[] {
   const { store } = context;
   return [
-    ...VIEWS.map(
+    ...VIEW_TABS.map(
       (view, i): Command => ({
         id: `view-${view.id}`,
         group: 'Inspect',
         title: () => `${view.title} view`,
         keys: [`${i + 1}`],
-        enabled: always,
-        pressed: () => store.getState().tab === view.id,
+        enabled: alwaysEnabled,
+        isPressed: () => store.getState().tab === view.id,
         run: () => store.getState().setTab(view.id),
       }),
     ),
@@ -30,8 +30,8 @@ export function inspectCommands(context: CommandContext): readonly Command[] {
       title: () =>
         store.getState().asTable ? 'Show the view as a diagram' : 'Show the view as a table',
       keys: ['Shift+T'],
-      enabled: always,
-      pressed: () => store.getState().asTable,
+      enabled: alwaysEnabled,
+      isPressed: () => store.getState().asTable,
       run: () => store.getState().setAsTable(!store.getState().asTable),
     },
     {
@@ -39,8 +39,8 @@ export function inspectCommands(context: CommandContext): readonly Command[] {
       group: 'Inspect',
       title: () => (store.getState().legend ? 'Hide the legend' : 'Show the legend'),
       keys: [],
-      enabled: always,
-      pressed: () => store.getState().legend,
+      enabled: alwaysEnabled,
+      isPressed: () => store.getState().legend,
       run: () => store.getState().setLegend(!store.getState().legend),
     },
     {
@@ -48,16 +48,16 @@ export function inspectCommands(context: CommandContext): readonly Command[] {
       group: 'Inspect',
       title: () => 'Show estimated cost',
       keys: [],
-      enabled: always,
+      enabled: alwaysEnabled,
       run: () => {
         store.getState().setTab('metrics');
-        store.getState().setBill(true);
+        store.getState().setBillOpen(true);
       },
     },
     ...zoomCommands(context),
     ...GROUP_KEYS.map((digit) => focusGroupCommand(context, digit)),
     menuCommand(context),
-    followCommand(context),
+    followWriteCommand(context),
     escapeCommand(context),
     ...panelCommands(context),
   ];
@@ -72,19 +72,19 @@ function focusGroupCommand({ player, store }: CommandContext, digit: number): Co
     keys: [`Shift+${digit}`],
     enabled: () =>
       group < player.view().groups.length || `This volume has no protection group ${group}.`,
-    pressed: () => store.getState().focusGroup === group,
+    isPressed: () => store.getState().focusGroup === group,
     run: () => store.getState().setFocusGroup(group),
   };
 }
 
 /** Actions for what keyboard focus is on, else for the selection. */
 function menuCommand({ shell, store }: CommandContext): Command {
-  const subject = (): EntityRef | null => shell.focused() ?? store.getState().selection;
+  const subject = (): EntityRef | null => shell.focusedEntity() ?? store.getState().selection;
   return {
     id: 'menu',
     group: 'Inspect',
     title: () =>
-      shell.focused() ? 'Actions for the focused item' : 'Actions for the selected item',
+      shell.focusedEntity() ? 'Actions for the focused item' : 'Actions for the selected item',
     keys: ['M'],
     stageKeys: ['F2'],
     enabled: () => subject() !== null || 'Select something first.',
@@ -93,7 +93,7 @@ function menuCommand({ shell, store }: CommandContext): Command {
 }
 
 /** Leads the eye along one write: the transaction selected, else the newest; or along none when it does already. */
-function followCommand({ store }: CommandContext): Command {
+function followWriteCommand({ store }: CommandContext): Command {
   const txnToFollow = (): TxnId | null => {
     const { selection, summary } = store.getState();
     if (selection?.kind === 'transaction') return Number(selection.id);
@@ -112,9 +112,9 @@ function followCommand({ store }: CommandContext): Command {
       store.getState().followedTxn !== null ||
       txnToFollow() !== null ||
       'There is no write to follow yet. Press W to send one.',
-    pressed: () => store.getState().followedTxn !== null,
+    isPressed: () => store.getState().followedTxn !== null,
     run: () =>
-      store.getState().follow(store.getState().followedTxn === null ? txnToFollow() : null),
+      store.getState().followTxn(store.getState().followedTxn === null ? txnToFollow() : null),
   };
 }
 
@@ -124,14 +124,14 @@ const escapeCommand = ({ store }: CommandContext): Command => ({
   group: 'Inspect',
   title: () => 'Close, exit kill mode, or clear the selection',
   keys: ['Escape'],
-  enabled: always,
+  enabled: alwaysEnabled,
   run: () => {
     const state = store.getState();
     if (state.menu) state.openMenu(null);
     else if (state.dialog) state.openDialog(null);
     else if (state.legend) state.setLegend(false);
-    else if (killsHere(state)) state.setKillMode(false);
-    else if (state.followedTxn !== null) state.follow(null);
+    else if (isClickToKillActive(state)) state.setKillMode(false);
+    else if (state.followedTxn !== null) state.followTxn(null);
     else state.select(null);
   },
 });

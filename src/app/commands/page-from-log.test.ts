@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { testApp } from '../app.testkit.ts';
-import type { HandFrames } from '../player/player.testkit.ts';
+import { createPausedTestApp } from '../app.testkit.ts';
+import type { FakeFrames } from '../player/player.testkit.ts';
 
 /** Lets time pass on screen, and whoever waits for the end of something go on. */
-async function pass(frames: HandFrames, ms: number): Promise<void> {
-  frames.pass(ms);
+async function pass(frames: FakeFrames, ms: number): Promise<void> {
+  frames.advance(ms);
   await new Promise((resolve) => setTimeout(resolve));
 }
 
 async function desk() {
-  const test = await testApp();
+  const test = await createPausedTestApp();
   const command = test.app.commands.find(({ id }) => id === 'page-from-log')!;
   return { ...test, command };
 }

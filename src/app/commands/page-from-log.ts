@@ -2,10 +2,10 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { runningReplicas } from '../../status/components/machines.ts';
-import { lackedRow } from '../reading/lacked-row.ts';
+import { findRowUncachedOnReplica } from '../reading/lacked-row.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { drawsCluster } from '../store/look.ts';
-import { perform } from './acts.ts';
+import { isClusterDiagramVisible } from '../store/look.ts';
+import { performActWithToast } from './acts.ts';
 import type { Command, CommandContext } from './command.ts';
 
 type PageNote = Extract<AuroraNote, { readonly type: `page-${string}` }>;
@@ -27,46 +27,49 @@ const findPageRequest = ({ notes }: AuroraEvent): PageRequestedNote | undefined 
   notes.find((note) => note.type === 'page-requested');
 
 /** True, or why no page has to be built. */
-function isMissing(player: RunPlayer): true | string {
-  if (lackedRow(player)) return true;
+function checkUncachedPage(player: RunPlayer): true | string {
+  if (findRowUncachedOnReplica(player)) return true;
   return runningReplicas(player.view()).length > 0
     ? 'The replica has no modified page to fetch from storage yet. Run some writes first.'
     : 'No read replica is available.';
 }
 
 /** Plays until something has come. False when it has not, or somebody did something else meanwhile. */
-function playUntil(player: RunPlayer, comes: (event: AuroraEvent) => boolean): Promise<boolean> {
+function playUntil(
+  player: RunPlayer,
+  predicate: (event: AuroraEvent) => boolean,
+): Promise<boolean> {
   const untilUs = player.position().timeUs + STAGE_TIMEOUT_US;
-  let come = false;
-  const see = (event: AuroraEvent): boolean => {
-    come ||= comes(event);
-    return come;
+  let hasMatched = false;
+  const observe = (event: AuroraEvent): boolean => {
+    hasMatched ||= predicate(event);
+    return hasMatched;
   };
-  player.playFor({ comes: see, untilUs: () => untilUs, missed: () => {} });
+  player.playUntil({ matches: observe, deadlineUs: () => untilUs, onTimeout: () => {} });
   return new Promise((resolve) => {
-    const stop = player.subscribe(() => {
-      if (player.awaits()) return;
-      stop();
-      resolve(come);
+    const unsubscribe = player.subscribe(() => {
+      if (player.isWaiting()) return;
+      unsubscribe();
+      resolve(hasMatched);
     });
   });
 }
 
 /** Goes to where a page is asked for, and plays slowly from there until it has come. */
-async function watchPage(player: RunPlayer): Promise<void> {
+async function playPageReconstruction(player: RunPlayer): Promise<void> {
   player.stepTo((event) => findPageRequest(event) !== undefined);
   if (!(await player.settled())) return;
   player.finishStep();
   const last = player.eventAt(player.count());
   const request = last && findPageRequest(last);
   if (!request) return;
-  const usualUs = player.rateUs();
-  let slowUs = usualUs;
+  const originalRateUs = player.rateUs();
+  let appliedRateUs = originalRateUs;
   // Whoever chooses another speed meanwhile keeps it.
   const setRate = (rateUs: Micros): void => {
-    if (player.rateUs() !== slowUs) return;
+    if (player.rateUs() !== appliedRateUs) return;
     player.setRate(rateUs);
-    slowUs = rateUs;
+    appliedRateUs = rateUs;
   };
   for (const [until, rateUs] of PLAYBACK_STAGES) {
     setRate(rateUs);
@@ -74,28 +77,28 @@ async function watchPage(player: RunPlayer): Promise<void> {
       note.type === until && note.page === request.page && note.instance === request.instance;
     if (!(await playUntil(player, ({ notes }) => notes.some(isNext)))) break;
   }
-  setRate(usualUs);
+  setRate(originalRateUs);
 }
 
 /** Reads at a replica what its memory lacks, and shows how a storage node builds the page. */
-export const pageFromLogCommand = ({ player, store }: CommandContext): Command => ({
+export const pageReconstructionCommand = ({ player, store }: CommandContext): Command => ({
   id: 'page-from-log',
   group: 'Workload',
   title: () => 'Watch a page being reconstructed',
   keys: [],
-  enabled: () => isMissing(player),
-  act: () => lackedRow(player)?.readAct ?? null,
+  enabled: () => checkUncachedPage(player),
+  act: () => findRowUncachedOnReplica(player)?.readAct ?? null,
   run: async () => {
-    const row = lackedRow(player);
+    const row = findRowUncachedOnReplica(player);
     if (!row) return;
     const { setAsTable, setLanding, setTab } = store.getState();
     setLanding(false);
-    if (!drawsCluster(store.getState())) {
+    if (!isClusterDiagramVisible(store.getState())) {
       setTab('cluster');
       setAsTable(false);
     }
     const run = player.run();
-    perform(player, store, row.readAct);
-    if (player.run() !== run && (await player.settled())) await watchPage(player);
+    performActWithToast(player, store, row.readAct);
+    if (player.run() !== run && (await player.settled())) await playPageReconstruction(player);
   },
 });

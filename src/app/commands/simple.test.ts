@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { testApp } from '../app.testkit.ts';
+import { createPausedTestApp } from '../app.testkit.ts';
 
 it('shows all tools or the simple stage, and the next visit opens with it', async () => {
-  const { app } = await testApp();
+  const { app } = await createPausedTestApp();
   const command = app.commands.find(({ id }) => id === 'simple')!;
   const now = () => {
     const { settings, isLanding } = app.store.getState();

@@ -3,16 +3,16 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
 import { currentWriter } from '../../status/components/machines.ts';
-import { testApp } from '../app.testkit.ts';
-import { perform } from './acts.ts';
+import { createPausedTestApp } from '../app.testkit.ts';
+import { performActWithToast } from './acts.ts';
 
 async function workbench() {
-  const { app } = await testApp();
+  const { app } = await createPausedTestApp();
   const { player, store, commands } = app;
   const skip = commands.find(({ id }) => id === 'skip');
   if (!skip) throw new Error('there is no such command');
   const act = (...acts: readonly Act[]): void => {
-    for (const each of acts) perform(player, store, each);
+    for (const each of acts) performActWithToast(player, store, each);
   };
   const press = async (times = 1): Promise<void> => {
     for (let i = 0; i < times; i++) {

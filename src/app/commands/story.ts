@@ -1,9 +1,9 @@
-import { always } from './always.ts';
+import { alwaysEnabled } from './always.ts';
 import type { Command, CommandContext } from './command.ts';
 
 /** The ways through the story; a presenter's remote sends the same keys. */
 export function storyCommands({ store, story }: CommandContext): readonly Command[] {
-  const reads = (): true | string =>
+  const requireOpenChapter = (): true | string =>
     store.getState().story !== null || 'Open a chapter of the story first.';
   return [
     {
@@ -12,7 +12,7 @@ export function storyCommands({ store, story }: CommandContext): readonly Comman
       title: () =>
         store.getState().settings.story.last === null ? 'Start the story' : 'Continue the story',
       keys: [],
-      enabled: always,
+      enabled: alwaysEnabled,
       run: () => story.open(),
     },
     {
@@ -22,8 +22,8 @@ export function storyCommands({ store, story }: CommandContext): readonly Comman
       keys: [],
       // Whatever scrolls keeps them for itself; in the story's own text they turn the page.
       stageKeys: ['PageDown'],
-      enabled: reads,
-      run: () => story.turn('next'),
+      enabled: requireOpenChapter,
+      run: () => story.navigate('next'),
     },
     {
       id: 'story-back',
@@ -31,16 +31,16 @@ export function storyCommands({ store, story }: CommandContext): readonly Comman
       title: () => 'Previous step of the story',
       keys: [],
       stageKeys: ['PageUp'],
-      enabled: reads,
-      run: () => story.turn('back'),
+      enabled: requireOpenChapter,
+      run: () => story.navigate('back'),
     },
     {
       id: 'story-show',
       group: 'Story',
       title: () => 'Show me: do this story step for me',
       keys: [],
-      enabled: reads,
-      run: () => story.turn('show'),
+      enabled: requireOpenChapter,
+      run: () => story.navigate('show'),
     },
     {
       id: 'presenting',
@@ -50,8 +50,8 @@ export function storyCommands({ store, story }: CommandContext): readonly Comman
           ? 'Exit presentation mode'
           : 'Presentation mode: large text and speaker notes',
       keys: ['P'],
-      enabled: always,
-      pressed: () => store.getState().presenting,
+      enabled: alwaysEnabled,
+      isPressed: () => store.getState().presenting,
       run: () => {
         const { presenting, story: step, setPresenting, setLanding } = store.getState();
         setPresenting(!presenting);

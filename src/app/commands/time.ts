@@ -1,15 +1,15 @@
 import { isCommitEvent } from '../../sim/aurora/narration/beats.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
-import { isWaiting } from '../answers/hindrance.ts';
-import { DEFAULT_RATE, nextRate } from '../player/playback.ts';
-import type { Direction, Grain } from '../run/contract.ts';
-import { happensByItself } from '../run/happens-by-itself.ts';
+import { isAwaitingReply } from '../answers/hindrance.ts';
+import { DEFAULT_PLAYBACK_RATE, nextPlaybackRate } from '../player/playback.ts';
+import type { Grain, StepDirection } from '../run/contract.ts';
+import { isStatusChangeOrConsoleReply } from '../run/happens-by-itself.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { skipTo } from '../run/skip.ts';
-import { workloadOf } from '../run/workload.ts';
+import { skipToEvent } from '../run/skip.ts';
+import { currentWorkload } from '../run/workload.ts';
 import type { AppStore } from '../store/app-store.ts';
-import { PAUSE_ON, type PauseReason } from '../store/event-filter.ts';
-import { always } from './always.ts';
+import { PAUSE_REASONS, type PauseReason } from '../store/event-filter.ts';
+import { alwaysEnabled } from './always.ts';
 import type { Command, CommandContext } from './command.ts';
 
 /** Play, pause, step and speed. */
@@ -20,12 +20,12 @@ export function timeCommands({ player, store }: CommandContext): readonly Comman
       group: 'Time',
       title: () => {
         if (player.state() !== 'paused') return 'Pause';
-        return player.replays() ? 'Replay' : 'Play';
+        return player.isAtScriptEnd() ? 'Replay' : 'Play';
       },
       keys: ['K'],
       stageKeys: ['Space'],
       timelineKeys: ['Space'],
-      enabled: always,
+      enabled: alwaysEnabled,
       run: () => (player.state() === 'paused' ? player.play() : player.pause()),
     },
     skipCommand(player, store),
@@ -46,26 +46,27 @@ const skipCommand = (player: RunPlayer, store: AppStore): Command => ({
   group: 'Time',
   title: () => 'Skip to what happens next',
   keys: ['J'],
-  others: ['fast forward', 'jump ahead', 'wait'],
+  keywords: ['fast forward', 'jump ahead', 'wait'],
   enabled: () => {
     const { awaits, awaited, action } = store.getState().summary.status;
     if (awaits || hasControlMessageInFlight(player)) return true;
     if (awaited && action) return `The cluster cannot recover on its own. ${action.label} first.`;
-    const comes = workloadOf(player).on || player.view().clients.some(isWaiting);
-    return comes || 'No events are pending. Send a write or a read first.';
+    const hasPendingWork =
+      currentWorkload(player).on || player.view().clients.some(isAwaitingReply);
+    return hasPendingWork || 'No events are pending. Send a write or a read first.';
   },
   run: () => {
     // What comes next is what is told, no longer what was done.
     store.getState().dismissActions();
     // Whoever has typed something waits for its answer, and not for those of others.
     const isConsoleWaiting = (): boolean =>
-      player.view().clients.some((client) => client.kind === 'console' && isWaiting(client));
+      player.view().clients.some((client) => client.kind === 'console' && isAwaitingReply(client));
     const awaits = (): boolean => store.getState().summary.status.awaits || isConsoleWaiting();
     return awaits()
-      ? skipTo(player, happensByItself, awaits)
-      : skipTo(
+      ? skipToEvent(player, isStatusChangeOrConsoleReply, awaits)
+      : skipToEvent(
           player,
-          (event) => happensByItself(event) || isCommitEvent(event),
+          (event) => isStatusChangeOrConsoleReply(event) || isCommitEvent(event),
           () => true,
         );
   },
@@ -77,7 +78,7 @@ interface StepSpec {
   readonly key: string;
   readonly timelineKey: string;
   readonly grain: Grain;
-  readonly direction: Direction;
+  readonly direction: StepDirection;
 }
 
 const STEPS: readonly StepSpec[] = [
@@ -150,7 +151,7 @@ const jumpCommands = (player: RunPlayer): readonly Command[] => [
     title: () => 'Go to the start of the run',
     keys: [],
     timelineKeys: ['Home'],
-    enabled: always,
+    enabled: alwaysEnabled,
     run: () => player.seek(START_POSITION),
   },
   {
@@ -159,7 +160,7 @@ const jumpCommands = (player: RunPlayer): readonly Command[] => [
     title: () => 'Go to the latest event',
     keys: ['L'],
     timelineKeys: ['End'],
-    enabled: always,
+    enabled: alwaysEnabled,
     run: () => player.seekEdge(),
   },
 ];
@@ -172,8 +173,8 @@ const speedCommands = (player: RunPlayer): readonly Command[] => [
     keys: ['>'],
     repeats: true,
     enabled: () =>
-      nextRate(player.rateUs(), 1) !== player.rateUs() || 'Already at the fastest speed.',
-    run: () => player.setRate(nextRate(player.rateUs(), 1)),
+      nextPlaybackRate(player.rateUs(), 1) !== player.rateUs() || 'Already at the fastest speed.',
+    run: () => player.setRate(nextPlaybackRate(player.rateUs(), 1)),
   },
   {
     id: 'slower',
@@ -182,21 +183,21 @@ const speedCommands = (player: RunPlayer): readonly Command[] => [
     keys: ['<'],
     repeats: true,
     enabled: () =>
-      nextRate(player.rateUs(), -1) !== player.rateUs() || 'Already at the slowest speed.',
-    run: () => player.setRate(nextRate(player.rateUs(), -1)),
+      nextPlaybackRate(player.rateUs(), -1) !== player.rateUs() || 'Already at the slowest speed.',
+    run: () => player.setRate(nextPlaybackRate(player.rateUs(), -1)),
   },
   {
     id: 'default-speed',
     group: 'Time',
     title: () => 'Default speed',
     keys: ['\\'],
-    enabled: always,
-    run: () => player.setRate(DEFAULT_RATE),
+    enabled: alwaysEnabled,
+    run: () => player.setRate(DEFAULT_PLAYBACK_RATE),
   },
 ];
 
 /** What each breakpoint is called, after "Pause on". */
-export const PAUSE_LABELS: Readonly<Record<PauseReason, string>> = {
+export const PAUSE_REASON_LABELS: Readonly<Record<PauseReason, string>> = {
   'fourth ack': 'the ack that completes a write quorum',
   commit: 'a commit',
   'quorum lost': 'a lost write quorum',
@@ -207,12 +208,12 @@ export const PAUSE_LABELS: Readonly<Record<PauseReason, string>> = {
 
 /** Moments at which playing stops by itself, like breakpoints: `pause-on-fourth-ack` and so on. */
 const pauseOnCommands = (store: AppStore): readonly Command[] =>
-  PAUSE_ON.map((moment) => ({
-    id: `pause-on-${moment.replace(' ', '-')}`,
+  PAUSE_REASONS.map((reason) => ({
+    id: `pause-on-${reason.replace(' ', '-')}`,
     group: 'Time',
-    title: () => `Pause on ${PAUSE_LABELS[moment]}`,
+    title: () => `Pause on ${PAUSE_REASON_LABELS[reason]}`,
     keys: [],
-    enabled: always,
-    pressed: () => store.getState().pauseOn.includes(moment),
-    run: () => store.getState().togglePauseOn(moment),
+    enabled: alwaysEnabled,
+    isPressed: () => store.getState().pauseOn.includes(reason),
+    run: () => store.getState().togglePauseOn(reason),
   }));

@@ -32,12 +32,12 @@ export function zoomCommands({ store }: CommandContext): readonly Command[] {
       title: () => 'Zoom to selection, or back out',
       keys: ['F'],
       enabled: () => {
-        if (!zoomable()?.show) return 'This view cannot zoom to a selection.';
+        if (!zoomable()?.zoomTo) return 'This view cannot zoom to a selection.';
         return store.getState().selection !== null || 'Select something first.';
       },
       run: () => {
         const { selection, toast } = store.getState();
-        if (selection && zoomable()?.show?.(selection) === false)
+        if (selection && zoomable()?.zoomTo?.(selection) === false)
           toast('The selected item is not in this view.', { tone: 'problem' });
       },
     },

@@ -1,9 +1,9 @@
 import { describe, expect, it, vi } from 'vitest';
-import { openedApp, testApp } from '../app.testkit.ts';
+import { createPausedTestApp, createTestApp } from '../app.testkit.ts';
 
 describe('window.redoscope', () => {
   it('has every member the documentation names', async () => {
-    const { api } = await testApp();
+    const { api } = await createPausedTestApp();
     expect(Object.keys(api).toSorted()).toEqual(
       [
         'displayList',
@@ -30,7 +30,7 @@ describe('window.redoscope', () => {
   });
 
   it('is ready when the first picture is drawn', async () => {
-    const { app, api } = await testApp();
+    const { app, api } = await createPausedTestApp();
     let ready = false;
     const waiting = api.ready.then(() => {
       ready = true;
@@ -43,9 +43,9 @@ describe('window.redoscope', () => {
   });
 
   it('can be sent to the time that it tells while it plays', async () => {
-    const { api, frames } = await testApp();
+    const { api, frames } = await createPausedTestApp();
     await api.play(1_001);
-    frames.pass(100);
+    frames.advance(100);
     const shownUs = api.time();
     await api.pause();
     await api.seek(shownUs);
@@ -54,7 +54,7 @@ describe('window.redoscope', () => {
   });
 
   it('seeks, steps, intervenes and takes back, each current when its promise resolves', async () => {
-    const { api } = await testApp();
+    const { api } = await createPausedTestApp();
     await api.seek(3_000);
     expect(api.time()).toBe(3_000);
     const hash = api.hash();
@@ -73,7 +73,7 @@ describe('window.redoscope', () => {
   });
 
   it.each(['paused', 'playing'])('shows what it says was done, and is still %s', async (state) => {
-    const { api } = await testApp();
+    const { api } = await createPausedTestApp();
     await api.seek(3_000);
     if (state === 'playing') await api.play();
     await api.intervene({ op: 'crash', target: 'B1' });
@@ -85,20 +85,20 @@ describe('window.redoscope', () => {
   });
 
   it('says in words what is wrong with an act', async () => {
-    const { api } = await testApp();
+    const { api } = await createPausedTestApp();
     await expect(api.intervene({ op: 'write', count: 'two' })).rejects.toThrow(
       'The action: "count" must be a number, but is "two".',
     );
   });
 
   it('intervenes at a place of its own', async () => {
-    const { api } = await testApp();
+    const { api } = await createPausedTestApp();
     await api.intervene({ at: { timeUs: 2_000, n: 0 }, act: { op: 'crash', target: 'C1' } });
     expect(api.run().interventions[0]).toMatchObject({ at: { timeUs: 2_000, n: 0 } });
   });
 
   it('plays at a rate and pauses', async () => {
-    const { app, api } = await testApp();
+    const { app, api } = await createPausedTestApp();
     await api.play(50_000);
     expect([app.player.state(), app.player.rateUs()]).toEqual(['playing', 50_000]);
     await api.pause();
@@ -106,7 +106,7 @@ describe('window.redoscope', () => {
   });
 
   it('opens presets, links, files, and what run() gave', async () => {
-    const { api } = await testApp();
+    const { api } = await createPausedTestApp();
     await api.seek(2_000);
     await api.intervene({ op: 'crash', target: 'B2' });
     await api.seek(5_000);
@@ -133,12 +133,12 @@ describe('window.redoscope', () => {
       /soon/,
     ],
   ])('refuses the run %j with a sentence', async (given, sentence) => {
-    const { api } = await testApp();
+    const { api } = await createPausedTestApp();
     await expect(api.open(given as never)).rejects.toThrow(sentence);
   });
 
   it('lists events as plain data, filtered by time, type and actor', async () => {
-    const { api } = await testApp();
+    const { api } = await createPausedTestApp();
     await api.seek(5_000);
     const all = api.events();
     expect(all[0]).toMatchObject({ count: 1, timeUs: expect.any(Number), accepted: true });
@@ -153,7 +153,7 @@ describe('window.redoscope', () => {
   });
 
   it('computes no more of a long run anew than the events that are wanted', async () => {
-    const { app, api } = await testApp();
+    const { app, api } = await createPausedTestApp();
     await api.seek(50_000);
     const all = vi.spyOn(app.player, 'events');
     const one = vi.spyOn(app.player, 'eventAt');
@@ -163,7 +163,7 @@ describe('window.redoscope', () => {
   });
 
   it('hands out data that cannot change the run', async () => {
-    const { app, api } = await testApp();
+    const { app, api } = await createPausedTestApp();
     await api.seek(3_000);
     const state = api.state() as { hosts: unknown[] };
     state.hosts.length = 0;
@@ -171,17 +171,17 @@ describe('window.redoscope', () => {
   });
 
   it('reports frames, and none asked for while paused', async () => {
-    const { api, frames } = await openedApp();
-    frames.pass(500);
+    const { api, frames } = await createTestApp();
+    frames.advance(500);
     await api.pause();
-    frames.pass(2_000);
+    frames.advance(2_000);
     await api.seek(1_000);
     expect(api.frameStats()).toMatchObject({ requestedWhilePaused: 0 });
     expect(api.frameStats().frames).toBeGreaterThan(20);
   });
 
   it('shows the display list that the stage supplies', async () => {
-    const { app, api } = await testApp();
+    const { app, api } = await createPausedTestApp();
     expect(api.displayList()).toEqual([]);
     app.api.setDisplayList(() => [{ kind: 'disc' }]);
     expect(api.displayList()).toEqual([{ kind: 'disc' }]);
@@ -189,7 +189,7 @@ describe('window.redoscope', () => {
   });
 });
 
-const { api } = await testApp();
+const { api } = await createPausedTestApp();
 const itself: Record<string, unknown> = {};
 itself['itself'] = itself;
 

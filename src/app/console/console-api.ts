@@ -6,10 +6,16 @@ import type { CheckerVerdict } from '../reading/verdict.ts';
 import type { Grain, PlayerState } from '../run/contract.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { LinkSync } from '../url/link.ts';
-import { must, readPosition, readQuery, readRate, readStep } from './console-arguments.ts';
+import {
+  parseEventQuery,
+  parsePositionArg,
+  parseRateArg,
+  parseStepArgs,
+  unwrapOrThrow,
+} from './console-arguments.ts';
 import { type EventRow, jsonClone } from './console-events.ts';
-import type { Intervening } from './console-runs.ts';
-import { eventsOf } from './events-of.ts';
+import type { InterventionRequest } from './console-runs.ts';
+import { queryEvents } from './events-of.ts';
 
 /** `window.redoscope`: the page for scripts, documented in docs/console.md. */
 export interface ConsoleApi {
@@ -34,10 +40,10 @@ export interface ConsoleApi {
   violations(): readonly object[];
 }
 
-export interface ApiParts {
+export interface ConsoleApiDeps {
   readonly player: RunPlayer;
 
-  readonly links: Pick<LinkSync, 'linkHere'>;
+  readonly links: Pick<LinkSync, 'currentLink'>;
   readonly stats: FrameStats;
   readonly version: string;
   /** What comes after the first picture is there. */
@@ -46,7 +52,7 @@ export interface ApiParts {
 }
 
 /** What the page hands over once it has drawn for the first time. */
-export interface ApiHandle {
+export interface ConsoleApiHandle {
   readonly api: ConsoleApi;
   /** Supplies what the canvas shows: the stage is made after the console. */
   setDisplayList(list: () => readonly unknown[]): void;
@@ -54,7 +60,7 @@ export interface ApiHandle {
   setReady(): void;
 }
 
-function stateOf({ player, verdict }: ApiParts): object {
+function snapshotState({ player, verdict }: ConsoleApiDeps): object {
   const state: PlayerState = player.state();
   const fault = player.fault()?.message ?? null;
   const { invariantCount, upTo, violations } = verdict();
@@ -72,31 +78,31 @@ function stateOf({ player, verdict }: ApiParts): object {
 }
 
 /** Commands: what they change is current when their promise resolves; bad arguments reject it. */
-export function commandsOf({ player }: Pick<ApiParts, 'player'>) {
+export function createConsoleCommands({ player }: Pick<ConsoleApiDeps, 'player'>) {
   /** True when nobody asked for something else on the way. */
-  const current = async (): Promise<boolean> => {
+  const waitUntilSettled = async (): Promise<boolean> => {
     const completed = await player.settled();
     await nextTask();
     return completed;
   };
   return {
     async open(source: unknown): Promise<void> {
-      const { readRun } = await import('./console-runs.ts');
-      const { run, at } = must(readRun(source));
+      const { parseRunSource } = await import('./console-runs.ts');
+      const { run, at } = unwrapOrThrow(parseRunSource(source));
       player.open(run, at ?? START_POSITION);
-      await current();
+      await waitUntilSettled();
     },
     async seek(at: number | Position): Promise<void> {
-      player.seek(must(readPosition(at)));
-      await current();
+      player.seek(unwrapOrThrow(parsePositionArg(at)));
+      await waitUntilSettled();
     },
     async step(grain: Grain, direction: 1 | -1): Promise<void> {
-      player.step(...must(readStep(grain, direction)));
+      player.step(...unwrapOrThrow(parseStepArgs(grain, direction)));
       if (await player.settled()) player.finishStep();
-      await current();
+      await waitUntilSettled();
     },
     async play(rateUs?: number): Promise<void> {
-      if (rateUs !== undefined) player.setRate(must(readRate(rateUs)));
+      if (rateUs !== undefined) player.setRate(unwrapOrThrow(parseRateArg(rateUs)));
       player.play();
       await nextTask();
     },
@@ -105,66 +111,77 @@ export function commandsOf({ player }: Pick<ApiParts, 'player'>) {
       await nextTask();
     },
     async intervene(intervention: unknown): Promise<string> {
-      const { readIntervention } = await import('./console-runs.ts');
-      return carriedOut(player, must(readIntervention(intervention, player.run())));
+      const { parseInterventionArg } = await import('./console-runs.ts');
+      return executeIntervention(
+        player,
+        unwrapOrThrow(parseInterventionArg(intervention, player.run())),
+      );
     },
     async undo(): Promise<boolean> {
       const undone = player.undo();
-      await current();
+      await waitUntilSettled();
       return undone;
     },
   };
 }
 
 /** Does an act at its moment, and says what. */
-export async function carriedOut(player: RunPlayer, { act, at }: Intervening): Promise<string> {
+export async function executeIntervention(
+  player: RunPlayer,
+  { act, at }: InterventionRequest,
+): Promise<string> {
   if (at) player.seek(at);
-  if (!(await player.settled())) throw new Error(NOT_REACHED);
-  const description = player.carryOut(act);
+  if (!(await player.settled())) throw new Error(SEEK_INTERRUPTED_MESSAGE);
+  const description = player.executeAct(act);
   await player.settled();
   await nextTask();
   return description;
 }
 
-const NOT_REACHED =
+const SEEK_INTERRUPTED_MESSAGE =
   'The action was not applied, because another request interrupted the seek to its time.';
 
 /** Questions: answered at once, in plain data that nothing changes afterwards. */
-function questionsOf(parts: ApiParts) {
-  const { player, links, stats, verdict } = parts;
+function createConsoleQueries(deps: ConsoleApiDeps) {
+  const { player, links, stats, verdict } = deps;
   return {
     run: () => jsonClone(player.run()),
     // Whole, so that `seek` takes it.
     time: () => Math.floor(player.shownUs()),
     position: () => player.position(),
-    state: () => stateOf(parts),
-    events: (query?: unknown): readonly EventRow[] => [...eventsOf(player, must(readQuery(query)))],
+    state: () => snapshotState(deps),
+    events: (query?: unknown): readonly EventRow[] => [
+      ...queryEvents(player, unwrapOrThrow(parseEventQuery(query))),
+    ],
     hash: () => player.hash(),
-    url: () => links.linkHere(),
+    url: () => links.currentLink(),
     frameStats: () => stats.report(),
     violations: () => jsonClone(verdict().violations),
   };
 }
 
 /** Puts the API where scripts look for it. What stands there already, for those who came early, becomes it. */
-export function installConsole(target: { redoscope?: ConsoleApi }, parts: ApiParts): ApiHandle {
-  let list: () => readonly unknown[] = () => [];
+export function installConsoleApi(
+  target: { redoscope?: ConsoleApi },
+  deps: ConsoleApiDeps,
+): ConsoleApiHandle {
+  let getDisplayList: () => readonly unknown[] = () => [];
   let setReady = (): void => {};
-  const drawn = new Promise<void>((resolve) => {
+  const firstPaint = new Promise<void>((resolve) => {
     setReady = resolve;
   });
   const api: ConsoleApi = {
-    ready: Promise.all([drawn, parts.loaded]).then(() => {}),
-    version: parts.version,
-    ...commandsOf(parts),
-    ...questionsOf(parts),
-    displayList: () => jsonClone(list()),
+    ready: Promise.all([firstPaint, deps.loaded]).then(() => {}),
+    version: deps.version,
+    ...createConsoleCommands(deps),
+    ...createConsoleQueries(deps),
+    displayList: () => jsonClone(getDisplayList()),
   };
   target.redoscope = Object.assign(target.redoscope ?? {}, api);
   return {
     api,
     setDisplayList: (supplied) => {
-      list = supplied;
+      getDisplayList = supplied;
     },
     setReady: () => setReady(),
   };

@@ -9,7 +9,7 @@ import { endOfInstant, type Position } from '../../sim/engine/time.ts';
  */
 
 /** A value that was good, or an error whose message is the sentence. */
-export function must<T>(result: Result<T>): T {
+export function unwrapOrThrow<T>(result: Result<T>): T {
   if (!result.ok) throw new TypeError(result.problem);
   return result.value;
 }
@@ -17,13 +17,13 @@ export function must<T>(result: Result<T>): T {
 const isIntegerAtLeast = (value: unknown, min: number): value is number =>
   Number.isSafeInteger(value) && (value as number) >= min;
 
-const knows = (input: object, fields: readonly string[]): boolean =>
+const hasOnlyFields = (input: object, fields: readonly string[]): boolean =>
   Object.keys(input).every((key) => fields.includes(key));
 
 /** A moment: microseconds, after every event of that microsecond, or an exact position. */
-export function readPosition(at: unknown): Result<Position> {
+export function parsePositionArg(at: unknown): Result<Position> {
   if (isIntegerAtLeast(at, 0)) return ok(endOfInstant(at));
-  if (isRecord(at) && knows(at, ['timeUs', 'n'])) {
+  if (isRecord(at) && hasOnlyFields(at, ['timeUs', 'n'])) {
     const { timeUs, n } = at;
     if (isIntegerAtLeast(timeUs, 0) && isIntegerAtLeast(n, 0)) return ok({ timeUs, n });
   }
@@ -32,20 +32,22 @@ export function readPosition(at: unknown): Result<Position> {
   );
 }
 
-export const grains = ['event', 'beat', 'commit'] as const;
+export const STEP_GRAINS = ['event', 'beat', 'commit'] as const;
 
-export function readStep(
+export function parseStepArgs(
   grain: unknown,
   direction: unknown,
-): Result<readonly [(typeof grains)[number], 1 | -1]> {
-  const validGrain = grains.find((each) => each === grain);
+): Result<readonly [(typeof STEP_GRAINS)[number], 1 | -1]> {
+  const validGrain = STEP_GRAINS.find((each) => each === grain);
   if (!validGrain)
-    return err(`${quoteValue(grain)} is not a valid step size. Use one of: ${grains.join(', ')}.`);
+    return err(
+      `${quoteValue(grain)} is not a valid step size. Use one of: ${STEP_GRAINS.join(', ')}.`,
+    );
   if (direction !== 1 && direction !== -1) return err('The direction must be 1 or -1.');
   return ok([validGrain, direction]);
 }
 
-export function readRate(rate: unknown): Result<number> {
+export function parseRateArg(rate: unknown): Result<number> {
   return typeof rate === 'number' && rate >= 1 && rate <= 1e9
     ? ok(rate)
     : err('The rate must be from 1 to 1,000,000,000 simulated microseconds per second.');
@@ -63,31 +65,32 @@ export interface CheckedEventQuery {
 
 const DEFAULT_EVENT_LIMIT = 10_000;
 
-const QUERY = ['from', 'to', 'type', 'actor', 'limit'];
+const QUERY_FIELDS = ['from', 'to', 'type', 'actor', 'limit'];
 
-export function readQuery(input: unknown = {}): Result<CheckedEventQuery> {
+export function parseEventQuery(input: unknown = {}): Result<CheckedEventQuery> {
   if (!isRecord(input))
     return err(`${quoteValue(input)} is not a valid filter. Pass {from, to, type, actor}.`);
-  const unknownField = Object.keys(input).find((key) => !QUERY.includes(key));
+  const unknownField = Object.keys(input).find((key) => !QUERY_FIELDS.includes(key));
   if (unknownField)
     return err(
-      `Unknown filter field ${quoteValue(unknownField)}. Use one of: ${QUERY.join(', ')}.`,
+      `Unknown filter field ${quoteValue(unknownField)}. Use one of: ${QUERY_FIELDS.join(', ')}.`,
     );
   const { from, to, type = null, actor = null, limit = DEFAULT_EVENT_LIMIT } = input;
-  if (!isName(type) || !isName(actor)) return err('The type and actor must be strings.');
+  if (!isStringOrNull(type) || !isStringOrNull(actor))
+    return err('The type and actor must be strings.');
   if (!isIntegerAtLeast(limit, 1)) return err('The limit must be a positive integer.');
-  const start = from === undefined ? ok(null) : readStart(from);
-  const end = to === undefined ? ok(null) : readPosition(to);
+  const start = from === undefined ? ok(null) : parseStartPosition(from);
+  const end = to === undefined ? ok(null) : parsePositionArg(to);
   if (!start.ok) return start;
   if (!end.ok) return end;
   return ok({ from: start.value, to: end.value, type, actor, limit });
 }
 
-const isName = (value: unknown): value is string | null =>
+const isStringOrNull = (value: unknown): value is string | null =>
   value === null || typeof value === 'string';
 
 /** As a beginning, a time alone means before every event of that microsecond. */
-function readStart(from: unknown): Result<Position> {
-  const position = readPosition(from);
+function parseStartPosition(from: unknown): Result<Position> {
+  const position = parsePositionArg(from);
   return position.ok && typeof from === 'number' ? ok({ timeUs: from, n: 0 }) : position;
 }

@@ -24,7 +24,7 @@ export interface EventRow {
 /** A copy of its own, which nothing changes afterwards. */
 export const jsonClone = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
 
-export function rowOf({ envelope, ...event }: AuroraEvent): EventRow {
+export function toEventRow({ envelope, ...event }: AuroraEvent): EventRow {
   const { type, from, to, sentUs, timer, lost, message } = envelope;
   const { count, timeUs, n, accepted, notes, sent } = event;
   return jsonClone<EventRow>({
@@ -44,7 +44,7 @@ export function rowOf({ envelope, ...event }: AuroraEvent): EventRow {
   });
 }
 
-export const matchesQuery = (
+export const matchesEventQuery = (
   { envelope, notes }: AuroraEvent,
   { type, actor }: CheckedEventQuery,
 ): boolean =>

@@ -13,31 +13,31 @@ import { clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant, type Position } from '../../sim/engine/time.ts';
-import { readPosition } from './console-arguments.ts';
+import { parsePositionArg } from './console-arguments.ts';
 
 /** Runs and acts as people give them to the developer console. Loaded when the first one is given. */
 
 /** A run opened by preset, link, file or value; with the moment a link names. */
-export interface Opened {
+export interface ParsedRunSource {
   readonly run: Run;
   readonly at: Position | null;
   /** What could not be taken as it was, one sentence each. */
   readonly remarks: readonly string[];
 }
 
-export function readRun(input: unknown): Result<Opened> {
-  if (typeof input === 'string') return fromText(input);
+export function parseRunSource(input: unknown): Result<ParsedRunSource> {
+  if (typeof input === 'string') return parseRunText(input);
   const source = tryJsonClone(input);
   if (!isRecord(source)) return err(`${quoteValue(input)} is not a preset, link, or scenario.`);
   if (source['format'] === SCENARIO_FILE_FORMAT) {
-    return fromFile(JSON.stringify(source));
+    return parseRunFile(JSON.stringify(source));
   }
-  const raw = rawRun('scenario' in source ? source : { scenario: source });
+  const raw = toRawRun('scenario' in source ? source : { scenario: source });
   const run = raw.ok ? validateRun(raw.value) : raw;
   return run.ok ? ok({ run: run.value.value, at: null, remarks: run.value.adjustments }) : run;
 }
 
-function fromFile(text: string): Result<Opened> {
+function parseRunFile(text: string): Result<ParsedRunSource> {
   const file = parseScenarioFile(text);
   if (!file.ok) return file;
   const { run, at, adjusted, madeWith } = file.value;
@@ -54,13 +54,13 @@ function tryJsonClone(value: unknown): unknown {
 }
 
 /** The text of a scenario file, or of a page with one in it, whatever an editor has put before it. */
-const IS_FILE = /^\s*(?:\{|<!doctype)/i;
+const FILE_START_PATTERN = /^\s*(?:\{|<!doctype)/i;
 
-function fromText(text: string): Result<Opened> {
+function parseRunText(text: string): Result<ParsedRunSource> {
   const opening = findPresetRun(text);
   if (opening) return ok({ ...opening, remarks: [] });
-  if (IS_FILE.test(text)) {
-    const file = fromFile(text.trimStart());
+  if (FILE_START_PATTERN.test(text)) {
+    const file = parseRunFile(text.trimStart());
     // A link may stand in data of somebody else's.
     if (file.ok || findLinkInText(text) === '') return file;
   }
@@ -75,20 +75,20 @@ function fromText(text: string): Result<Opened> {
 }
 
 /** A run as `run()` gives it, or parts of one, as a description to be checked. */
-function rawRun(source: { readonly [key: string]: unknown }): Result<RawRun> {
+function toRawRun(source: { readonly [key: string]: unknown }): Result<RawRun> {
   const { scenario, seed = DEFAULT_RUN.seed, interventions = [] } = source;
   if (typeof seed !== 'number') return err(`The seed ${quoteValue(seed)} is not a number.`);
   if (!Array.isArray(interventions)) return err('"interventions" must be an array.');
   const input = isRecord(scenario) ? scenario : { id: scenario };
-  const { config, id, ...about } = input;
-  const { engineVersion, changes } = engineAndChanges(config);
-  const acts = rawInterventions(interventions);
+  const { config, id, ...metadata } = input;
+  const { engineVersion, changes } = splitEngineVersion(config);
+  const acts = toRawInterventions(interventions);
   if (!acts.ok) return acts;
-  const named = typeof id === 'string' ? id : '';
-  const preset = findPreset(named);
+  const scenarioId = typeof id === 'string' ? id : '';
+  const preset = findPreset(scenarioId);
   return ok({
-    preset: preset ? named : config === undefined ? named : DEFAULT_RUN.scenario.id,
-    metadata: preset ? about : { ...about, ...(named === '' ? {} : { id: named }) },
+    preset: preset ? scenarioId : config === undefined ? scenarioId : DEFAULT_RUN.scenario.id,
+    metadata: preset ? metadata : { ...metadata, ...(scenarioId === '' ? {} : { id: scenarioId }) },
     changes,
     engineVersion,
     seed,
@@ -97,7 +97,7 @@ function rawRun(source: { readonly [key: string]: unknown }): Result<RawRun> {
 }
 
 /** A configuration that says no engine although it is whole is what `run()` gave when there was no choice of them. */
-function engineAndChanges(config: unknown): Pick<RawRun, 'engineVersion' | 'changes'> {
+function splitEngineVersion(config: unknown): Pick<RawRun, 'engineVersion' | 'changes'> {
   if (!isRecord(config)) return { engineVersion: ENGINE_VERSION, changes: config ?? {} };
   const { engine, ...changes } = config;
   if (typeof engine === 'number') return { engineVersion: engine, changes };
@@ -107,33 +107,33 @@ function engineAndChanges(config: unknown): Pick<RawRun, 'engineVersion' | 'chan
   return { engineVersion: isComplete ? 2 : ENGINE_VERSION, changes: config };
 }
 
-function rawInterventions(input: readonly unknown[]): Result<RawRun['interventions']> {
+function toRawInterventions(input: readonly unknown[]): Result<RawRun['interventions']> {
   const acts: RawRun['interventions'][number][] = [];
   for (const act of input) {
-    const placed = rawIntervention(act);
-    if (!placed.ok) return placed;
-    acts.push(placed.value);
+    const intervention = toRawIntervention(act);
+    if (!intervention.ok) return intervention;
+    acts.push(intervention.value);
   }
   return ok(acts);
 }
 
-function rawIntervention(input: unknown): Result<RawRun['interventions'][number]> {
+function toRawIntervention(input: unknown): Result<RawRun['interventions'][number]> {
   if (!isRecord(input))
     return err(`${quoteValue(input)} is not a valid intervention. Pass {at, act}.`);
-  const position = readPosition(input['at']);
+  const position = parsePositionArg(input['at']);
   return position.ok ? ok({ at: position.value, act: input['act'] }) : position;
 }
 
 /** One act, or an intervention with its place, for the run at hand. */
-export function readIntervention(input: unknown, run: Run): Result<Intervening> {
+export function parseInterventionArg(input: unknown, run: Run): Result<InterventionRequest> {
   const json = tryJsonClone(input);
-  const placed = isRecord(json) && 'act' in json ? json : { act: json };
-  const { act, at } = placed as { readonly act: unknown; readonly at?: unknown };
-  const position = at === undefined ? ok(null) : readPosition(at);
+  const intervention = isRecord(json) && 'act' in json ? json : { act: json };
+  const { act, at } = intervention as { readonly act: unknown; readonly at?: unknown };
+  const position = at === undefined ? ok(null) : parsePositionArg(at);
   if (!position.ok) return position;
   const { scenario, seed } = run;
   const interventions = [{ at: endOfInstant(0), act }];
-  const raw = rawRun({ scenario, seed });
+  const raw = toRawRun({ scenario, seed });
   if (!raw.ok) return raw;
   const validated = validateRun({ ...raw.value, interventions }, 'The action');
   if (!validated.ok) return validated;
@@ -141,7 +141,7 @@ export function readIntervention(input: unknown, run: Run): Result<Intervening> 
   return first ? ok({ act: first.act, at: position.value }) : err('No action was given.');
 }
 
-export interface Intervening {
+export interface InterventionRequest {
   readonly act: Act;
   readonly at: Position | null;
 }

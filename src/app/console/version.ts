@@ -1,2 +1,2 @@
 /** The page's version, as its console tells it. */
-export const PAGE_VERSION = '0.1.0';
+export const APP_VERSION = '0.1.0';

@@ -12,7 +12,7 @@ import {
   runningReplicas,
 } from '../../status/components/machines.ts';
 import { isControlPlaneUp } from '../../status/components/services.ts';
-import type { Fork } from '../run/run-timeline.ts';
+import type { RunFork } from '../run/run-timeline.ts';
 
 /** How one group stands. */
 export interface GroupHealthSample {
@@ -30,21 +30,21 @@ export interface GroupHealthSample {
 }
 
 /** What a dry run looks at of one moment. */
-export interface DryRunReading {
+export interface DryRunSample {
   /** Since the moment from which it was played. */
   readonly afterUs: Micros;
   readonly groups: readonly GroupHealthSample[];
   /** Who has the volume open for writing and can be reached; null while nobody is. */
   readonly writer: string | null;
   /** Copies that are to take somebody's place, and when the last of them will be filled, as far as is known. */
-  readonly copying: { readonly count: number; readonly doneAfterUs: Micros | null } | null;
+  readonly repair: { readonly count: number; readonly doneAfterUs: Micros | null } | null;
   /** Something that was begun is not over yet; copying is told apart, for its end can be known before. */
   readonly busy: boolean;
   /** Replicas that serve reads. */
-  readonly readers: number;
+  readonly openReplicaCount: number;
   /** Machines that are gone, slow or cut off. */
-  readonly hostsAway: number;
-  readonly instancesAway: number;
+  readonly impairedHosts: number;
+  readonly impairedInstances: number;
   readonly controlUp: boolean;
   readonly restored: boolean;
 }
@@ -67,15 +67,15 @@ const STATUS_CHANGE_NOTES: ReadonlySet<string> = new Set<NoteType>([
 ]);
 
 /** A run played on from a moment, and what became of it. */
-export class DryRun {
-  readonly readings: DryRunReading[] = [];
+export class DryRunRecorder {
+  readonly samples: DryRunSample[] = [];
   /** When commits were answered, and how long they had waited for durability. */
   readonly commits: { readonly afterUs: Micros; readonly waitedUs: Micros }[] = [];
-  readonly #fork: Fork;
+  readonly #fork: RunFork;
   readonly #fromUs: Micros;
-  events = 0;
+  eventCount = 0;
 
-  constructor(fork: Fork) {
+  constructor(fork: RunFork) {
     this.#fork = fork;
     this.#fromUs = fork.position.timeUs;
     this.takeSample();
@@ -91,8 +91,8 @@ export class DryRun {
     return next === null ? null : next - this.#fromUs;
   }
 
-  get last(): DryRunReading {
-    const last = this.readings.at(-1);
+  get last(): DryRunSample {
+    const last = this.samples.at(-1);
     if (last === undefined) throw new Error('a run is looked at before it is played on');
     return last;
   }
@@ -100,31 +100,33 @@ export class DryRun {
   step(): void {
     const event = this.#fork.step();
     if (event === null) return;
-    this.events++;
+    this.eventCount++;
     if (this.#observe(event)) this.takeSample();
   }
 
   #observe({ notes }: AuroraEvent): boolean {
     let statusChanged = false;
-    for (const fact of notes) {
-      if (fact.type === 'commit-returned')
-        this.commits.push({ afterUs: this.afterUs, waitedUs: fact.waitedUs });
-      statusChanged ||= STATUS_CHANGE_NOTES.has(fact.type);
+    for (const note of notes) {
+      if (note.type === 'commit-returned')
+        this.commits.push({ afterUs: this.afterUs, waitedUs: note.waitedUs });
+      statusChanged ||= STATUS_CHANGE_NOTES.has(note.type);
     }
     return statusChanged;
   }
 
   takeSample(): void {
-    this.readings.push(readingOf(this.#fork.view(), this.afterUs));
+    this.samples.push(sampleCluster(this.#fork.view(), this.afterUs));
   }
 }
 
-function shapeOf(quorum: Quorum): string {
+function quorumShape(quorum: Quorum): string {
   if ('k' in quorum) return `${quorum.k}/${quorum.of.length}`;
-  return 'and' in quorum ? `and(${quorum.and.map(shapeOf)})` : `or(${quorum.or.map(shapeOf)})`;
+  return 'and' in quorum
+    ? `and(${quorum.and.map(quorumShape)})`
+    : `or(${quorum.or.map(quorumShape)})`;
 }
 
-function readingOf(view: ClusterView, afterUs: Micros): DryRunReading {
+function sampleCluster(view: ClusterView, afterUs: Micros): DryRunSample {
   const { instances, hosts, groups, restored } = view;
   return {
     afterUs,
@@ -135,22 +137,22 @@ function readingOf(view: ClusterView, afterUs: Micros): DryRunReading {
       writesOk,
       readsOk,
       writeText,
-      writeShape: shapeOf(write),
+      writeShape: quorumShape(write),
       members: places.map(({ segment }) => segment).join(' '),
     })),
     writer: reachableWriter(view),
-    copying: copyingIn(view, afterUs),
-    busy: isBusy(view),
-    readers: runningReplicas(view).length,
-    hostsAway: hosts.filter(isAway).length,
-    instancesAway: instances.filter(isAway).length,
+    repair: repairProgress(view, afterUs),
+    busy: hasOperationInProgress(view),
+    openReplicaCount: runningReplicas(view).length,
+    impairedHosts: hosts.filter(isImpaired).length,
+    impairedInstances: instances.filter(isImpaired).length,
     controlUp: isControlPlaneUp(view),
     restored: restored?.state === 'open',
   };
 }
 
 /** It does not run, or not as it should, or is not heard by all. */
-const isAway = (nodeOrInstance: NodeOrInstanceView): boolean =>
+const isImpaired = (nodeOrInstance: NodeOrInstanceView): boolean =>
   !isNodeReachable(nodeOrInstance) ||
   nodeOrInstance.cutFrom.length > 0 ||
   ('slow' in nodeOrInstance && nodeOrInstance.slow);
@@ -159,21 +161,28 @@ const isAway = (nodeOrInstance: NodeOrInstanceView): boolean =>
 const reachableWriter = ({ instances }: ClusterView): string | null =>
   instances.find((each) => each.role === 'writer' && isNodeReachable(each))?.id ?? null;
 
-function copyingIn(view: ClusterView, afterUs: Micros): DryRunReading['copying'] {
-  const coming = view.groups.flatMap(({ places }) =>
+function repairProgress(view: ClusterView, afterUs: Micros): DryRunSample['repair'] {
+  const replacements = view.groups.flatMap(({ places }) =>
     places.flatMap(({ replacement }) => replacement ?? []),
   );
-  if (coming.length === 0) return null;
+  if (replacements.length === 0) return null;
   const fromUs = view.timeUs - afterUs;
-  const finishTimesUs = coming.flatMap(({ hydrated, doneAtUs }) =>
+  const finishTimesUs = replacements.flatMap(({ hydrated, doneAtUs }) =>
     hydrated ? [view.timeUs] : (doneAtUs ?? []),
   );
   const doneAfterUs =
-    finishTimesUs.length < coming.length ? null : Math.max(...finishTimesUs) - fromUs;
-  return { count: coming.length, doneAfterUs };
+    finishTimesUs.length < replacements.length ? null : Math.max(...finishTimesUs) - fromUs;
+  return { count: replacements.length, doneAfterUs };
 }
 
-const isBusy = ({ instances, hosts, groups, control, endpoint, restored }: ClusterView): boolean =>
+const hasOperationInProgress = ({
+  instances,
+  hosts,
+  groups,
+  control,
+  endpoint,
+  restored,
+}: ClusterView): boolean =>
   endpoint.moving ||
   // Clients that still look for the writer hold nothing up.
   (control.failover !== null && control.failover.phase !== 'reconnecting') ||

@@ -4,13 +4,13 @@ import { PRESETS } from '../../scenario/presets.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { endOfInstant as endOf } from '../../sim/engine/time.ts';
-import { testApp } from '../app.testkit.ts';
+import { createPausedTestApp } from '../app.testkit.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { dryRun, type Foreseen } from './dry-run.ts';
+import { type ActPreview, dryRunAct } from './dry-run.ts';
 
 /** A calm run, some way on: seconds of it are soon played. */
 async function calm(preset = 'first-write', perSecond = 20): Promise<RunPlayer> {
-  const { app } = await testApp();
+  const { app } = await createPausedTestApp();
   const [first] = PRESETS;
   const { config, ...about } = PRESETS.find(({ id }) => id === preset) ?? first;
   const workload = { ...config.workload, perSecond };
@@ -26,9 +26,12 @@ async function go(player: RunPlayer, us: number): Promise<void> {
 }
 
 /** Everything told on the way, the end last. */
-function told(player: RunPlayer, act: Act): readonly Foreseen[] {
-  const all: Foreseen[] = [];
-  const task = dryRun(player, act, { late: () => true, onPreview: (one) => all.push(one) });
+function told(player: RunPlayer, act: Act): readonly ActPreview[] {
+  const all: ActPreview[] = [];
+  const task = dryRunAct(player, act, {
+    shouldYield: () => true,
+    onPreview: (one) => all.push(one),
+  });
   while (!task.next().done);
   return all;
 }
@@ -169,7 +172,7 @@ describe('a dry run says what doing it does', () => {
     const [first, ...later] = told(player, crash('A1'));
     expect(first).toMatchObject({
       sentences: ['PG 0 would have 5 of 6 segments: writes would continue.'],
-      aheadUs: 0,
+      simulatedUs: 0,
       done: false,
     });
     expect(later.at(-1)?.done).toBe(true);
@@ -190,7 +193,7 @@ it('a dry run changes nothing, however far it went: neither the run nor what com
       fc.integer({ min: 0, max: 400 }),
       async (act, pieces) => {
         const [run, hash, position, edge] = [one.run(), one.hash(), one.position(), one.edge()];
-        const task = dryRun(one, act, { late: () => true, onPreview: () => {} });
+        const task = dryRunAct(one, act, { shouldYield: () => true, onPreview: () => {} });
         for (let i = 0; i < pieces && !task.next().done; i++);
         expect([one.run(), one.hash(), one.position(), one.edge()]).toEqual([
           run,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
-import { toyView } from '../player/player.testkit.ts';
-import type { Verbosity } from '../store/app-store.ts';
-import { type AnnouncedMoment, announce, freshMemory } from './announcer.ts';
+import { toyClusterView } from '../player/player.testkit.ts';
+import type { AnnouncementVerbosity } from '../store/app-store.ts';
+import { type AnnouncerInput, initialAnnouncerState, nextAnnouncement } from './announcer.ts';
 
 const group = (healthy: number): GroupView =>
   ({
@@ -15,27 +15,30 @@ const group = (healthy: number): GroupView =>
   }) as unknown as GroupView;
 
 const view = (commits: number, healthy = 6): ClusterView => ({
-  ...toyView(0, 0),
+  ...toyClusterView(0, 0),
   groups: [group(healthy)],
   counters: { events: 0, messages: 0, commits, batches: 0, lost: 0 },
 });
 
-const moment = (nowMs: number, more: Partial<AnnouncedMoment> = {}): AnnouncedMoment => ({
+const moment = (nowMs: number, more: Partial<AnnouncerInput> = {}): AnnouncerInput => ({
   nowMs,
   state: 'playing',
   count: nowMs,
   view: view(0),
   sentence: 'B2 stores 1042',
-  beat: true,
+  isKeyEvent: true,
   ...more,
 });
 
 /** What is said at each of a series of moments. */
-function sayings(moments: readonly AnnouncedMoment[], verbosity: Verbosity = 'milestones') {
-  let memory = freshMemory(moment(0, { state: 'paused', count: 0 }));
+function sayings(
+  moments: readonly AnnouncerInput[],
+  verbosity: AnnouncementVerbosity = 'milestones',
+) {
+  let memory = initialAnnouncerState(moment(0, { state: 'paused', count: 0 }));
   return moments.map((each) => {
-    const said = announce(memory, each, verbosity);
-    memory = said.memory;
+    const said = nextAnnouncement(memory, each, verbosity);
+    memory = said.nextState;
     return said.message;
   });
 }
@@ -75,11 +78,8 @@ describe('while playing', () => {
 });
 
 describe('while stepping', () => {
-  const step = (
-    nowMs: number,
-    count: number,
-    more: Partial<AnnouncedMoment> = {},
-  ): AnnouncedMoment => moment(nowMs, { state: 'paused', count, ...more });
+  const step = (nowMs: number, count: number, more: Partial<AnnouncerInput> = {}): AnnouncerInput =>
+    moment(nowMs, { state: 'paused', count, ...more });
 
   it('says each beat at once', () => {
     expect(sayings([step(100, 1), step(200, 2), step(300, 2)])).toEqual([
@@ -90,7 +90,7 @@ describe('while stepping', () => {
   });
 
   it('says events that are no beats only to those who want every step', () => {
-    const small = [step(100, 1, { beat: false })];
+    const small = [step(100, 1, { isKeyEvent: false })];
     expect(sayings(small)).toEqual([null]);
     expect(sayings(small, 'every step')).toEqual(['Simulation: B2 stores 1042.']);
   });

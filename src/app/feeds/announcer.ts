@@ -5,32 +5,32 @@ import { groupStatusText, leastHealthyGroup } from '../../status/components/grou
 import { isActiveWriter } from '../../status/components/machines.ts';
 import { formatCount, formatList } from '../../text/format.ts';
 import {
-  lagSentence,
+  describeReplicaLag,
+  downComponentNames,
   segmentAvailabilityText,
   slowestReplica,
-  whatIsDown,
 } from '../reading/cluster-words.ts';
 import type { PlayerState } from '../run/contract.ts';
-import type { Verbosity } from '../store/app-store.ts';
+import type { AnnouncementVerbosity } from '../store/app-store.ts';
 
 /** While playing, at most one announcement in this time. */
-const QUIET_MS = 4_000;
+const PLAYING_INTERVAL_MS = 4_000;
 /** Two announcements closer than this interrupt each other in some screen readers. */
-const APART_MS = 1_500;
+const MIN_GAP_MS = 1_500;
 
 /** What the announcer is told of a moment. */
-export interface AnnouncedMoment {
+export interface AnnouncerInput {
   readonly nowMs: number;
   readonly state: PlayerState;
   readonly count: number;
   readonly view: ClusterView;
   /** The sentence of the event that made this position, and whether it is a beat. */
   readonly sentence: string;
-  readonly beat: boolean;
+  readonly isKeyEvent: boolean;
 }
 
 /** What it remembers between moments. */
-export interface AnnouncerMemory {
+export interface AnnouncerState {
   readonly lastAnnouncedMs: number;
   readonly commits: number;
   readonly health: string;
@@ -38,39 +38,44 @@ export interface AnnouncerMemory {
   readonly state: PlayerState;
 }
 
-export interface Announcement {
-  readonly memory: AnnouncerMemory;
+export interface AnnouncerResult {
+  readonly nextState: AnnouncerState;
   readonly message: string | null;
 }
 
 /** The state of the cluster as far as a change of it is worth saying. */
-function healthOf(view: ClusterView): string {
+function healthSummary(view: ClusterView): string {
   const group = leastHealthyGroup(view);
-  const down = whatIsDown(view);
+  const down = downComponentNames(view);
   return [
     ...(group ? [segmentAvailabilityText(group), groupStatusText(view, group)] : []),
     ...(down.length > 0 ? [down.join(', ')] : []),
   ].join('; ');
 }
 
-export const freshMemory = ({ nowMs, state, count, view }: AnnouncedMoment): AnnouncerMemory => ({
-  lastAnnouncedMs: nowMs - QUIET_MS,
+export const initialAnnouncerState = ({
+  nowMs,
+  state,
+  count,
+  view,
+}: AnnouncerInput): AnnouncerState => ({
+  lastAnnouncedMs: nowMs - PLAYING_INTERVAL_MS,
   commits: view.counters.commits,
-  health: healthOf(view),
+  health: healthSummary(view),
   count,
   state,
 });
 
 /** Playing: what has changed since the last announcement, in one breath. */
-function whilePlaying(memory: AnnouncerMemory, { view }: AnnouncedMoment): string | null {
-  const commits = view.counters.commits - memory.commits;
-  const changed = healthOf(view) !== memory.health;
+function playbackAnnouncement(previous: AnnouncerState, { view }: AnnouncerInput): string | null {
+  const commits = view.counters.commits - previous.commits;
+  const changed = healthSummary(view) !== previous.health;
   if (commits <= 0 && !changed) return null;
   const replica = slowestReplica(view);
   return [
     ...(commits > 0 ? [formatCount(commits, 'commit')] : []),
     ...healthSentences(view, changed),
-    ...(replica ? [lagSentence(replica)] : []),
+    ...(replica ? [describeReplicaLag(replica)] : []),
   ].join('. ');
 }
 
@@ -87,61 +92,63 @@ function healthSentences(view: ClusterView, changed: boolean): readonly string[]
 }
 
 /** Paused: a step is answered at once, since the person asked for it. */
-function whileStepping(
-  memory: AnnouncerMemory,
-  { count, sentence, beat }: AnnouncedMoment,
-  verbosity: Verbosity,
+function stepAnnouncement(
+  previous: AnnouncerState,
+  { count, sentence, isKeyEvent }: AnnouncerInput,
+  verbosity: AnnouncementVerbosity,
 ): string | null {
-  const moved = count !== memory.count;
+  const moved = count !== previous.count;
   if (!moved || sentence === '') return null;
-  return beat || verbosity === 'every step' ? sentence : null;
+  return isKeyEvent || verbosity === 'every step' ? sentence : null;
 }
 
 /** What to say of a moment, if anything, and what to remember. Pure: the wall clock is in the moment. */
-export function announce(
-  memory: AnnouncerMemory,
-  moment: AnnouncedMoment,
-  verbosity: Verbosity,
-): Announcement {
-  const { nowMs, state, count } = moment;
+export function nextAnnouncement(
+  previous: AnnouncerState,
+  input: AnnouncerInput,
+  verbosity: AnnouncementVerbosity,
+): AnnouncerResult {
+  const { nowMs, state, count } = input;
   // The sentence of a step, or of a long way, comes when it has arrived.
   if (state === 'stepping' || state === 'seeking')
-    return { memory: { ...memory, state }, message: null };
+    return { nextState: { ...previous, state }, message: null };
   const playing = state === 'playing';
-  const wait = playing ? QUIET_MS : memory.state === 'playing' ? APART_MS : 0;
-  if (nowMs - memory.lastAnnouncedMs < wait) return { memory: { ...memory, state }, message: null };
+  const minGapMs = playing ? PLAYING_INTERVAL_MS : previous.state === 'playing' ? MIN_GAP_MS : 0;
+  if (nowMs - previous.lastAnnouncedMs < minGapMs)
+    return { nextState: { ...previous, state }, message: null };
   const sentence = playing
-    ? whilePlaying(memory, moment)
-    : whileStepping(memory, moment, verbosity);
+    ? playbackAnnouncement(previous, input)
+    : stepAnnouncement(previous, input, verbosity);
   if (sentence === null) {
     // After going back in time commits are counted from there.
-    const commits = Math.min(memory.commits, moment.view.counters.commits);
-    return { memory: { ...memory, state, count, commits }, message: null };
+    const commits = Math.min(previous.commits, input.view.counters.commits);
+    return { nextState: { ...previous, state, count, commits }, message: null };
   }
-  const updated: AnnouncerMemory = { ...freshMemory(moment), lastAnnouncedMs: nowMs };
+  const updated: AnnouncerState = { ...initialAnnouncerState(input), lastAnnouncedMs: nowMs };
   return {
-    memory: updated,
-    message: verbosity === 'off' ? null : `Simulation: ${ended(sentence)}`,
+    nextState: updated,
+    message: verbosity === 'off' ? null : `Simulation: ${withPeriod(sentence)}`,
   };
 }
 
-const ended = (sentence: string): string => (sentence.endsWith('.') ? sentence : `${sentence}.`);
+const withPeriod = (sentence: string): string =>
+  sentence.endsWith('.') ? sentence : `${sentence}.`;
 
 /** What the status needs beside the cluster itself. */
-export interface AnnouncedPlaying {
+export interface PlaybackStatus {
   readonly shownUs: number;
   readonly state: PlayerState;
   readonly workload: WorkloadConfig;
 }
 
 /** The whole state on demand: time, workload, durability, health, what is down, what is waited for. */
-export function statusNow(
+export function statusAnnouncement(
   view: ClusterView,
-  { shownUs, state, workload }: AnnouncedPlaying,
+  { shownUs, state, workload }: PlaybackStatus,
 ): string {
   const group = leastHealthyGroup(view);
   const replica = slowestReplica(view);
-  const down = whatIsDown(view);
+  const down = downComponentNames(view);
   const waiting = view.instances.reduce((sum, i) => sum + i.waitingCommits.length, 0);
   const stalled = view.instances.flatMap((i) => (i.stalled ? [i.stalled] : []));
   return [
@@ -152,10 +159,10 @@ export function statusNow(
     `Durable up to LSN ${view.volume.vdl}`,
     ...(group ? [`${segmentAvailabilityText(group)}: ${groupStatusText(view, group)}`] : []),
     down.length > 0 ? `Down: ${formatList(down)}` : 'Nothing is down',
-    ...(replica ? [lagSentence(replica)] : []),
+    ...(replica ? [describeReplicaLag(replica)] : []),
     ...(waiting > 0 ? [`${formatCount(waiting, 'commit is', 'commits are')} waiting`] : []),
     ...stalled,
   ]
-    .map(ended)
+    .map(withPeriod)
     .join(' ');
 }

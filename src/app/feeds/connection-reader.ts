@@ -14,7 +14,11 @@ import type { Micros } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import type { ResultTable, SqlOutcome, SqlResponseInfo } from '../store/app-store.ts';
 import type { ReplicaWait } from '../store/sql-sessions.ts';
-import { describeSqlFailure, type OpenTransaction, openAfter } from './failure-words.ts';
+import {
+  describeSqlFailure,
+  type OpenTransaction,
+  openTransactionAfterReply,
+} from './failure-words.ts';
 
 type SqlAct = Extract<Act, { readonly op: 'sql' }>;
 
@@ -32,7 +36,7 @@ interface Connection {
   targetInstance: ActorId | null;
   inTransaction: boolean;
   /** Where its transaction is open. The client does not know of those that a deadlock or a definition has ended. */
-  open: OpenTransaction | null;
+  openTxn: OpenTransaction | null;
   /** Its last answer had to wait for a page. */
   fetched: boolean;
 }
@@ -42,17 +46,17 @@ interface Connection {
  * answer for each statement, and gives a submission up at its first failure: so counting tells
  * whose an answer is. What makes the client ask again, as a writer that is down, is no answer.
  */
-export class ConnectionReader {
+export class SqlOutcomeTracker {
   readonly #connections = new Map<ActorId, Connection>();
   readonly #outcomes = new Map<Act, SqlOutcome>();
 
   read({ accepted, envelope, notes, sent, timeUs }: AuroraEvent): void {
     const { message, from, to, type } = envelope;
-    if (type === 'INTERVENTION') this.#submitted(message.intervention.act, timeUs);
-    if (type === 'REPLY' && accepted) this.#replied(to, from, message, timeUs);
+    if (type === 'INTERVENTION') this.#onSubmit(message.intervention.act, timeUs);
+    if (type === 'REPLY' && accepted) this.#onReply(to, from, message, timeUs);
     for (const note of notes) {
-      this.#rolledBack(note);
-      this.#waited(note);
+      this.#onDeadlock(note);
+      this.#onReplicaWait(note);
     }
     for (const each of sent) {
       const sender = this.#connections.get(each.from);
@@ -67,7 +71,7 @@ export class ConnectionReader {
     return this.#outcomes.get(act) ?? null;
   }
 
-  #submitted(act: Act, submittedUs: Micros): void {
+  #onSubmit(act: Act, submittedUs: Micros): void {
     if (act.op !== 'sql') return;
     const client = clientOfSession(act.session);
     const existing = this.#connections.get(client);
@@ -75,7 +79,7 @@ export class ConnectionReader {
       queue: [],
       targetInstance: null,
       inTransaction: false,
-      open: null,
+      openTxn: null,
       fetched: false,
     };
     connection.queue.push({ act, replies: [], submittedUs, waits: [] });
@@ -83,52 +87,55 @@ export class ConnectionReader {
   }
 
   /** Before engine 7, the reply to a deadlock victim does not have `endsTransaction`. */
-  #rolledBack(note: AuroraNote): void {
+  #onDeadlock(note: AuroraNote): void {
     if (note.type !== 'deadlock') return;
     const connection = this.#connections.get(clientOfSession(note.victim));
-    if (connection) connection.open = null;
+    if (connection) connection.openTxn = null;
   }
 
-  #waited(note: AuroraNote): void {
+  #onReplicaWait(note: AuroraNote): void {
     if (note.type !== 'forward-answered' && note.type !== 'read-admitted') return;
     const submission = this.#connections.get(clientOfSession(note.session))?.queue[0];
     const statement = submission?.act.statements[submission.replies.length];
     if (statement) submission.waits.push({ ...note, kind: statement.kind });
   }
 
-  #replied(client: ActorId, from: ActorId, reply: QueryReply, timeUs: Micros): void {
+  #onReply(client: ActorId, from: ActorId, reply: QueryReply, timeUs: Micros): void {
     const connection = this.#connections.get(client);
     const submission = connection?.queue[0];
     // Somebody who was given up may answer late.
     if (!submission || (from !== connection.targetInstance && from !== client)) return;
     const { act, replies, submittedUs, waits } = submission;
-    const { inTransaction, fetched } = connection;
+    const { inTransaction, fetched: fetchedPage } = connection;
     const statement = act.statements[replies.length];
     const current = statement ? { statement, endpoint: act.endpoint } : null;
     const conversation = { current, inTransaction };
     if (isStaleConnection(conversation, reply) || shouldRetryOnNewWriter(conversation, reply))
       return;
     connection.inTransaction = isInTransactionAfter(conversation, reply);
-    const { open } = connection;
-    connection.open = openAfter(open, statement, reply, { endpoint: act.endpoint, instance: from });
-    replies.push(inTransaction ? reply : outsideTransaction(statement, reply));
+    const { openTxn } = connection;
+    connection.openTxn = openTransactionAfterReply(openTxn, statement, reply, {
+      endpoint: act.endpoint,
+      instance: from,
+    });
+    replies.push(inTransaction ? reply : explainNoOpCommit(statement, reply));
     if (replies.length < act.statements.length && reply.problem === null) return;
     const txn = reply.commit?.txn ?? null;
     const replyInfo = {
       from,
-      afterUs: timeUs - submittedUs,
-      fetched,
+      latencyUs: timeUs - submittedUs,
+      fetchedPage,
       txn,
       ...(waits.length > 0 && { waits }),
     };
-    const failure = { act, replies, from, before: open, after: connection.open };
+    const failure = { act, replies, from, before: openTxn, after: connection.openTxn };
     this.#outcomes.set(
       act,
       reply.problem === null
-        ? outcomeOf(act, replies, replyInfo)
+        ? successOutcome(act, replies, replyInfo)
         : {
             kind: 'problem',
-            sentence: describeSqlFailure(failure),
+            message: describeSqlFailure(failure),
             canForward: reply.canForward,
           },
     );
@@ -137,7 +144,7 @@ export class ConnectionReader {
 }
 
 /** MySQL accepts a COMMIT outside a transaction. Calling it committed would mislead a user who retries after a lost connection. */
-function outsideTransaction(statement: Statement | undefined, reply: QueryReply): QueryReply {
+function explainNoOpCommit(statement: Statement | undefined, reply: QueryReply): QueryReply {
   if (statement?.kind !== 'commit' || reply.result?.kind !== 'done' || reply.commit !== null)
     return reply;
   return {
@@ -146,21 +153,21 @@ function outsideTransaction(statement: Statement | undefined, reply: QueryReply)
   };
 }
 
-function outcomeOf(
+function successOutcome(
   { statements }: SqlAct,
   replies: readonly QueryReply[],
   response: SqlResponseInfo,
 ): SqlOutcome {
   const tables = replies.flatMap(({ result }, i) =>
-    result ? [tableOf(result, statements[i]?.kind === 'explain')] : [],
+    result ? [toResultTable(result, statements[i]?.kind === 'explain')] : [],
   );
   return { kind: 'result', tables, response, pages: [] };
 }
 
 /** An answer as a table, with a sentence that says how much of it there is. */
-function tableOf(result: QueryResult, explains: boolean): ResultTable {
-  if (result.kind === 'done') return { columns: [], rows: [], sentence: result.says, explains };
+function toResultTable(result: QueryResult, isExplain: boolean): ResultTable {
+  if (result.kind === 'done') return { columns: [], rows: [], message: result.says, isExplain };
   const { columns, rows } = result;
-  const sentence = formatCount(rows.length, 'row');
-  return { columns, rows, sentence, explains };
+  const message = formatCount(rows.length, 'row');
+  return { columns, rows, message, isExplain };
 }

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { testApp } from '../app.testkit.ts';
+import { createPausedTestApp } from '../app.testkit.ts';
 
 /** Runs texts one after another, each in a session by its tab's number; gives the last answer of each session. */
 async function typed(texts: readonly (readonly [session: number, text: string, at?: string])[]) {
-  const { app } = await testApp();
+  const { app } = await createPausedTestApp();
   const { player, store, sqlRunner } = app;
   store.getState().openSession('cluster');
   for (const [number, text, endpoint = 'cluster'] of texts) {
@@ -15,7 +15,7 @@ async function typed(texts: readonly (readonly [session: number, text: string, a
   }
   return store.getState().sessions.map(({ history }) => {
     const outcome = history.at(-1)?.outcome;
-    return outcome?.kind === 'problem' ? outcome.sentence : outcome?.kind;
+    return outcome?.kind === 'problem' ? outcome.message : outcome?.kind;
   });
 }
 
@@ -59,7 +59,7 @@ it('a session that turns to another instance is told that, and not that the writ
 });
 
 it('a COMMIT that is retried after a lost connection does not claim to have committed', async () => {
-  const { app } = await testApp();
+  const { app } = await createPausedTestApp();
   const { player, store, sqlRunner } = app;
   const run = async (text: string, forUs: number) => {
     store.getState().setDraft(101, text);
@@ -69,8 +69,8 @@ it('a COMMIT that is retried after a lost connection does not claim to have comm
     return JSON.stringify(store.getState().sessions[0]?.history.at(-1)?.outcome);
   };
   await run(`BEGIN; ${ADD}`, 20_000);
-  player.carryOut({ op: 'crash', target: 'W' });
+  player.executeAct({ op: 'crash', target: 'W' });
   expect(await run('COMMIT', 20_000)).toContain('the open transaction was rolled back');
-  player.carryOut({ op: 'restore', target: 'W' });
+  player.executeAct({ op: 'restore', target: 'W' });
   expect(await run('COMMIT', 800_000)).toContain('nothing was committed');
 });

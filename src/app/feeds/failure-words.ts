@@ -9,20 +9,21 @@ export interface OpenTransaction {
   readonly instance: ActorId;
 }
 
-const ENDING = /^(?:commit|rollback)$|^(?:create|alter|drop|truncate)-/;
+const ENDS_TRANSACTION_PATTERN = /^(?:commit|rollback)$|^(?:create|alter|drop|truncate)-/;
 
 /** A session's transaction after an answer. */
-export function openAfter(
+export function openTransactionAfterReply(
   open: OpenTransaction | null,
   statement: Statement | undefined,
   reply: QueryReply,
-  here: OpenTransaction,
+  current: OpenTransaction,
 ): OpenTransaction | null {
-  if (reply.lost || reply.endsTransaction || ENDING.test(statement?.kind ?? '')) return null;
-  return statement?.kind === 'begin' && reply.problem === null ? here : open;
+  if (reply.lost || reply.endsTransaction || ENDS_TRANSACTION_PATTERN.test(statement?.kind ?? ''))
+    return null;
+  return statement?.kind === 'begin' && reply.problem === null ? current : open;
 }
 
-interface Failure {
+interface SqlFailure {
   readonly act: Extract<Act, { readonly op: 'sql' }>;
   /** The last of them is the failure. */
   readonly replies: readonly QueryReply[];
@@ -31,7 +32,7 @@ interface Failure {
   readonly after: OpenTransaction | null;
 }
 
-function causeOf({ act, from, before }: Failure, reply: QueryReply): string {
+function failureCause({ act, from, before }: SqlFailure, reply: QueryReply): string {
   const hasMoved = before && before.endpoint !== act.endpoint && before.instance !== from;
   if (reply.lost && hasMoved)
     return `This session began its transaction on ${before.instance}, so the transaction does not exist on ${from}. Start it again.`;
@@ -44,16 +45,16 @@ const successText = ({ result }: QueryReply): string =>
   result?.kind === 'rows' ? 'A query succeeded.' : (result?.says ?? '');
 
 /** Why a submission failed; of a script also where, what was done before, and what is left open. */
-export function describeSqlFailure(failure: Failure): string {
+export function describeSqlFailure(failure: SqlFailure): string {
   const { act, replies, after } = failure;
-  const [at, all] = [replies.length, act.statements.length];
+  const [failedNumber, total] = [replies.length, act.statements.length];
   const last = replies.at(-1);
-  const cause = last ? causeOf(failure, last) : '';
-  if (all === 1) return cause;
+  const cause = last ? failureCause(failure, last) : '';
+  if (total === 1) return cause;
   return [
-    `Statement ${at} of ${all}: ${cause}`,
-    ...(at > 1 ? ['Earlier statements:', ...replies.slice(0, -1).map(successText)] : []),
-    ...(at < all ? ['The remaining statements did not run.'] : []),
+    `Statement ${failedNumber} of ${total}: ${cause}`,
+    ...(failedNumber > 1 ? ['Earlier statements:', ...replies.slice(0, -1).map(successText)] : []),
+    ...(failedNumber < total ? ['The remaining statements did not run.'] : []),
     ...(after ? ['The transaction is still open: end it with COMMIT or ROLLBACK.'] : []),
   ].join(' ');
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NarrationLine } from '../../sim/aurora/narration/told.ts';
 import type { EventFilter } from '../store/app-store.ts';
-import { isAbout, passing } from './filter-match.ts';
+import { createFilterPredicate, refersToEntity } from './filter-match.ts';
 
 const told: NarrationLine = {
   beat: 'persisted',
@@ -36,17 +36,17 @@ describe('an account is about', () => {
     ['page', '23', '24'],
     ['zone', 'B', 'A'],
   ] as const)('the %s %s and not %s', (kind, yes, no) => {
-    expect([isAbout(told, { kind, id: yes }), isAbout(told, { kind, id: no })]).toEqual([
-      true,
-      false,
-    ]);
+    expect([
+      refersToEntity(told, { kind, id: yes }),
+      refersToEntity(told, { kind, id: no }),
+    ]).toEqual([true, false]);
   });
 });
 
 describe('a filter', () => {
   it('lets through what is as heavy as asked for', () => {
     const pass = (level: NarrationLine['level'], of: EventFilter['level']) =>
-      passing({ ...OPEN, level: of }, NOBODY)({ ...told, level });
+      createFilterPredicate({ ...OPEN, level: of }, NOBODY)({ ...told, level });
     expect([pass('event', 'beat'), pass('event', 'event'), pass('beat', 'trace')]).toEqual([
       false,
       true,
@@ -55,19 +55,21 @@ describe('a filter', () => {
   });
 
   it('looks for text whatever its case', () => {
-    expect(passing({ ...OPEN, text: ' b2 STORES ' }, NOBODY)(told)).toBe(true);
-    expect(passing({ ...OPEN, text: 'B3' }, NOBODY)(told)).toBe(false);
+    expect(createFilterPredicate({ ...OPEN, text: ' b2 STORES ' }, NOBODY)(told)).toBe(true);
+    expect(createFilterPredicate({ ...OPEN, text: 'B3' }, NOBODY)(told)).toBe(false);
   });
 
   it('takes several chips together', () => {
     const chips: EventFilter = { ...OPEN, chips: ['selection', 'transaction'] };
     const selection = { kind: 'node', id: 'B2' } as const;
-    expect(passing(chips, { selection, followedTxn: 17 })(told)).toBe(true);
-    expect(passing(chips, { selection, followedTxn: 18 })(told)).toBe(false);
-    expect(passing({ ...OPEN, chips: ['failures'] }, NOBODY)(told)).toBe(false);
-    expect(passing({ ...OPEN, chips: ['failures'] }, NOBODY)({ ...told, glyph: 'fail' })).toBe(
-      true,
-    );
-    expect(passing({ ...OPEN, chips: ['reads'] }, NOBODY)({ ...told, glyph: 'page' })).toBe(true);
+    expect(createFilterPredicate(chips, { selection, followedTxn: 17 })(told)).toBe(true);
+    expect(createFilterPredicate(chips, { selection, followedTxn: 18 })(told)).toBe(false);
+    expect(createFilterPredicate({ ...OPEN, chips: ['failures'] }, NOBODY)(told)).toBe(false);
+    expect(
+      createFilterPredicate({ ...OPEN, chips: ['failures'] }, NOBODY)({ ...told, glyph: 'fail' }),
+    ).toBe(true);
+    expect(
+      createFilterPredicate({ ...OPEN, chips: ['reads'] }, NOBODY)({ ...told, glyph: 'page' }),
+    ).toBe(true);
   });
 });

@@ -6,27 +6,28 @@ import { unreachable } from '../../sim/engine/assert.ts';
 import type { EntityRef, EventFilter, FilterChip } from '../store/app-store.ts';
 
 /** What chips refer to. */
-export interface FilterSubject {
+export interface EventFilterContext {
   readonly selection: EntityRef | null;
   readonly followedTxn: number | null;
 }
 
-const WEIGHTS = { beat: 0, event: 1, trace: 2 } as const;
-const FAILURES: readonly (KeyEventKind | NarrationGlyph)[] = [
+const LEVEL_RANKS = { beat: 0, event: 1, trace: 2 } as const;
+const FAILURE_KINDS: readonly (KeyEventKind | NarrationGlyph)[] = [
   ...(['fail', 'lost', 'stalled', 'gap-found'] as const),
   ...(['refused', 'fenced', 'block-bad', 'throttled', 'quorum'] as const),
 ];
 /** Who writes, who keeps copies, and what is done about both and about the backup. */
-const CHANGES: readonly KeyEventKind[] = [
+const CLUSTER_CHANGE_KINDS: readonly KeyEventKind[] = [
   ...(['epoch', 'recovery', 'truncated', 'fenced', 'failover'] as const),
   ...(['membership', 'growth', 'block-bad', 'block-repaired', 'restore'] as const),
 ];
-const READS: readonly NarrationGlyph[] = ['page', 'page-request'];
+const READ_GLYPHS: readonly NarrationGlyph[] = ['page', 'page-request'];
 
-const holds = (range: LsnRange, lsn: number): boolean => range.first <= lsn && lsn <= range.last;
+const containsLsn = (range: LsnRange, lsn: number): boolean =>
+  range.first <= lsn && lsn <= range.last;
 
 /** Whether an account is about what is selected. */
-export function isAbout({ refs }: NarrationLine, { kind, id }: EntityRef): boolean {
+export function refersToEntity({ refs }: NarrationLine, { kind, id }: EntityRef): boolean {
   switch (kind) {
     case 'node':
       return refs.hosts.includes(id);
@@ -37,7 +38,7 @@ export function isAbout({ refs }: NarrationLine, { kind, id }: EntityRef): boole
     case 'group':
       return refs.groups.includes(Number(id));
     case 'record':
-      return refs.lsns.some((range) => holds(range, Number(id)));
+      return refs.lsns.some((range) => containsLsn(range, Number(id)));
     case 'transaction':
       return refs.txns.includes(Number(id));
     case 'page':
@@ -56,36 +57,39 @@ export function isAbout({ refs }: NarrationLine, { kind, id }: EntityRef): boole
   }
 }
 
-function passesChip(line: NarrationLine, chip: FilterChip, subject: FilterSubject): boolean {
+function matchesChip(line: NarrationLine, chip: FilterChip, context: EventFilterContext): boolean {
   switch (chip) {
     case 'selection':
-      return subject.selection === null || isAbout(line, subject.selection);
+      return context.selection === null || refersToEntity(line, context.selection);
     case 'transaction':
-      return subject.followedTxn === null || line.refs.txns.includes(subject.followedTxn);
+      return context.followedTxn === null || line.refs.txns.includes(context.followedTxn);
     case 'failures':
-      return FAILURES.includes(line.glyph) || (line.beat !== null && FAILURES.includes(line.beat));
+      return (
+        FAILURE_KINDS.includes(line.glyph) ||
+        (line.beat !== null && FAILURE_KINDS.includes(line.beat))
+      );
     case 'changes':
-      return line.beat !== null && CHANGES.includes(line.beat);
+      return line.beat !== null && CLUSTER_CHANGE_KINDS.includes(line.beat);
     case 'reads':
-      return READS.includes(line.glyph);
+      return READ_GLYPHS.includes(line.glyph);
     default:
       return unreachable(chip);
   }
 }
 
 /** Whether a filter lets everything of its level through. */
-export const isOpenFilter = ({ text, chips }: EventFilter): boolean =>
+export const isEmptyFilter = ({ text, chips }: EventFilter): boolean =>
   text.trim() === '' && chips.length === 0;
 
 /** A filter as a test of single accounts. */
-export function passing(
+export function createFilterPredicate(
   filter: EventFilter,
-  subject: FilterSubject,
+  context: EventFilterContext,
 ): (line: NarrationLine) => boolean {
   const text = filter.text.trim().toLowerCase();
-  const weight = WEIGHTS[filter.level];
+  const maxRank = LEVEL_RANKS[filter.level];
   return (line) =>
-    WEIGHTS[line.level] <= weight &&
+    LEVEL_RANKS[line.level] <= maxRank &&
     (text === '' || line.sentence.toLowerCase().includes(text)) &&
-    filter.chips.every((chip) => passesChip(line, chip, subject));
+    filter.chips.every((chip) => matchesChip(line, chip, context));
 }

@@ -1,48 +1,48 @@
 import { expect, it, vi } from 'vitest';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { testApp } from '../app.testkit.ts';
+import { createPausedTestApp } from '../app.testkit.ts';
 
 const CRASH: Act = { op: 'crash', target: 'B2' };
-const question = { asker: 'a', act: CRASH, aloud: false };
+const question = { requesterId: 'a', act: CRASH, shouldAnnounce: false };
 
 async function asked() {
-  const { app, frames, announcements, address } = await testApp();
+  const { app, frames, announcements, address } = await createPausedTestApp();
   frames.costMs = 1;
   await import('../dry-run/dry-run.ts');
-  const { foresight, store, player } = app;
-  const now = () => store.getState().foreseen;
+  const { actionPreview, store, player } = app;
+  const now = () => store.getState().preview;
   /** Lets so many pieces be done. */
   const go = async (pieces: number): Promise<void> => {
     for (let i = 0; i < pieces; i++) {
-      frames.pass(160);
+      frames.advance(160);
       await new Promise((resolve) => setImmediate(resolve));
     }
   };
   const answered = async (): Promise<void> => {
     for (let i = 0; i < 5_000 && now()?.result?.done !== true; i++) await go(1);
   };
-  return { foresight, now, go, answered, player, said: announcements, address };
+  return { foresight: actionPreview, now, go, answered, player, said: announcements, address };
 }
 
 it('the answer to a question comes after a pause, and stays until the question goes', async () => {
   const { foresight, now, answered } = await asked();
   foresight.request(question);
-  expect(now()).toEqual({ asker: 'a', act: CRASH, result: null });
+  expect(now()).toEqual({ controlId: 'a', act: CRASH, result: null });
   await answered();
   expect(now()?.result?.sentences[0]).toMatch(
     /would have 5 of 6 segments: writes would continue\.$/,
   );
-  foresight.forget('b');
-  expect(now()?.asker).toBe('a');
-  foresight.forget('a');
+  foresight.cancel('b');
+  expect(now()?.controlId).toBe('a');
+  foresight.cancel('a');
   expect(now()).toBeNull();
 });
 
 it('whoever leaves before hears nothing, and nothing goes on being computed', async () => {
   const { foresight, now, go, said } = await asked();
-  foresight.request({ ...question, aloud: true });
+  foresight.request({ ...question, shouldAnnounce: true });
   await go(2);
-  foresight.forget('a');
+  foresight.cancel('a');
   const before = said.length;
   await go(50);
   expect(now()).toBeNull();
@@ -51,7 +51,7 @@ it('whoever leaves before hears nothing, and nothing goes on being computed', as
 
 it('it is said as well where it was asked for by key', async () => {
   const { foresight, now, answered, said } = await asked();
-  foresight.request({ ...question, aloud: true });
+  foresight.request({ ...question, shouldAnnounce: true });
   await answered();
   expect(said).toContain(now()?.result?.sentences.join(' '));
 });
@@ -74,7 +74,7 @@ it('while time runs on, what was asked of another state of the cluster does not 
   const { foresight, now, answered, player } = await asked();
   foresight.request(question);
   await answered();
-  foresight.forget('a');
+  foresight.cancel('a');
   player.intervene({ op: 'crash', target: 'A1' });
   player.play();
   foresight.request(question);

@@ -2,34 +2,34 @@ import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
-import { SLICE_MS, type SlicedTask, TimeSlice } from '../clock/errand.ts';
-import type { Frames } from '../clock/frames.ts';
-import type { dryRun, Foreseen } from '../dry-run/dry-run.ts';
+import { type SlicedTask, TIME_SLICE_MS, TimeSlice } from '../clock/errand.ts';
+import type { FrameScheduler } from '../clock/frames.ts';
+import type { ActPreview, dryRunAct } from '../dry-run/dry-run.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
 
 /** Long enough to pass over a control on the way to another. */
-const PAUSE_MS = 150;
+const DEBOUNCE_MS = 150;
 /** Answers kept of one moment. */
 const MAX_CACHED_PREVIEWS = 64;
 /** A piece may take so much of a frame that plays; else all that a frame has. */
-const PLAYING_MS = 2;
+const PLAYING_BUDGET_MS = 2;
 
-interface Parts {
+interface PreviewerDeps {
   readonly player: RunPlayer;
   readonly store: AppStore;
-  readonly frames: Frames;
+  readonly frames: FrameScheduler;
   /** Says a sentence to those who listen. */
-  announce(sentence: string): void;
+  announce(message: string): void;
 }
 
 /** A question that somebody has by pointing at a control, or by going to it. */
-interface Question {
+interface PreviewRequest {
   /** Tells one control from another. */
-  readonly asker: string;
+  readonly requesterId: string;
   readonly act: Act;
   /** Whether the answer is said as well as shown. */
-  readonly aloud: boolean;
+  readonly shouldAnnounce: boolean;
 }
 
 /** The moment of a run for which answers hold. */
@@ -45,79 +45,79 @@ interface PreviewBasis {
  * question at a time; the answer goes to the store. It asks again when the run becomes another one, and
  * while it plays when something breaks or heals.
  */
-export class Foresight {
-  readonly #parts: Parts;
+export class ActPreviewer {
+  readonly #deps: PreviewerDeps;
   readonly #slice: TimeSlice;
-  readonly #cache = new Map<string, Foreseen>();
-  #question: Question | null = null;
+  readonly #cache = new Map<string, ActPreview>();
+  #request: PreviewRequest | null = null;
   #basis: PreviewBasis | null = null;
-  #later: (() => void) | null = null;
+  #cancelTimer: (() => void) | null = null;
   /** What comes later is a question's beginning. */
-  #isPausing = false;
-  #dryRun: typeof dryRun | null = null;
+  #isDebouncing = false;
+  #dryRun: typeof dryRunAct | null = null;
 
-  constructor(parts: Parts) {
-    this.#parts = parts;
-    this.#slice = new TimeSlice(() => parts.frames.now());
-    parts.player.subscribe(() => this.#onPlayerChange());
+  constructor(deps: PreviewerDeps) {
+    this.#deps = deps;
+    this.#slice = new TimeSlice(() => deps.frames.now());
+    deps.player.subscribe(() => this.#onPlayerChange());
   }
 
-  request(question: Question): void {
-    const now = this.#question;
-    if (now?.asker === question.asker && sameAct(now.act, question.act)) return;
-    this.#question = question;
+  request(request: PreviewRequest): void {
+    const current = this.#request;
+    if (current?.requesterId === request.requesterId && sameAct(current.act, request.act)) return;
+    this.#request = request;
     this.#publish(null);
-    this.#soon();
+    this.#scheduleStart();
   }
 
   /** The question is no longer there; that of another control stays. */
-  forget(asker: string): void {
-    if (this.#question?.asker !== asker) return;
-    this.#question = null;
+  cancel(requesterId: string): void {
+    if (this.#request?.requesterId !== requesterId) return;
+    this.#request = null;
     this.#stop();
-    this.#parts.store.getState().setForeseen(null);
+    this.#deps.store.getState().setPreview(null);
   }
 
   #stop(): void {
-    this.#later?.();
-    this.#later = null;
-    this.#isPausing = false;
+    this.#cancelTimer?.();
+    this.#cancelTimer = null;
+    this.#isDebouncing = false;
   }
 
-  #soon(): void {
+  #scheduleStart(): void {
     this.#stop();
-    this.#isPausing = true;
-    this.#later = this.#parts.frames.after(PAUSE_MS, () => void this.#begin());
+    this.#isDebouncing = true;
+    this.#cancelTimer = this.#deps.frames.after(DEBOUNCE_MS, () => void this.#start());
   }
 
   /** After every change of the run: whether what was asked would now be another question. */
   #onPlayerChange(): void {
-    if (this.#question === null || this.#basis === null) return;
-    if (this.#isStill(this.#basis)) return;
+    if (this.#request === null || this.#basis === null) return;
+    if (this.#isBasisValid(this.#basis)) return;
     // While time runs every frame is a change, and would put the answer off again.
-    if (!this.#isPausing || this.#parts.player.state() !== 'playing') this.#soon();
+    if (!this.#isDebouncing || this.#deps.player.state() !== 'playing') this.#scheduleStart();
   }
 
-  #isStill({ run, at, health }: PreviewBasis): boolean {
-    const { player } = this.#parts;
+  #isBasisValid({ run, at, health }: PreviewBasis): boolean {
+    const { player } = this.#deps;
     if (run !== player.run()) return false;
-    const moved = comparePositions(player.position(), at);
-    if (player.state() !== 'playing') return moved === 0;
-    return moved >= 0 && sameHealth(health, healthOf(player.view()));
+    const order = comparePositions(player.position(), at);
+    if (player.state() !== 'playing') return order === 0;
+    return order >= 0 && sameHealth(health, healthFingerprint(player.view()));
   }
 
-  async #begin(): Promise<void> {
+  async #start(): Promise<void> {
     this.#stop();
-    const question = this.#question;
+    const request = this.#request;
     try {
-      this.#dryRun ??= (await import('../dry-run/dry-run.ts')).dryRun;
+      this.#dryRun ??= (await import('../dry-run/dry-run.ts')).dryRunAct;
     } catch {
       // Without its code nothing can be foretold; whatever is pointed at still does what it says.
       return;
     }
     // The code may have been a while on its way.
-    if (question === null || question !== this.#question) return;
-    const { player } = this.#parts;
+    if (request === null || request !== this.#request) return;
+    const { player } = this.#deps;
     const basis = this.#basis;
     const sameMoment =
       basis?.run === player.run() && comparePositions(basis.at, player.position()) === 0;
@@ -125,57 +125,62 @@ export class Foresight {
     this.#basis = {
       run: player.run(),
       at: player.position(),
-      health: healthOf(player.view()),
+      health: healthFingerprint(player.view()),
     };
-    const key = JSON.stringify(question.act);
+    const key = JSON.stringify(request.act);
     const cached = this.#cache.get(key);
     if (cached) this.#publishFinal(cached);
-    else this.#goOn(this.#createTask(this.#dryRun, question.act, key));
+    else this.#runSlice(this.#createTask(this.#dryRun, request.act, key));
   }
 
-  #createTask(run: typeof dryRun, act: Act, key: string): SlicedTask {
+  #createTask(run: typeof dryRunAct, act: Act, key: string): SlicedTask {
     // What was answered for the moment before stays until there is something better.
-    const before = this.#parts.store.getState().foreseen?.result ?? null;
-    const onPreview = (foreseen: Foreseen): void => {
-      if (!foreseen.done) {
-        if (before === null) this.#publish(foreseen);
+    const before = this.#deps.store.getState().preview?.result ?? null;
+    const onPreview = (preview: ActPreview): void => {
+      if (!preview.done) {
+        if (before === null) this.#publish(preview);
         return;
       }
-      this.#keep(key, foreseen);
-      this.#publishFinal(foreseen);
+      this.#cachePreview(key, preview);
+      this.#publishFinal(preview);
     };
-    return run(this.#parts.player, act, { late: () => this.#slice.late(), onPreview });
+    return run(this.#deps.player, act, { shouldYield: () => this.#slice.isExpired(), onPreview });
   }
 
-  #keep(key: string, foreseen: Foreseen): void {
+  #cachePreview(key: string, preview: ActPreview): void {
     if (this.#cache.size >= MAX_CACHED_PREVIEWS) this.#cache.clear();
-    this.#cache.set(key, foreseen);
+    this.#cache.set(key, preview);
   }
 
   /** One piece, and the next in a task of its own. */
-  #goOn(task: SlicedTask): void {
-    const { player } = this.#parts;
-    this.#slice.begin(player.state() === 'playing' ? PLAYING_MS : SLICE_MS);
+  #runSlice(task: SlicedTask): void {
+    const { player } = this.#deps;
+    this.#slice.start(player.state() === 'playing' ? PLAYING_BUDGET_MS : TIME_SLICE_MS);
     if (task.next().done) return;
-    this.#later = this.#parts.frames.after(0, () => this.#goOn(task));
+    this.#cancelTimer = this.#deps.frames.after(0, () => this.#runSlice(task));
   }
 
-  #publishFinal(foreseen: Foreseen): void {
-    this.#publish(foreseen);
-    if (this.#question?.aloud) this.#parts.announce(foreseen.sentences.join(' '));
+  #publishFinal(preview: ActPreview): void {
+    this.#publish(preview);
+    if (this.#request?.shouldAnnounce) this.#deps.announce(preview.sentences.join(' '));
   }
 
-  #publish(result: Foreseen | null): void {
-    if (this.#question === null) return;
-    const { asker, act } = this.#question;
-    this.#parts.store.getState().setForeseen({ asker, act, result });
+  #publish(result: ActPreview | null): void {
+    if (this.#request === null) return;
+    const { requesterId, act } = this.#request;
+    this.#deps.store.getState().setPreview({ controlId: requesterId, act, result });
   }
 }
 
 const sameAct = (a: Act, b: Act): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
 
 /** Whatever makes another answer likely while time runs on, one thing after another. */
-const healthOf = ({ groups, hosts, instances, control }: ClusterView): readonly unknown[] => [
+const healthFingerprint = ({
+  groups,
+  hosts,
+  instances,
+  control,
+}: ClusterView): readonly unknown[] => [
   ...groups.map(({ healthy }) => healthy),
   ...hosts.flatMap(({ state, slow, isolated }) => [state, slow, isolated]),
   ...instances.flatMap(({ role, state }) => [role, state]),

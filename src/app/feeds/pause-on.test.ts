@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
-import { testApp } from '../app.testkit.ts';
+import { createPausedTestApp } from '../app.testkit.ts';
 import type { PauseReason } from '../store/event-filter.ts';
 
 /** Plays until it pauses by itself, and gives the notes and the fate of the event it paused at. */
 async function pausedOn(moment: PauseReason, source: object): Promise<readonly string[]> {
-  const { app, api, frames } = await testApp();
+  const { app, api, frames } = await createPausedTestApp();
   await api.open(source);
   const { store, player } = app;
   store.getState().setFilter({ text: 'gossip' });
   store.getState().togglePauseOn(moment);
   player.setRate(50_000);
   player.play();
-  for (let passed = 0; passed < 400 && player.state() !== 'paused'; passed++) frames.pass(16);
+  for (let passed = 0; passed < 400 && player.state() !== 'paused'; passed++) frames.advance(16);
   expect(player.state()).toBe('paused');
   const event = player.eventAt(player.count())!;
   return [...event.notes.map(({ type }) => type), ...(event.envelope.lost ? ['lost'] : [])];

@@ -6,14 +6,15 @@ import { unreachable } from '../../sim/engine/assert.ts';
 import type { PauseReason } from '../store/app-store.ts';
 
 /** What the moments to pause at are judged by. */
-export interface PauseJudge {
+export interface PauseContext {
   /** The cluster just after the event in question. */
   view(): ClusterView;
   /** Whether an event passes the filter of the Events panel. */
   passesFilter(event: AuroraEvent): boolean;
 }
 
-const writesWait = (view: ClusterView): boolean => view.groups.some(({ writesOk }) => !writesOk);
+const areWritesBlocked = (view: ClusterView): boolean =>
+  view.groups.some(({ writesOk }) => !writesOk);
 
 const notesOf = ({ notes }: AuroraEvent): readonly AuroraNote[] => notes;
 
@@ -37,21 +38,21 @@ function isFailure(note: AuroraNote): boolean {
  * A test of events for "pause on…"; null when nothing is asked for. Made anew for every frame, so
  * that a quorum already lost when playing began does not pause it.
  */
-export function pauseTest(
-  moments: readonly PauseReason[],
-  judge: PauseJudge,
+export function createPausePredicate(
+  reasons: readonly PauseReason[],
+  context: PauseContext,
 ): ((event: AuroraEvent) => boolean) | null {
-  if (moments.length === 0) return null;
-  let waited = moments.includes('quorum lost') && writesWait(judge.view());
+  if (reasons.length === 0) return null;
+  let wasBlocked = reasons.includes('quorum lost') && areWritesBlocked(context.view());
   const losesQuorum = (event: AuroraEvent): boolean => {
     if (!notesOf(event).some(changesHealth)) return false;
-    const waits = writesWait(judge.view());
-    const lost = waits && !waited;
-    waited = waits;
+    const isBlocked = areWritesBlocked(context.view());
+    const lost = isBlocked && !wasBlocked;
+    wasBlocked = isBlocked;
     return lost;
   };
-  const is = (moment: PauseReason, event: AuroraEvent): boolean => {
-    switch (moment) {
+  const matchesReason = (reason: PauseReason, event: AuroraEvent): boolean => {
+    switch (reason) {
       case 'fourth ack':
         return notesOf(event).some((note) => note.type === 'acked' && note.copies === note.needed);
       case 'commit':
@@ -63,10 +64,10 @@ export function pauseTest(
       case 'failure':
         return event.envelope.lost !== null || notesOf(event).some(isFailure);
       case 'filter':
-        return judge.passesFilter(event);
+        return context.passesFilter(event);
       default:
-        return unreachable(moment);
+        return unreachable(reason);
     }
   };
-  return (event) => moments.some((moment) => is(moment, event));
+  return (event) => reasons.some((reason) => matchesReason(reason, event));
 }

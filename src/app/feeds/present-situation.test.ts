@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { testApp } from '../app.testkit.ts';
+import { createPausedTestApp } from '../app.testkit.ts';
 
 async function telling() {
-  const { app, frames } = await testApp();
+  const { app, frames } = await createPausedTestApp();
   const { player, store } = app;
   player.intervene({ op: 'write', count: 1 });
   const situation = () => store.getState().summary.status;
@@ -17,7 +17,7 @@ it('tells how the newest write fares, and names the copy that is looked at', asy
   }
   expect(situation()).toEqual({
     headline: 'Three acks received. The write quorum needs one more.',
-    why: '',
+    detail: '',
     action: null,
     awaits: false,
     awaited: null,
@@ -38,7 +38,7 @@ it('stands still where writes follow each other too closely', async () => {
   player.play();
   const told = new Set<string>();
   for (let i = 0; i < 20; i++) {
-    frames.pass(100);
+    frames.advance(100);
     told.add(situation().headline);
   }
   expect([...told]).toEqual(['Writes continue. All six segments are available.']);

@@ -3,18 +3,18 @@ import { describeLatestWrite, type SelectedNodeAck } from '../../status/cluster/
 import { describeClusterStatus } from '../../status/cluster/situation.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import { spellCount } from '../../text/format.ts';
-import { FASTEST_US } from '../browser/focus.ts';
+import { MAX_FOLLOW_RATE_US } from '../browser/focus.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { workloadOf } from '../run/workload.ts';
+import { currentWorkload } from '../run/workload.ts';
 import type { EntityRef, StatusSummary } from '../store/app-store.ts';
 
 /** So many events back an answer is looked for. */
-const FARTHEST = 500;
+const MAX_LOOKBACK_EVENTS = 500;
 
 /** Which it was to answer for a change. */
-function placeOf(player: RunPlayer, host: string, lsn: Lsn): SelectedNodeAck | null {
+function findAckRank(player: RunPlayer, host: string, lsn: Lsn): SelectedNodeAck | null {
   let ackRank: number | null = null;
-  for (let count = player.count(); count > player.count() - FARTHEST; count--) {
+  for (let count = player.count(); count > player.count() - MAX_LOOKBACK_EVENTS; count--) {
     const notes = player.eventAt(count)?.notes;
     if (!notes) break;
     for (const note of notes)
@@ -23,19 +23,19 @@ function placeOf(player: RunPlayer, host: string, lsn: Lsn): SelectedNodeAck | n
   return ackRank === null ? null : { host, ackRank };
 }
 
-function lookedAt(player: RunPlayer, selection: EntityRef | null): SelectedNodeAck | null {
+function selectedNodeAck(player: RunPlayer, selection: EntityRef | null): SelectedNodeAck | null {
   const { groups, hosts } = player.view();
   const meter = groups[lastWrittenGroupId(player.view()) ?? -1]?.meter;
   const host = hosts.find(
     ({ id, segments }) =>
       id === selection?.id || segments.some((segment) => segment === selection?.id),
   );
-  return meter && host ? placeOf(player, host.id, meter.lsn) : null;
+  return meter && host ? findAckRank(player, host.id, meter.lsn) : null;
 }
 
 /** Whether writes follow each other too closely to be told one by one: then the sentence stands still. */
 const isTooFast = (player: RunPlayer): boolean =>
-  player.plays() && player.rateUs() > FASTEST_US && workloadOf(player).on;
+  player.isPlaying() && player.rateUs() > MAX_FOLLOW_RATE_US && currentWorkload(player).on;
 
 function computeStatus(
   player: RunPlayer,
@@ -48,10 +48,10 @@ function computeStatus(
     const { headline, action, isWaiting, blocksWrites } = status;
     const hasUnhealthySegments = view.groups.some(({ healthy, copies }) => healthy < copies);
     // Writes that go on without some copies are worth watching: nobody waits for the others.
-    const why = blocksWrites || !hasUnhealthySegments ? status.detail : '';
+    const detail = blocksWrites || !hasUnhealthySegments ? status.detail : '';
     return {
       headline,
-      why,
+      detail,
       action,
       awaits: isWaiting,
       awaited: (blocksWrites && action?.target) || null,
@@ -59,8 +59,8 @@ function computeStatus(
   }
   const headline = isFast
     ? `Writes continue. All ${spellCount(view.groups[0]?.copies ?? 0, 'segment')} are available.`
-    : describeLatestWrite(view, lookedAt(player, selection));
-  return { headline, why: '', action: null, awaits: false, awaited: null };
+    : describeLatestWrite(view, selectedNodeAck(player, selection));
+  return { headline, detail: '', action: null, awaits: false, awaited: null };
 }
 
 /**
@@ -74,10 +74,10 @@ export function createStatusSelector(
   let status: StatusSummary;
   return (selection) => {
     const isFast = isTooFast(player);
-    const now = [player.view(), selection, isFast];
-    if (now.some((part, i) => part !== lastInputs[i]))
+    const inputs = [player.view(), selection, isFast];
+    if (inputs.some((part, i) => part !== lastInputs[i]))
       status = computeStatus(player, selection, isFast);
-    lastInputs = now;
+    lastInputs = inputs;
     return status;
   };
 }

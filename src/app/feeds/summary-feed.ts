@@ -1,65 +1,65 @@
 import type { NarrationLine } from '../../sim/aurora/narration/told.ts';
-import type { Frames } from '../clock/frames.ts';
-import { faultSentence } from '../player/fault-sentence.ts';
+import type { FrameScheduler } from '../clock/frames.ts';
+import { describeEngineFault } from '../player/fault-sentence.ts';
 import type { CheckerVerdict } from '../reading/verdict.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import type { AppStore, EngineFault, Summary } from '../store/app-store.ts';
-import { passing } from './filter-match.ts';
+import type { AppStore, EngineFault, PlayerSummary } from '../store/app-store.ts';
+import { createFilterPredicate } from './filter-match.ts';
 import { createStatusSelector } from './present-situation.ts';
-import { EventNarrator, type Narrate, type NarrationWindow } from './telling.ts';
+import { EventNarrator, type NarrateEvent, type NarrationWindow } from './telling.ts';
 
 /** React shows the run at most this often while it plays. */
 const PERIOD_MS = 100;
 /** The simple stage reads the run itself: there only what is said to screen readers waits for a summary. */
 const LANDING_PERIOD_MS = 1_000;
 
-export interface FeedParts {
+export interface SummaryFeedDeps {
   readonly player: RunPlayer;
   readonly store: AppStore;
-  readonly frames: Frames;
+  readonly frames: FrameScheduler;
   verdict(): CheckerVerdict;
 }
 
 /** Copies what React shows of the player into the store: at once when it stands, ten times a second when it moves. */
 export class SummaryFeed {
-  readonly #parts: FeedParts;
+  readonly #deps: SummaryFeedDeps;
   readonly #listeners = new Set<() => void>();
   readonly #selectStatus: ReturnType<typeof createStatusSelector>;
   /** Words come after the first picture. */
-  #narrate: Narrate = () => [];
+  #narrate: NarrateEvent = () => [];
   #narrator: EventNarrator;
   #scenario: unknown;
-  #passes: (line: NarrationLine) => boolean;
+  #matchesFilter: (line: NarrationLine) => boolean;
   /** What is told around the present moment, once somebody asks. */
-  #window: () => NarrationWindow = () => ({ rows: [], clipped: false });
-  #lastMs = Number.NEGATIVE_INFINITY;
+  #getWindow: () => NarrationWindow = () => ({ rows: [], clipped: false });
+  #lastRefreshMs = Number.NEGATIVE_INFINITY;
 
-  constructor(parts: FeedParts) {
-    this.#parts = parts;
-    this.#selectStatus = createStatusSelector(parts.player);
-    const { scenario } = parts.player.run();
+  constructor(deps: SummaryFeedDeps) {
+    this.#deps = deps;
+    this.#selectStatus = createStatusSelector(deps.player);
+    const { scenario } = deps.player.run();
     this.#scenario = scenario;
-    this.#narrator = new EventNarrator(this.#narrate, parts.player);
-    const state = parts.store.getState();
-    this.#passes = passing(state.filter, state);
-    parts.player.subscribe(() => this.#moved());
-    parts.store.subscribe((now, before) => {
+    this.#narrator = new EventNarrator(this.#narrate, deps.player);
+    const state = deps.store.getState();
+    this.#matchesFilter = createFilterPredicate(state.filter, state);
+    deps.player.subscribe(() => this.#onPlayerChange());
+    deps.store.subscribe((now, before) => {
       const same =
         now.filter === before.filter &&
         now.selection === before.selection &&
         now.isLanding === before.isLanding &&
         now.followedTxn === before.followedTxn;
       if (same) return;
-      this.#passes = passing(now.filter, now);
+      this.#matchesFilter = createFilterPredicate(now.filter, now);
       this.refresh();
     });
     this.refresh();
   }
 
   /** From now on events are told. */
-  use(narrate: Narrate): void {
+  setNarrator(narrate: NarrateEvent): void {
     this.#narrate = narrate;
-    this.#narrator = new EventNarrator(narrate, this.#parts.player);
+    this.#narrator = new EventNarrator(narrate, this.#deps.player);
     this.refresh();
   }
 
@@ -73,37 +73,37 @@ export class SummaryFeed {
   }
 
   refresh(): void {
-    const { player, store, frames } = this.#parts;
-    this.#lastMs = frames.now();
+    const { player, store, frames } = this.#deps;
+    this.#lastRefreshMs = frames.now();
     const { scenario } = player.run();
     if (scenario !== this.#scenario) {
       this.#scenario = scenario;
       this.#narrator = new EventNarrator(this.#narrate, player);
     }
-    store.getState().setSummary(this.#summary());
+    store.getState().setSummary(this.#buildSummary());
     for (const listener of this.#listeners) listener();
   }
 
   /** Time passing can wait for its turn; what a person did is shown at once. */
-  #moved(): void {
-    const { player, frames, store } = this.#parts;
+  #onPlayerChange(): void {
+    const { player, frames, store } = this.#deps;
     const { isLanding, story, summary } = store.getState();
     const { state, interventions, rateUs } = summary;
     // What a step of the story waits for is seen as soon as on the workbench.
     const periodMs = isLanding && story === null ? LANDING_PERIOD_MS : PERIOD_MS;
-    const done =
+    const isUrgent =
       player.state() === 'paused' ||
       player.state() !== state ||
       player.run().interventions !== interventions ||
       player.rateUs() !== rateUs;
-    if (done || frames.now() - this.#lastMs >= periodMs) this.refresh();
+    if (isUrgent || frames.now() - this.#lastRefreshMs >= periodMs) this.refresh();
   }
 
-  #summary(): Summary {
-    const { player, store, verdict } = this.#parts;
+  #buildSummary(): PlayerSummary {
+    const { player, store, verdict } = this.#deps;
     const { scenario, seed, interventions } = player.run();
     const captions = this.#updateNarration();
-    const window = this.#window;
+    const window = this.#getWindow;
     return {
       state: player.state(),
       position: player.position(),
@@ -111,9 +111,9 @@ export class SummaryFeed {
       edge: player.edge(),
       rateUs: player.rateUs(),
       slowBy: player.slowBy(),
-      seeking: player.seeking(),
+      seeking: player.seekProgress(),
       skipped: player.skipped(),
-      replays: player.replays(),
+      replays: player.isAtScriptEnd(),
       loop: player.loop(),
       count: player.count(),
       view: player.view(),
@@ -122,7 +122,7 @@ export class SummaryFeed {
       interventions,
       branches: player.branches(),
       status: this.#selectStatus(store.getState().selection),
-      fault: faultOf(player),
+      fault: engineFaultOf(player),
       ...captions,
       // Only somebody who looks at events has them put into words.
       get eventRows() {
@@ -136,29 +136,29 @@ export class SummaryFeed {
   }
 
   /** What is told; on a long way what was told before it: putting all that passes into words would take longer than the way. */
-  #updateNarration(): Pick<Summary, 'sentence' | 'undid'> {
-    const { player, store } = this.#parts;
+  #updateNarration(): Pick<PlayerSummary, 'caption' | 'undoCaption'> {
+    const { player, store } = this.#deps;
     if (player.state() === 'seeking')
-      return { sentence: store.getState().summary.sentence, undid: '' };
-    const [narrator, passes] = [this.#narrator, this.#passes];
+      return { caption: store.getState().summary.caption, undoCaption: '' };
+    const [narrator, matchesFilter] = [this.#narrator, this.#matchesFilter];
     let window: NarrationWindow | null = null;
-    this.#window = () => {
-      window ??= narrator.window(player, passes);
+    this.#getWindow = () => {
+      window ??= narrator.rowsAroundPlayhead(player, matchesFilter);
       return window;
     };
     return {
-      sentence: this.#narrator.lastBeat(player)?.sentence ?? '',
-      undid: this.#narrator.undone(player)?.sentence ?? '',
+      caption: this.#narrator.lastKeyEventRow(player)?.sentence ?? '',
+      undoCaption: this.#narrator.undoneRow(player)?.sentence ?? '',
     };
   }
 }
 
-function faultOf(player: RunPlayer): EngineFault | null {
+function engineFaultOf(player: RunPlayer): EngineFault | null {
   const fault = player.fault();
   if (!fault) return null;
   const { scenario, seed } = player.run();
   return {
-    sentence: faultSentence(fault),
+    message: describeEngineFault(fault),
     details: `${scenario.id}, seed ${seed}, event ${player.count()}\n${fault.stack ?? fault.message}`,
   };
 }

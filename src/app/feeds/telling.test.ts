@@ -1,18 +1,18 @@
 import { expect, it } from 'vitest';
-import { testApp } from '../app.testkit.ts';
+import { createPausedTestApp } from '../app.testkit.ts';
 
 it('tells what changed the cluster, however long ago, and what happened of late', async () => {
-  const { app, api } = await testApp();
+  const { app, api } = await createPausedTestApp();
   await api.open('six-copies');
   for (const target of ['R1', 'W']) await api.intervene({ op: 'crash', target });
   // Nothing but looks and questions without an answer for a minute: tens of thousands of events.
   await api.seek(60_000_000);
-  const { eventRows, eventRowsClipped, sentence } = app.store.getState().summary;
+  const { eventRows, eventRowsClipped, caption } = app.store.getState().summary;
   expect(eventRowsClipped).toBe(true);
   const sentences = eventRows.map((each) => each.sentence);
   for (const part of ['Writer crashed', 'R1 crashed', 'Control plane creates W2'])
     expect(sentences.some((each) => each.startsWith(part))).toBe(true);
-  expect(sentence).toMatch(/^W2 /);
+  expect(caption).toMatch(/^W2 /);
   const counts = eventRows.map(({ count }) => count);
   expect(counts).toEqual(counts.toSorted((a, b) => a - b));
   expect(new Set(eventRows.map(({ key }) => key)).size).toBe(eventRows.length);

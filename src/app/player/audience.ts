@@ -1,9 +1,9 @@
 /** Everybody who shows the run: of several things that are done together they hear once. */
-export class Audience {
+export class ChangeNotifier {
   readonly #listeners = new Set<() => void>();
   /** So many things are done together of which only the last is shown. */
-  #depth = 0;
-  #isOwed = false;
+  #batchDepth = 0;
+  #isPending = false;
 
   subscribe(listener: () => void): () => void {
     this.#listeners.add(listener);
@@ -11,17 +11,17 @@ export class Audience {
   }
 
   notify(): void {
-    this.#isOwed = this.#depth > 0;
-    if (!this.#isOwed) for (const listener of this.#listeners) listener();
+    this.#isPending = this.#batchDepth > 0;
+    if (!this.#isPending) for (const listener of this.#listeners) listener();
   }
 
-  together(work: () => void): void {
-    this.#depth++;
+  batch(work: () => void): void {
+    this.#batchDepth++;
     try {
       work();
     } finally {
-      this.#depth--;
-      if (this.#isOwed) this.notify();
+      this.#batchDepth--;
+      if (this.#isPending) this.notify();
     }
   }
 }

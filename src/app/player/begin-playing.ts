@@ -8,61 +8,68 @@ import {
   keyEventKindOf,
 } from '../../sim/aurora/narration/beats.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
-import { FrameStats, measured } from '../clock/frame-stats.ts';
-import type { Frames } from '../clock/frames.ts';
+import { FrameStats, withFrameStats } from '../clock/frame-stats.ts';
+import type { FrameScheduler } from '../clock/frames.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { type OpenTimeline, overTimeline } from '../run/run-timeline.ts';
-import { type PlayerParts, TimelinePlayer } from './player.ts';
+import { type TimelineFactory, toRunTimeline } from '../run/run-timeline.ts';
+import { type PlayerDeps, TimelinePlayer } from './player.ts';
 
 /** What a player asks of the page around it. */
-export type Surroundings = Omit<PlayerParts, 'open' | 'frames' | 'grains'>;
+export type PlayerHooks = Omit<PlayerDeps, 'open' | 'frames' | 'eventClassifier'>;
 
 /** A run that is played, whatever there is around it. */
-export interface Playing {
+export interface PlayerHandle {
   readonly player: RunPlayer;
   /** Its frames: for whoever else draws. */
-  readonly frames: Frames;
+  readonly frames: FrameScheduler;
   readonly stats: FrameStats;
   /** Whether pictures should stand still rather than move. */
   reducedMotion(): boolean;
   /** From now on others are asked: the page has grown around it. */
-  surround(by: Surroundings): void;
+  setHooks(newHooks: PlayerHooks): void;
 }
 
 /** Nobody asks anything of a run that has just been opened, and the words for what is done in it come later. */
-export const ALONE: Surroundings = {
+export const DEFAULT_PLAYER_HOOKS: PlayerHooks = {
   scenarios: () => [],
-  pauseAt: () => null,
+  pausePredicate: () => null,
   reducedMotion: () => false,
-  guided: () => false,
-  computed: () => {},
+  skipsIdleTime: () => false,
+  onSliceComputed: () => {},
   describeAct: () => 'An earlier action',
-  nothingAhead: () => {},
+  onNothingAhead: () => {},
 };
 
 const isLandmark = (event: AuroraEvent): boolean =>
   changesClusterStatus(event) || changesPageOwnership(event);
 
-const openAurora: OpenTimeline = (run) =>
-  overTimeline(createTimeline(run, isLandmark), buildClusterView);
+const openAuroraTimeline: TimelineFactory = (run) =>
+  toRunTimeline(createTimeline(run, isLandmark), buildClusterView);
 
 /** Opens a run and what plays it. */
-export function beginPlaying(browser: Frames, run: Run, first: Surroundings): Playing {
-  let around = first;
+export function createPlayer(
+  browserFrames: FrameScheduler,
+  run: Run,
+  initialHooks: PlayerHooks,
+): PlayerHandle {
+  let hooks = initialHooks;
   const stats = new FrameStats();
-  const frames = measured(browser, stats, () => player.state() === 'paused');
+  const frames = withFrameStats(browserFrames, stats, () => player.state() === 'paused');
   const player: TimelinePlayer = new TimelinePlayer(
     {
-      open: openAurora,
+      open: openAuroraTimeline,
       frames,
-      grains: { isBeat: (event) => keyEventKindOf(event) !== null, isCommit: isCommitEvent },
-      scenarios: () => around.scenarios(),
-      pauseAt: () => around.pauseAt(),
-      reducedMotion: () => around.reducedMotion(),
-      guided: () => around.guided(),
-      computed: () => around.computed(),
-      describeAct: (...done) => around.describeAct(...done),
-      nothingAhead: (grain) => around.nothingAhead(grain),
+      eventClassifier: {
+        isKeyEvent: (event) => keyEventKindOf(event) !== null,
+        isCommit: isCommitEvent,
+      },
+      scenarios: () => hooks.scenarios(),
+      pausePredicate: () => hooks.pausePredicate(),
+      reducedMotion: () => hooks.reducedMotion(),
+      skipsIdleTime: () => hooks.skipsIdleTime(),
+      onSliceComputed: () => hooks.onSliceComputed(),
+      describeAct: (...args) => hooks.describeAct(...args),
+      onNothingAhead: (grain) => hooks.onNothingAhead(grain),
     },
     run,
   );
@@ -70,9 +77,9 @@ export function beginPlaying(browser: Frames, run: Run, first: Surroundings): Pl
     player,
     frames,
     stats,
-    reducedMotion: () => around.reducedMotion(),
-    surround: (by) => {
-      around = by;
+    reducedMotion: () => hooks.reducedMotion(),
+    setHooks: (newHooks) => {
+      hooks = newHooks;
     },
   };
 }

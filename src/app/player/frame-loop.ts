@@ -1,10 +1,10 @@
-import type { Frames } from '../clock/frames.ts';
-import { STILL_MS } from './playback.ts';
+import type { FrameScheduler } from '../clock/frames.ts';
+import { STILL_FRAME_MS } from './playback.ts';
 
 /** What comes next: a picture that moves, one that stands for a while, or a part of a long way that nobody sees. */
-export type Turn = 'frame' | 'still' | 'slice';
+export type TickKind = 'frame' | 'still' | 'slice';
 
-interface Turns {
+interface TickHandlers {
   /** `wallMs`: since the frame before, if there was one. */
   frame(nowMs: number, wallMs: number): void;
   still(): void;
@@ -13,47 +13,47 @@ interface Turns {
 
 /** Asks the browser for one turn at a time, and for none while nothing moves. */
 export class FrameLoop {
-  readonly #frames: Frames;
-  readonly #turns: Turns;
+  readonly #frames: FrameScheduler;
+  readonly #handlers: TickHandlers;
   /** Cancels what was asked for; null when nothing is. */
   #cancel: (() => void) | null = null;
   #lastFrameMs: number | null = null;
 
-  constructor(frames: Frames, turns: Turns) {
+  constructor(frames: FrameScheduler, handlers: TickHandlers) {
     this.#frames = frames;
-    this.#turns = turns;
+    this.#handlers = handlers;
   }
 
-  schedule(turn: Turn | null): void {
-    if (turn) {
-      this.#cancel ??= this.#request(turn);
+  schedule(kind: TickKind | null): void {
+    if (kind) {
+      this.#cancel ??= this.#request(kind);
       return;
     }
-    this.forget();
+    this.cancelPending();
     this.#lastFrameMs = null;
   }
 
   /** Whatever was asked for is not what is wanted now. */
-  forget(): void {
+  cancelPending(): void {
     this.#cancel?.();
     this.#cancel = null;
   }
 
-  #request(turn: Turn): () => void {
-    if (turn === 'frame') {
-      const request = this.#frames.request((nowMs) => this.#frame(nowMs));
+  #request(kind: TickKind): () => void {
+    if (kind === 'frame') {
+      const request = this.#frames.request((nowMs) => this.#onFrame(nowMs));
       return () => this.#frames.cancel(request);
     }
-    return this.#frames.after(turn === 'slice' ? 0 : STILL_MS, () => {
+    return this.#frames.after(kind === 'slice' ? 0 : STILL_FRAME_MS, () => {
       this.#cancel = null;
-      this.#turns[turn]();
+      this.#handlers[kind]();
     });
   }
 
-  #frame(nowMs: number): void {
+  #onFrame(nowMs: number): void {
     const wallMs = this.#lastFrameMs === null ? 0 : nowMs - this.#lastFrameMs;
     this.#cancel = null;
     this.#lastFrameMs = nowMs;
-    this.#turns.frame(nowMs, wallMs);
+    this.#handlers.frame(nowMs, wallMs);
   }
 }

@@ -1,39 +1,41 @@
 import { describe, expect, it } from 'vitest';
-import { at, crash, toyPlayer, toyRun } from './player.testkit.ts';
+import { crashAct, createToyPlayer, positionAt, toyRun } from './player.testkit.ts';
 
 describe('intervening', () => {
   it('acts at the present position and says what was done', () => {
-    const { player } = toyPlayer();
-    player.seek(at(600));
-    expect(player.intervene(crash('B2'))).toBe('B2 killed at 0.600 ms');
-    expect(player.run().interventions).toEqual([{ at: { timeUs: 600, n: 0 }, act: crash('B2') }]);
+    const { player } = createToyPlayer();
+    player.seek(positionAt(600));
+    expect(player.intervene(crashAct('B2'))).toBe('B2 killed at 0.600 ms');
+    expect(player.run().interventions).toEqual([
+      { at: { timeUs: 600, n: 0 }, act: crashAct('B2') },
+    ]);
     expect(player.position()).toEqual({ timeUs: 600, n: 1 });
     expect(player.shownUs()).toBe(600);
   });
 
   it('acts among the events of one microsecond', () => {
-    const { player } = toyPlayer();
-    player.seek(at(500, 1));
-    player.intervene(crash('B2'));
+    const { player } = createToyPlayer();
+    player.seek(positionAt(500, 1));
+    player.intervene(crashAct('B2'));
     expect(player.run().interventions[0]?.at).toEqual({ timeUs: 500, n: 1 });
   });
 
   it('goes on playing', () => {
-    const { player, frames } = toyPlayer();
+    const { player, frames } = createToyPlayer();
     player.play();
-    frames.pass(100);
+    frames.advance(100);
     const shown = player.shownUs();
-    player.intervene(crash('B2'));
+    player.intervene(crashAct('B2'));
     expect([player.state(), player.shownUs()]).toEqual(['playing', shown]);
-    frames.pass(100);
+    frames.advance(100);
     expect(player.shownUs()).toBeGreaterThan(shown);
   });
 
   it('undo and redo lead to the same hashes at the same time', () => {
-    const { player } = toyPlayer();
-    player.seek(at(600));
+    const { player } = createToyPlayer();
+    player.seek(positionAt(600));
     const clean = player.hash();
-    player.intervene(crash('B2'));
+    player.intervene(crashAct('B2'));
     const acted = player.hash();
     expect(acted).not.toBe(clean);
     expect([player.undo(), player.hash(), player.position()]).toEqual([
@@ -45,31 +47,34 @@ describe('intervening', () => {
   });
 
   it('keeps the present time when an earlier act is taken back', () => {
-    const { player } = toyPlayer();
-    player.seek(at(600));
-    player.intervene(crash('B2'));
-    player.seek(at(2_000));
+    const { player } = createToyPlayer();
+    player.seek(positionAt(600));
+    player.intervene(crashAct('B2'));
+    player.seek(positionAt(2_000));
     player.undo();
     expect(player.shownUs()).toBe(2_000);
-    const fresh = toyPlayer().player;
-    fresh.seek(at(2_000));
+    const fresh = createToyPlayer().player;
+    fresh.seek(positionAt(2_000));
     expect(player.hash()).toBe(fresh.hash());
   });
 
   it('forgets what could be redone after a new act', () => {
-    const { player } = toyPlayer();
-    player.intervene(crash('B2'));
+    const { player } = createToyPlayer();
+    player.intervene(crashAct('B2'));
     player.undo();
     expect([player.canUndo(), player.canRedo()]).toEqual([false, true]);
-    player.intervene(crash('C1'));
+    player.intervene(crashAct('C1'));
     expect([player.canUndo(), player.canRedo()]).toEqual([true, false]);
     expect(player.undo()).toBe(true);
     expect(player.undo()).toBe(false);
   });
 
   it('takes back acts that came with the run', () => {
-    const { player } = toyPlayer();
-    player.open({ ...toyRun, interventions: [{ at: at(300, 0), act: crash('B2') }] }, at(900));
+    const { player } = createToyPlayer();
+    player.open(
+      { ...toyRun, interventions: [{ at: positionAt(300, 0), act: crashAct('B2') }] },
+      positionAt(900),
+    );
     expect(player.undo()).toBe(true);
     expect(player.run().interventions).toEqual([]);
     expect(player.redo()).toBe(true);
@@ -77,42 +82,48 @@ describe('intervening', () => {
   });
 
   it('in the past keeps the old future as a branch that can be returned to', () => {
-    const { player } = toyPlayer();
-    player.seek(at(600));
-    player.intervene(crash('B2'));
-    player.seek(at(2_000));
-    player.intervene(crash('C1'));
-    player.seek(at(1_000));
+    const { player } = createToyPlayer();
+    player.seek(positionAt(600));
+    player.intervene(crashAct('B2'));
+    player.seek(positionAt(2_000));
+    player.intervene(crashAct('C1'));
+    player.seek(positionAt(1_000));
     const former = player.hash();
-    player.intervene(crash('A1'));
-    expect(player.run().interventions.map(({ act }) => act)).toEqual([crash('B2'), crash('A1')]);
+    player.intervene(crashAct('A1'));
+    expect(player.run().interventions.map(({ act }) => act)).toEqual([
+      crashAct('B2'),
+      crashAct('A1'),
+    ]);
     expect(player.branches().map(({ title }) => title)).toEqual(['C1 killed at 2.000 ms']);
     const [branch] = player.branches();
-    expect(player.switchTo(branch!.id)).toBe(true);
+    expect(player.switchToBranch(branch!.id)).toBe(true);
     expect(player.hash()).toBe(former);
-    expect(player.run().interventions.map(({ act }) => act)).toEqual([crash('B2'), crash('C1')]);
+    expect(player.run().interventions.map(({ act }) => act)).toEqual([
+      crashAct('B2'),
+      crashAct('C1'),
+    ]);
     expect(player.branches().map(({ title }) => title)).toEqual(['A1 killed at 1.000 ms']);
-    expect(player.switchTo(99)).toBe(false);
+    expect(player.switchToBranch(99)).toBe(false);
   });
 
   it('is refused with a sentence where no link could hold it', () => {
-    const { player } = toyPlayer();
+    const { player } = createToyPlayer();
     const interventions = Array.from({ length: 2_000 }, (_, i) => ({
-      at: at(i, 0),
-      act: crash('B2'),
+      at: positionAt(i, 0),
+      act: crashAct('B2'),
     }));
-    player.open({ ...toyRun, interventions }, at(2_500));
-    expect(player.intervene(crash('C1'))).toMatch(/reached the limit of 2,000 actions/);
+    player.open({ ...toyRun, interventions }, positionAt(2_500));
+    expect(player.intervene(crashAct('C1'))).toMatch(/reached the limit of 2,000 actions/);
     expect(player.run().interventions).toBe(interventions);
     player.undo();
-    expect(player.intervene(crash('C1'))).toMatch(/C1 killed/);
+    expect(player.intervene(crashAct('C1'))).toMatch(/C1 killed/);
   });
 
   it('undo of an act in the past takes its branch away, redo brings the same one back', () => {
-    const { player } = toyPlayer();
-    player.seek(at(4_000));
-    player.seek(at(1_000));
-    player.intervene(crash('A1'));
+    const { player } = createToyPlayer();
+    player.seek(positionAt(4_000));
+    player.seek(positionAt(1_000));
+    player.intervene(crashAct('A1'));
     const left = player.branches();
     expect(left).toHaveLength(1);
     player.undo();
@@ -122,12 +133,12 @@ describe('intervening', () => {
   });
 
   it('undo of another run brings back the branches of the one before', () => {
-    const { player } = toyPlayer();
-    player.seek(at(4_000));
-    player.seek(at(1_000));
-    player.intervene(crash('A1'));
+    const { player } = createToyPlayer();
+    player.seek(positionAt(4_000));
+    player.seek(positionAt(1_000));
+    player.intervene(crashAct('A1'));
     const left = player.branches();
-    player.beginAnew({ ...player.run(), seed: 9 });
+    player.replaceRun({ ...player.run(), seed: 9 });
     expect(player.branches()).toEqual([]);
     player.undo();
     expect(player.branches()).toEqual(left);
@@ -136,11 +147,11 @@ describe('intervening', () => {
   });
 
   it('keeps at most eight branches', () => {
-    const { player } = toyPlayer();
+    const { player } = createToyPlayer();
     for (let i = 12; i > 0; i--) {
-      player.seek(at(i * 1_000 + 500));
-      player.seek(at(i * 1_000));
-      player.intervene(crash(`B${i}`));
+      player.seek(positionAt(i * 1_000 + 500));
+      player.seek(positionAt(i * 1_000));
+      player.intervene(crashAct(`B${i}`));
     }
     expect(player.branches()).toHaveLength(8);
   });
@@ -148,17 +159,17 @@ describe('intervening', () => {
 
 describe('another run in place of this one', () => {
   it('stands at its beginning, and undo and redo lead back and forth', () => {
-    const { player } = toyPlayer();
-    player.seek(at(600));
-    player.intervene(crash('B2'));
+    const { player } = createToyPlayer();
+    player.seek(positionAt(600));
+    player.intervene(crashAct('B2'));
     const changed = { ...toyRun, scenario: { ...toyRun.scenario, lengthUs: 5 } };
-    player.beginAnew(changed);
+    player.replaceRun(changed);
     expect([player.run(), player.position(), player.edge()]).toEqual([
       changed,
       { timeUs: 0, n: 0 },
       { timeUs: 0, n: 0 },
     ]);
-    player.seek(at(900));
+    player.seek(positionAt(900));
     expect(player.undo()).toBe(true);
     expect(player.run().scenario).toBe(toyRun.scenario);
     expect(player.run().interventions).toHaveLength(1);
@@ -168,54 +179,58 @@ describe('another run in place of this one', () => {
   });
 
   it('begins at another moment where one is asked for', () => {
-    const { player } = toyPlayer();
-    player.beginAnew({ ...toyRun, seed: 9 }, at(900));
+    const { player } = createToyPlayer();
+    player.replaceRun({ ...toyRun, seed: 9 }, positionAt(900));
     expect(player.position().timeUs).toBe(900);
   });
 
   it('is played where this one was, and stands where this one stood', () => {
-    const { player, frames } = toyPlayer();
+    const { player, frames } = createToyPlayer();
     const turns = [
-      () => player.goOnIn(() => player.open({ ...toyRun, seed: 8 })),
-      () => player.beginAnew({ ...toyRun, seed: 9 }),
+      () => player.keepPlayingAcross(() => player.open({ ...toyRun, seed: 8 })),
+      () => player.replaceRun({ ...toyRun, seed: 9 }),
       () => player.undo(),
       () => player.redo(),
     ];
     player.play();
     for (const turn of turns) {
-      frames.pass(1_000);
+      frames.advance(1_000);
       expect(player.count()).toBeGreaterThan(2);
       turn();
       expect([player.state(), player.position().timeUs]).toEqual(['playing', 0]);
     }
     for (const turn of turns) {
-      player.seek(at(900));
+      player.seek(positionAt(900));
       turn();
       expect([player.state(), player.position().timeUs]).toEqual(['paused', 0]);
     }
   });
 
   it('is played, too, after a script that has come to its end', () => {
-    const { player, frames } = toyPlayer();
+    const { player, frames } = createToyPlayer();
     const scenario = { ...toyRun.scenario, lengthUs: 2_000 };
-    player.open({ ...toyRun, scenario, interventions: [{ at: at(500), act: crash('B2') }] });
+    player.open({
+      ...toyRun,
+      scenario,
+      interventions: [{ at: positionAt(500), act: crashAct('B2') }],
+    });
     player.play();
-    frames.pass(3_000);
-    expect(player.replays()).toBe(true);
-    player.goOnIn(() => {});
+    frames.advance(3_000);
+    expect(player.isAtScriptEnd()).toBe(true);
+    player.keepPlayingAcross(() => {});
     expect(player.state()).toBe('paused');
-    player.goOnIn(() => player.open(toyRun));
+    player.keepPlayingAcross(() => player.open(toyRun));
     expect(player.state()).toBe('playing');
   });
 
   it('is played from a moment that it takes long to come to', () => {
-    const { player, frames } = toyPlayer();
+    const { player, frames } = createToyPlayer();
     player.play();
     frames.costMs = 9;
-    player.goOnIn(() => player.open({ ...toyRun, seed: 8 }, at(900_000)));
+    player.keepPlayingAcross(() => player.open({ ...toyRun, seed: 8 }, positionAt(900_000)));
     expect(player.state()).toBe('seeking');
     frames.costMs = 0;
-    frames.pass(200);
+    frames.advance(200);
     expect(player.state()).toBe('playing');
     expect(player.position().timeUs).toBeGreaterThanOrEqual(900_000);
   });

@@ -1,70 +1,70 @@
 import { describe, expect, it } from 'vitest';
-import { STILL_MS } from './playback.ts';
-import { at, crash, toyPlayer, toyRun } from './player.testkit.ts';
+import { STILL_FRAME_MS } from './playback.ts';
+import { crashAct, createToyPlayer, positionAt, toyRun } from './player.testkit.ts';
 
 describe('a long way', () => {
   /** A machine on which every look at the clock finds the slice used up. */
   const slowPlayer = (parts = {}) => {
-    const test = toyPlayer(parts);
+    const test = createToyPlayer(parts);
     test.frames.costMs = 9;
     return test;
   };
   const straight = (timeUs: number): string => {
-    const { player } = toyPlayer();
-    player.seek(at(timeUs));
+    const { player } = createToyPlayer();
+    player.seek(positionAt(timeUs));
     return player.hash();
   };
 
   it('is gone frame by frame, shown on the way, and ends exactly where it should', async () => {
     const { player, frames } = slowPlayer();
-    player.seek(at(1_000_000));
+    player.seek(positionAt(1_000_000));
     const settled = player.settled();
     expect(player.state()).toBe('seeking');
     const seen: number[] = [];
     const parts: number[] = [];
     player.subscribe(() => {
       seen.push(player.shownUs());
-      parts.push(player.seeking()?.part ?? 1);
+      parts.push(player.seekProgress()?.fraction ?? 1);
     });
-    frames.pass(16_000);
+    frames.advance(16_000);
     expect(seen.length).toBeGreaterThan(4);
     expect(seen).toEqual(seen.toSorted((a, b) => a - b));
     expect(parts).toEqual(parts.toSorted((a, b) => a - b));
-    expect([player.state(), player.shownUs(), player.seeking()]).toEqual([
+    expect([player.state(), player.shownUs(), player.seekProgress()]).toEqual([
       'paused',
       1_000_000,
       null,
     ]);
     expect(player.hash()).toBe(straight(1_000_000));
     expect(await settled).toBe(true);
-    expect(frames.waiting).toBe(0);
+    expect(frames.pendingCount).toBe(0);
   });
 
   it('ends where it is when paused, and time runs on from there when played', async () => {
     const { player, frames } = slowPlayer();
-    player.seek(at(1_000_000));
+    player.seek(positionAt(1_000_000));
     const settled = player.settled();
-    frames.pass(64);
+    frames.advance(64);
     const { timeUs } = player.position();
     player.pause();
-    expect([player.state(), player.position().timeUs, frames.waiting]).toEqual([
+    expect([player.state(), player.position().timeUs, frames.pendingCount]).toEqual([
       'paused',
       timeUs,
       0,
     ]);
     expect(timeUs).toBeGreaterThan(0);
     expect(await settled).toBe(false);
-    player.seek(at(1_000_000));
+    player.seek(positionAt(1_000_000));
     player.play();
-    expect([player.state(), player.seeking()]).toEqual(['playing', null]);
+    expect([player.state(), player.seekProgress()]).toEqual(['playing', null]);
   });
 
   it('gives way to another one', async () => {
     const { player, frames } = slowPlayer();
-    player.open(toyRun, at(1_000_000));
+    player.open(toyRun, positionAt(1_000_000));
     const first = player.settled();
-    frames.pass(64);
-    player.seek(at(250));
+    frames.advance(64);
+    player.seek(positionAt(250));
     expect(await first).toBe(false);
     expect(await player.settled()).toBe(true);
     expect([player.state(), player.shownUs()]).toEqual(['paused', 250]);
@@ -72,31 +72,31 @@ describe('a long way', () => {
 
   it('goes on while nobody looks, and changes over when somebody does', async () => {
     const { player, frames } = slowPlayer();
-    player.seek(at(400_000));
-    frames.show(false);
-    frames.pass(320);
+    player.seek(positionAt(400_000));
+    frames.setVisible(false);
+    frames.advance(320);
     const { timeUs } = player.position();
     expect(timeUs).toBeGreaterThan(0);
-    frames.show(true);
-    frames.pass(16_000);
+    frames.setVisible(true);
+    frames.advance(16_000);
     expect([player.state(), player.shownUs()]).toEqual(['paused', 400_000]);
   });
 
   it('after a change of the past is gone again, and time then runs on as before', async () => {
-    const { player, frames } = toyPlayer();
-    player.intervene(crash('B2'));
-    player.seek(at(1_000_000));
+    const { player, frames } = createToyPlayer();
+    player.intervene(crashAct('B2'));
+    player.seek(positionAt(1_000_000));
     const acted = player.hash();
     player.play();
     frames.costMs = 9;
     player.undo();
     expect(player.state()).toBe('seeking');
-    frames.pass(16_000);
+    frames.advance(16_000);
     frames.costMs = 0;
     expect(player.state()).toBe('playing');
     player.pause();
     player.redo();
-    player.seek(at(1_000_000));
+    player.seek(positionAt(1_000_000));
     expect(player.hash()).toBe(acted);
   });
 
@@ -112,19 +112,19 @@ describe('a long way', () => {
       if (player.state() === 'seeking')
         seen.add(player.position().timeUs).add(player.edge().timeUs);
     });
-    expect(player.seeking()).toEqual({ toUs: null, part: 0 });
+    expect(player.seekProgress()).toEqual({ toUs: null, fraction: 0 });
     // A key held down does not begin it anew.
     for (let i = 0; i < 60 && player.state() === 'seeking'; i++) {
       player.step('commit', 1);
-      frames.pass(16);
+      frames.advance(16);
     }
     expect([...seen]).toEqual([0]);
     expect(player.state()).toBe('stepping');
     frames.costMs = 0;
-    frames.pass(2_000);
+    frames.advance(2_000);
     expect([player.state(), player.count()]).toEqual(['paused', 2_000]);
     player.step('beat', 1);
-    frames.pass(16_000);
+    frames.advance(16_000);
     expect([missing, player.state(), player.count()]).toEqual([['beat'], 'paused', 2_000]);
   });
 
@@ -134,9 +134,9 @@ describe('a long way', () => {
       grains: { isBeat: (h: { count: number }) => h.count % 1_000 === 0, isCommit: () => false },
     });
     player.play();
-    frames.pass(STILL_MS + 1_000);
+    frames.advance(STILL_FRAME_MS + 1_000);
     expect([player.state(), player.count()]).toEqual(['playing', 1_000]);
-    frames.pass(STILL_MS + 1_000);
+    frames.advance(STILL_FRAME_MS + 1_000);
     expect(player.count()).toBe(2_000);
   });
 });

@@ -10,19 +10,19 @@ import { protocolActions, ruleAction } from '../../sim/engine/charts/step.ts';
 import { arm, type Delivery, type RuleResult, send } from '../../sim/engine/effect.ts';
 import type { SystemModel } from '../../sim/engine/model.ts';
 import { Timeline } from '../../sim/engine/timeline.ts';
-import type { Frames } from '../clock/frames.ts';
-import { type OpenTimeline, overTimeline } from '../run/run-timeline.ts';
-import { type PlayerParts, TimelinePlayer } from './player.ts';
+import type { FrameScheduler } from '../clock/frames.ts';
+import { type TimelineFactory, toRunTimeline } from '../run/run-timeline.ts';
+import { type PlayerDeps, TimelinePlayer } from './player.ts';
 
 /** A wall clock moved by hand. Counts every animation frame asked for. */
-export class HandFrames implements Frames {
+export class FakeFrames implements FrameScheduler {
   nowMs = 1_000;
-  requested = 0;
+  requestCount = 0;
   /** What each look at the clock costs: makes the engine slow. */
   costMs = 0;
   #visible = true;
-  #next = 1;
-  #waiting = new Map<number, (nowMs: number) => void>();
+  #nextRequestId = 1;
+  #pendingFrames = new Map<number, (nowMs: number) => void>();
   #timers: { readonly atMs: number; readonly callback: () => void }[] = [];
   #listeners: (() => void)[] = [];
 
@@ -31,12 +31,12 @@ export class HandFrames implements Frames {
     return this.nowMs;
   }
   request(callback: (nowMs: number) => void): number {
-    this.requested++;
-    this.#waiting.set(this.#next, callback);
-    return this.#next++;
+    this.requestCount++;
+    this.#pendingFrames.set(this.#nextRequestId, callback);
+    return this.#nextRequestId++;
   }
   cancel(request: number): void {
-    this.#waiting.delete(request);
+    this.#pendingFrames.delete(request);
   }
   after(ms: number, callback: () => void): () => void {
     const timer = { atMs: this.nowMs + ms, callback };
@@ -45,28 +45,28 @@ export class HandFrames implements Frames {
       this.#timers = this.#timers.filter((t) => t !== timer);
     };
   }
-  visible(): boolean {
+  isVisible(): boolean {
     return this.#visible;
   }
-  onVisibility(listener: () => void): () => void {
+  onVisibilityChange(listener: () => void): () => void {
     this.#listeners.push(listener);
     return () => {};
   }
 
-  get waiting(): number {
-    return this.#waiting.size + this.#timers.length;
+  get pendingCount(): number {
+    return this.#pendingFrames.size + this.#timers.length;
   }
-  show(visible: boolean): void {
+  setVisible(visible: boolean): void {
     this.#visible = visible;
     for (const listener of this.#listeners) listener();
   }
   /** Lets wall time pass in frames of `frameMs`. */
-  pass(ms: number, frameMs = 16): void {
+  advance(ms: number, frameMs = 16): void {
     const end = this.nowMs + ms;
     while (this.nowMs < end) {
       this.nowMs = Math.min(end, this.nowMs + frameMs);
-      const due = [...this.#waiting.values()];
-      this.#waiting.clear();
+      const due = [...this.#pendingFrames.values()];
+      this.#pendingFrames.clear();
       for (const callback of due) callback(this.nowMs);
       const timers = this.#timers.filter((t) => t.atMs <= this.nowMs);
       this.#timers = this.#timers.filter((t) => t.atMs > this.nowMs);
@@ -75,12 +75,12 @@ export class HandFrames implements Frames {
   }
 }
 
-interface Ticks {
+interface TickContext {
   readonly ticks: number;
 }
 
 /** Every 250 µs one event; every fourth is a beat, every eighth a commit. */
-const tick = ({ ticks }: Ticks, _: Delivery): RuleResult<Ticks> => {
+const onTick = ({ ticks }: TickContext, _: Delivery): RuleResult<TickContext> => {
   const type = ticks % 8 === 7 ? 'commit-returned' : ticks % 4 === 3 ? 'mtr-closed' : 'received';
   return [
     { ticks: ticks + 1 },
@@ -91,24 +91,24 @@ const tick = ({ ticks }: Ticks, _: Delivery): RuleResult<Ticks> => {
     ],
   ];
 };
-const countMessage = ({ ticks }: Ticks, _: Delivery): RuleResult<Ticks> => [
+const countMessage = ({ ticks }: TickContext, _: Delivery): RuleResult<TickContext> => [
   { ticks: ticks + 1 },
   [],
 ];
 
 const metronome = setup({
-  types: { context: {} as Ticks, events: {} as Delivery },
+  types: { context: {} as TickContext, events: {} as Delivery },
   actions: protocolActions,
 }).createMachine({
   context: { ticks: 0 },
   on: {
-    TICK: { actions: ruleAction(tick) },
+    TICK: { actions: ruleAction(onTick) },
     ECHO: { actions: ruleAction(countMessage) },
     POKE: { actions: ruleAction(countMessage) },
   },
 });
 
-const toy: SystemModel<AuroraSystem> = {
+const toyModel: SystemModel<AuroraSystem> = {
   network: createAuroraModel(DEFAULT_RUN.scenario.config).network,
   initialMessages: [{ to: 'metronome', message: { type: 'TICK' } }],
   actorSpec: () => ({ machine: metronome, input: undefined }),
@@ -124,7 +124,7 @@ const toy: SystemModel<AuroraSystem> = {
   }),
 };
 
-export const toyView = (timeUs: number, events: number): ClusterView => ({
+export const toyClusterView = (timeUs: number, events: number): ClusterView => ({
   timeUs,
   volume: {
     allocated: 0,
@@ -162,45 +162,45 @@ export const toyView = (timeUs: number, events: number): ClusterView => ({
 });
 
 /** The toy's timeline, as the player opens it. */
-export const openToy: OpenTimeline = (run) => {
-  const timeline = new Timeline(toy, run.seed, run.interventions);
-  return overTimeline(timeline, ({ position, count }) => toyView(position.timeUs, count));
+export const openToyTimeline: TimelineFactory = (run) => {
+  const timeline = new Timeline(toyModel, run.seed, run.interventions);
+  return toRunTimeline(timeline, ({ position, count }) => toyClusterView(position.timeUs, count));
 };
 
 const scenario = { id: 'toy', title: 'Toy', says: 'Ticks.', lengthUs: 100_000 } as Scenario;
 export const toyRun: Run = { scenario, seed: 7, interventions: [] };
 
-const notes = ({ notes }: AuroraEvent): readonly string[] => notes.map(({ type }) => type);
+const noteTypes = ({ notes }: AuroraEvent): readonly string[] => notes.map(({ type }) => type);
 
 /** A player over the toy model and a clock moved by hand. */
-export function toyPlayer(parts: Partial<PlayerParts> = {}): {
+export function createToyPlayer(overrides: Partial<PlayerDeps> = {}): {
   readonly player: TimelinePlayer;
-  readonly frames: HandFrames;
+  readonly frames: FakeFrames;
 } {
-  const frames = new HandFrames();
+  const frames = new FakeFrames();
   const player = new TimelinePlayer(
     {
-      open: openToy,
+      open: openToyTimeline,
       frames,
-      grains: {
-        isBeat: (h) => notes(h).some((n) => n !== 'received'),
-        isCommit: (h) => notes(h).includes('commit-returned'),
+      eventClassifier: {
+        isKeyEvent: (h) => noteTypes(h).some((n) => n !== 'received'),
+        isCommit: (h) => noteTypes(h).includes('commit-returned'),
       },
       scenarios: () => [scenario],
-      pauseAt: () => null,
+      pausePredicate: () => null,
       reducedMotion: () => false,
-      nothingAhead: () => {},
-      guided: () => false,
-      computed: () => {},
+      onNothingAhead: () => {},
+      skipsIdleTime: () => false,
+      onSliceComputed: () => {},
       describeAct: describeActWithTime,
-      ...parts,
+      ...overrides,
     },
     toyRun,
   );
   return { player, frames };
 }
 
-export const crash = (target: string): Act => ({ op: 'crash', target });
+export const crashAct = (target: string): Act => ({ op: 'crash', target });
 
 /** A position: by default after everything that happens in its microsecond. */
-export const at = (timeUs: number, n = Number.MAX_SAFE_INTEGER) => ({ timeUs, n });
+export const positionAt = (timeUs: number, n = Number.MAX_SAFE_INTEGER) => ({ timeUs, n });

@@ -8,145 +8,155 @@ import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { endOfInstant, type Micros, type Position, START_POSITION } from '../../sim/engine/time.ts';
 import { type SlicedTask, TimeSlice } from '../clock/errand.ts';
-import type { Frames } from '../clock/frames.ts';
-import type { Direction, Grain, PlayerState } from '../run/contract.ts';
-import type { Loop } from '../run/course.ts';
+import type { FrameScheduler } from '../clock/frames.ts';
+import type { Grain, PlayerState, StepDirection } from '../run/contract.ts';
+import type { LoopRange } from '../run/course.ts';
 import {
-  acted,
-  begunAnew,
-  freshHistory,
-  momentIn,
-  type Present,
+  type ActContext,
+  appendAct,
+  createRunHistory,
+  equivalentPosition,
+  hasSameScenarioAndSeed,
+  interventionLimitMessage,
   type RunHistory,
-  redoable,
-  redone,
-  repeated,
-  runFullMessage,
-  sameWorld,
-  switched,
-  undoable,
-  undone,
+  redoHistory,
+  redoLabels,
+  repeatHistoryStep,
+  replaceRun,
+  switchToBranch,
+  undoHistory,
+  undoLabels,
 } from '../run/run-history.ts';
-import type { Awaited, Branch, RunPlayer, Seeking, Skipped } from '../run/run-player.ts';
-import type { Fork, OpenTimeline } from '../run/run-timeline.ts';
-import { Audience } from './audience.ts';
-import { FrameLoop, type Turn } from './frame-loop.ts';
+import type {
+  RunBranch,
+  RunPlayer,
+  SeekProgress,
+  SkippedRange,
+  WaitCondition,
+} from '../run/run-player.ts';
+import type { RunFork, TimelineFactory } from '../run/run-timeline.ts';
+import { ChangeNotifier } from './audience.ts';
+import { FrameLoop, type TickKind } from './frame-loop.ts';
 import { playerMachine } from './player-machine.ts';
 import { Playhead } from './playhead.ts';
-import { Running } from './running.ts';
-import type { Goal, Grains } from './step-target.ts';
+import { PlaybackController } from './running.ts';
+import type { EventClassifier, StepGoal } from './step-target.ts';
 import { TaskRunner } from './under-way.ts';
 
 /** A long way is shown this often. */
-const SEEN_EVERY_MS = 250;
+const SEEK_PROGRESS_INTERVAL_MS = 250;
 
-export interface PlayerParts {
-  readonly open: OpenTimeline;
-  readonly frames: Frames;
-  readonly grains: Grains;
+export interface PlayerDeps {
+  readonly open: TimelineFactory;
+  readonly frames: FrameScheduler;
+  readonly eventClassifier: EventClassifier;
   scenarios(): readonly Scenario[];
   /** Which events stop playing; null when nobody asked for that. */
-  pauseAt(): ((event: AuroraEvent) => boolean) | null;
+  pausePredicate(): ((event: AuroraEvent) => boolean) | null;
   reducedMotion(): boolean;
   /** Whether stretches in which nothing worth telling happens are shortened. */
-  guided(): boolean;
+  skipsIdleTime(): boolean;
   /** Called whenever a part of a long way has been computed. */
-  computed(): void;
+  onSliceComputed(): void;
   /** What was done, in words; `writer` is who was the writer then. */
   describeAct(act: Act, atUs: Micros, writer: ActorId): string;
   /** A step found nothing to go to: of that grain, nothing is on its way. */
-  nothingAhead(grain: Grain): void;
+  onNothingAhead(grain: Grain): void;
 }
 
 /** Plays a run: the only owner of the frame loop and of the run's history. */
 export class TimelinePlayer implements RunPlayer {
-  readonly #parts: PlayerParts;
+  readonly #deps: PlayerDeps;
   readonly #chart = createActor(playerMachine).start();
   readonly #slice: TimeSlice;
-  readonly #head: Playhead;
+  readonly #playhead: Playhead;
   readonly #tasks = new TaskRunner();
-  readonly #audience = new Audience();
-  readonly #loop: FrameLoop;
-  readonly #running: Running;
-  #undid: number | null = null;
+  readonly #notifier = new ChangeNotifier();
+  readonly #frameLoop: FrameLoop;
+  readonly #playback: PlaybackController;
+  #steppedBackFrom: number | null = null;
   #history: RunHistory;
   #fault: Error | null = null;
   /** The time at which `suspend` paused playback; null once anything else has played or paused it. */
   #suspendedAtUs: number | null = null;
   /** When a long way was shown last. */
-  #shownMs = 0;
+  #lastProgressMs = 0;
 
-  constructor(parts: PlayerParts, run: Run) {
-    this.#parts = parts;
-    this.#history = freshHistory(run, 0);
-    this.#slice = new TimeSlice(() => parts.frames.now());
-    this.#head = new Playhead(parts.open, parts.grains, this.#slice, run);
-    this.#running = new Running({
-      ...parts,
-      head: this.#head,
+  constructor(deps: PlayerDeps, run: Run) {
+    this.#deps = deps;
+    this.#history = createRunHistory(run, 0);
+    this.#slice = new TimeSlice(() => deps.frames.now());
+    this.#playhead = new Playhead(deps.open, deps.eventClassifier, this.#slice, run);
+    this.#playback = new PlaybackController({
+      ...deps,
+      playhead: this.#playhead,
       run: this.run,
       pause: () => this.#chart.send({ type: 'PAUSE' }),
     });
-    this.#loop = new FrameLoop(parts.frames, {
-      frame: (nowMs, wallMs) => this.#do(() => this.#frame(nowMs, wallMs)),
-      still: () => this.#do(() => this.#begin(this.#running.still(), { plays: true })),
+    this.#frameLoop = new FrameLoop(deps.frames, {
+      frame: (nowMs, wallMs) => this.#runGuarded(() => this.#onFrame(nowMs, wallMs)),
+      still: () =>
+        this.#runGuarded(() =>
+          this.#startTask(this.#playback.advanceStillFrame(), { plays: true }),
+        ),
       slice: () => this.#nextSlice(),
     });
-    const watch = (): void => {
-      this.#chart.send({ type: parts.frames.visible() ? 'SHOW' : 'HIDE' });
-      this.#loop.forget();
-      this.#loop.schedule(this.#turn());
+    const onVisibilityChange = (): void => {
+      this.#chart.send({ type: deps.frames.isVisible() ? 'SHOW' : 'HIDE' });
+      this.#frameLoop.cancelPending();
+      this.#frameLoop.schedule(this.#nextTickKind());
     };
-    parts.frames.onVisibility(watch);
-    watch();
+    deps.frames.onVisibilityChange(onVisibilityChange);
+    onVisibilityChange();
   }
 
   run = (): Run => this.#history.run;
-  position = (): Position => this.#head.timeline.position;
-  shownUs = (): number => this.#head.shownUs;
-  edge = (): Position => this.#head.seen;
+  position = (): Position => this.#playhead.timeline.position;
+  shownUs = (): number => this.#playhead.shownUs;
+  edge = (): Position => this.#playhead.edge;
   state = (): PlayerState => this.#chart.getSnapshot().value.mode;
-  rateUs = (): number => this.#running.rateUs;
-  slowBy = (): number => this.#head.pace.slowBy();
-  view = (): ClusterView => this.#head.view();
-  count = (): number => this.#head.timeline.count;
-  hash = (): string => this.#head.timeline.hash();
+  rateUs = (): number => this.#playback.rateUs;
+  slowBy = (): number => this.#playhead.slowdown.slowBy();
+  view = (): ClusterView => this.#playhead.view();
+  count = (): number => this.#playhead.timeline.count;
+  hash = (): string => this.#playhead.timeline.hash();
   fault = (): Error | null => this.#fault;
-  scenarios = (): readonly Scenario[] => this.#parts.scenarios();
-  branches = (): readonly Branch[] => this.#history.branches;
-  canUndo = (): boolean => undone(this.#history) !== null;
-  canRedo = (): boolean => redone(this.#history) !== null;
-  writerAt = (at: Position): ActorId => this.#head.writerAt(at);
-  landmarks = (): readonly AuroraEvent[] => this.#head.landmarks();
-  skipped = (): Skipped | null => this.#running.skipped;
-  undid = (): number | null => this.#undid;
-  loop = (): Loop | null => this.#running.loop;
-  replays = (): boolean => this.state() === 'paused' && this.#running.beginning() !== null;
-  undoList = (): readonly string[] => undoable(this.#history, this.#describeIntervention);
-  redoList = (): readonly string[] => redoable(this.#history, this.#describeIntervention);
-  see = <Seen>(look: (world: World) => Seen): Seen => this.#head.timeline.see(look);
-  fork = (act: Act | null): Fork =>
-    this.#head.timeline.fork(act === null ? [] : [{ at: this.position(), act }]);
+  scenarios = (): readonly Scenario[] => this.#deps.scenarios();
+  branches = (): readonly RunBranch[] => this.#history.branches;
+  canUndo = (): boolean => undoHistory(this.#history) !== null;
+  canRedo = (): boolean => redoHistory(this.#history) !== null;
+  writerAt = (at: Position): ActorId => this.#playhead.writerAt(at);
+  landmarks = (): readonly AuroraEvent[] => this.#playhead.landmarks();
+  skipped = (): SkippedRange | null => this.#playback.skipped;
+  steppedBackFrom = (): number | null => this.#steppedBackFrom;
+  loop = (): LoopRange | null => this.#playback.loop;
+  isAtScriptEnd = (): boolean =>
+    this.state() === 'paused' && this.#playback.replayPosition() !== null;
+  undoLabels = (): readonly string[] => undoLabels(this.#history, this.#describeIntervention);
+  redoLabels = (): readonly string[] => redoLabels(this.#history, this.#describeIntervention);
+  inspect = <Seen>(look: (world: World) => Seen): Seen => this.#playhead.timeline.inspect(look);
+  fork = (act: Act | null): RunFork =>
+    this.#playhead.timeline.fork(act === null ? [] : [{ at: this.position(), act }]);
   eventAt = (count: number): AuroraEvent | null =>
-    count > this.#head.seenCount ? null : this.#head.timeline.eventAt(count);
+    count > this.#playhead.edgeCount ? null : this.#playhead.timeline.eventAt(count);
   cachedRange = (): { readonly from: number; readonly to: number } => ({
-    from: this.#head.timeline.oldestCachedCount,
-    to: this.#head.seenCount,
+    from: this.#playhead.timeline.oldestCachedCount,
+    to: this.#playhead.edgeCount,
   });
 
   events(from: Position = START_POSITION, to: Position = this.edge()): readonly AuroraEvent[] {
-    return this.#head.events(from, to);
+    return this.#playhead.events(from, to);
   }
 
-  subscribe = (listener: () => void): (() => void) => this.#audience.subscribe(listener);
-  together = (work: () => void): void => this.#audience.together(work);
+  subscribe = (listener: () => void): (() => void) => this.#notifier.subscribe(listener);
+  batch = (work: () => void): void => this.#notifier.batch(work);
 
-  seeking(): Seeking | null {
+  seekProgress(): SeekProgress | null {
     if (this.state() !== 'seeking') return null;
-    const { seekRange } = this.#head;
-    if (seekRange === null) return { toUs: null, part: 0 };
+    const { seekRange } = this.#playhead;
+    if (seekRange === null) return { toUs: null, fraction: 0 };
     const { fromUs, toUs } = seekRange;
-    return { toUs, part: (this.position().timeUs - fromUs) / Math.max(1, toUs - fromUs) };
+    return { toUs, fraction: (this.position().timeUs - fromUs) / Math.max(1, toUs - fromUs) };
   }
 
   settled(): Promise<boolean> {
@@ -154,110 +164,111 @@ export class TimelinePlayer implements RunPlayer {
   }
 
   open(run: Run, at: Position = START_POSITION, endUs: Micros | null = null, lockedActs = 0): void {
-    this.#do(() => {
+    this.#runGuarded(() => {
       this.#chart.send({ type: 'JUMP' });
       this.#fault = null;
       // A run that cannot be built throws here, and the old one stays.
-      this.#head.openRun(run);
-      this.#history = freshHistory(run, lockedActs);
-      this.#running.opened(run, at, endUs);
-      this.#begin(this.#head.seek(at));
+      this.#playhead.openRun(run);
+      this.#history = createRunHistory(run, lockedActs);
+      this.#playback.onRunOpened(run, at, endUs);
+      this.#startTask(this.#playhead.seek(at));
     });
   }
 
-  give(lockedActs: number): void {
+  lockActs(lockedActs: number): void {
     this.#history = { ...this.#history, lockedActs };
   }
 
-  goOnIn(turn: () => void): void {
-    const goesOn = this.#goesOn();
-    turn();
+  keepPlayingAcross(openRun: () => void): void {
+    const keepPlaying = this.#shouldKeepPlaying();
+    openRun();
     // Nothing was turned to where a script still stands at its end.
-    if (!goesOn || this.#fault !== null || this.replays()) return;
-    this.#do(() => {
-      if (this.#tasks.busy) this.#tasks.playAfterwards();
+    if (!keepPlaying || this.#fault !== null || this.isAtScriptEnd()) return;
+    this.#runGuarded(() => {
+      if (this.#tasks.busy) this.#tasks.playWhenDone();
       else this.#chart.send({ type: 'PLAY' });
     });
   }
 
   /** Whether somebody who turns to another run expects time to run there. */
-  #goesOn = (): boolean => (this.plays() && !this.awaits()) || this.replays();
+  #shouldKeepPlaying = (): boolean =>
+    (this.isPlaying() && !this.isWaiting()) || this.isAtScriptEnd();
 
-  plays = (): boolean => this.state() === 'playing' || this.#tasks.plays;
+  isPlaying = (): boolean => this.state() === 'playing' || this.#tasks.playsAfter;
 
-  beginAnew(run: Run, from: Position = START_POSITION): void {
-    this.#become(begunAnew(this.#history, run), from);
+  replaceRun(run: Run, from: Position = START_POSITION): void {
+    this.#applyHistory(replaceRun(this.#history, run), from);
   }
 
   seek(to: Position): void {
-    this.#jump(() => this.#head.seek(to));
+    this.#jump(() => this.#playhead.seek(to));
   }
 
-  seekStop(toUs: Micros, comes?: (event: AuroraEvent) => boolean): void {
-    const breakpoint = this.#parts.pauseAt();
+  seekUntil(toUs: Micros, predicate?: (event: AuroraEvent) => boolean): void {
+    const breakpoint = this.#deps.pausePredicate();
     // Each looks at every event: it keeps count of what it saw.
-    const stops = (event: AuroraEvent): boolean =>
-      [breakpoint?.(event), comes?.(event)].includes(true);
-    this.#jump(() => this.#head.seekStop(toUs, breakpoint || comes ? stops : null));
+    const shouldStop = (event: AuroraEvent): boolean =>
+      [breakpoint?.(event), predicate?.(event)].includes(true);
+    this.#jump(() => this.#playhead.seekUntil(toUs, breakpoint || predicate ? shouldStop : null));
   }
 
   seekEdge(): void {
     this.seek(this.edge());
   }
 
-  step(grain: Grain, direction: Direction): void {
+  step(grain: Grain, direction: StepDirection): void {
     if (direction === 1) this.stepTo(grain);
     else
-      this.#leave(() => {
+      this.#startStep(() => {
         this.#fault = null;
-        this.#begin(this.#stepBack(grain), { isStep: true });
+        this.#startTask(this.#stepBack(grain), { isStep: true });
       });
   }
 
-  stepTo(goal: Goal): void {
-    this.#leave((wasStepping) => {
-      if (!wasStepping) this.#begin(this.#stepForward(goal), { isStep: true });
+  stepTo(target: StepGoal): void {
+    this.#startStep((wasStepping) => {
+      if (!wasStepping) this.#startTask(this.#stepForward(target), { isStep: true });
     });
   }
 
   /** Takes a step from where the one under way, if any, would have ended. */
-  #leave(step: (wasStepping: boolean) => void): void {
+  #startStep(step: (wasStepping: boolean) => void): void {
     // A key held down does not make a long look begin anew.
     if (this.#tasks.isStep) return;
-    this.#do(() => {
-      const wasStepping = this.#head.stepping;
-      this.#head.finishStep();
+    this.#runGuarded(() => {
+      const wasStepping = this.#playhead.isStepping;
+      this.#playhead.finishStep();
       this.#chart.send({ type: 'JUMP' });
-      this.#running.jumped();
+      this.#playback.onJump();
       step(wasStepping);
     });
   }
 
   finishStep(): void {
-    this.#do(() => {
-      this.#head.finishStep();
+    this.#runGuarded(() => {
+      this.#playhead.finishStep();
       this.#chart.send({ type: 'ARRIVE' });
     });
   }
 
   play(): void {
     this.#suspendedAtUs = null;
-    this.#do(() => {
-      this.#abandon();
-      const from = this.#running.begin();
+    this.#runGuarded(() => {
+      this.#cancelTask();
+      const from = this.#playback.start();
       this.#chart.send({ type: 'PLAY' });
-      if (from !== null) this.#begin(this.#head.seek(from), { plays: true });
+      if (from !== null) this.#startTask(this.#playhead.seek(from), { plays: true });
     });
   }
 
-  playFor(awaited: Awaited): void {
-    this.#do(() => {
-      this.#running.await(awaited, this.awaits());
+  playUntil(condition: WaitCondition): void {
+    this.#runGuarded(() => {
+      this.#playback.waitFor(condition, this.isWaiting());
       if (this.state() === 'paused') this.#chart.send({ type: 'PLAY' });
     });
   }
 
-  awaits = (): boolean => (this.plays() || this.#isSuspended()) && this.#running.awaits;
+  isWaiting = (): boolean => (this.isPlaying() || this.#isSuspended()) && this.#playback.isWaiting;
 
   suspend(): void {
     if (this.state() !== 'playing') return;
@@ -268,7 +279,7 @@ export class TimelinePlayer implements RunPlayer {
   resume(): void {
     const wasSuspended = this.#isSuspended();
     this.#suspendedAtUs = null;
-    if (wasSuspended) this.#do(() => this.#chart.send({ type: 'PLAY' }));
+    if (wasSuspended) this.#runGuarded(() => this.#chart.send({ type: 'PLAY' }));
   }
 
   #isSuspended = (): boolean => this.state() === 'paused' && this.#suspendedAtUs === this.shownUs();
@@ -279,37 +290,37 @@ export class TimelinePlayer implements RunPlayer {
   }
 
   #pause(): void {
-    this.#do(() => {
-      this.#abandon();
+    this.#runGuarded(() => {
+      this.#cancelTask();
       this.#chart.send({ type: 'PAUSE' });
-      this.#head.pace.reset();
+      this.#playhead.slowdown.reset();
     });
   }
 
   setRate(rateUs: number): void {
-    this.#do(() => this.#running.setRate(rateUs));
+    this.#runGuarded(() => this.#playback.setRate(rateUs));
   }
 
-  setLoop(loop: Loop | null): void {
-    this.#do(() => this.#running.setLoop(loop));
+  setLoop(loop: LoopRange | null): void {
+    this.#runGuarded(() => this.#playback.setLoop(loop));
   }
 
   intervene(act: Act): string {
-    return this.#act(act);
+    return this.#applyAct(act);
   }
 
-  carryOut(act: Act): string {
-    return this.#act(act, endOfInstant(this.position().timeUs));
+  executeAct(act: Act): string {
+    return this.#applyAct(act, endOfInstant(this.position().timeUs));
   }
 
-  #act(act: Act, to?: Position): string {
+  #applyAct(act: Act, to?: Position): string {
     const at = this.position();
-    const { applied } = this.#head.timeline;
-    if (applied >= MAX_INTERVENTIONS) return runFullMessage();
-    const already = whyActIsNoOp(() => this.#withAllDone(at.timeUs), act);
-    if (already !== null) return already;
-    this.#become(
-      acted(this.#history, act, { at, applied, ...this.#leaving() }),
+    const { applied } = this.#playhead.timeline;
+    if (applied >= MAX_INTERVENTIONS) return interventionLimitMessage();
+    const noOpReason = whyActIsNoOp(() => this.#viewAfterImmediateEvents(at.timeUs), act);
+    if (noOpReason !== null) return noOpReason;
+    this.#applyHistory(
+      appendAct(this.#history, act, { at, applied, ...this.#branchContext() }),
       START_POSITION,
       to,
     );
@@ -317,155 +328,159 @@ export class TimelinePlayer implements RunPlayer {
   }
 
   /** What an act brings about arrives within its own microsecond, and time may stand since the last one. */
-  #withAllDone(timeUs: Micros): ClusterView {
-    const here = this.fork(null);
-    while (here.nextUs() === timeUs) here.step();
-    return here.view();
+  #viewAfterImmediateEvents(timeUs: Micros): ClusterView {
+    const fork = this.fork(null);
+    while (fork.nextUs() === timeUs) fork.step();
+    return fork.view();
   }
 
   /** What is left is called by what was done, and to whom as they were called then. */
-  #leaving(): Pick<Present, 'edge' | 'describe'> {
+  #branchContext(): Pick<ActContext, 'edge' | 'describe'> {
     return { edge: this.edge(), describe: this.#describeIntervention };
   }
 
   #describeIntervention = ({ act, at }: Intervention): string =>
-    this.#parts.describeAct(act, at.timeUs, this.writerAt(at));
+    this.#deps.describeAct(act, at.timeUs, this.writerAt(at));
 
   undo(times = 1): boolean {
-    this.#stopAwaiting();
-    return this.#become(repeated(undone, this.#history, times));
+    this.#cancelWait();
+    return this.#applyHistory(repeatHistoryStep(undoHistory, this.#history, times));
   }
 
   redo(times = 1): boolean {
-    this.#stopAwaiting();
-    return this.#become(repeated(redone, this.#history, times));
+    this.#cancelWait();
+    return this.#applyHistory(repeatHistoryStep(redoHistory, this.#history, times));
   }
 
-  switchTo(branch: number): boolean {
-    this.#stopAwaiting();
-    return this.#become(switched(this.#history, branch, this.#leaving()));
+  switchToBranch(branch: number): boolean {
+    this.#cancelWait();
+    return this.#applyHistory(switchToBranch(this.#history, branch, this.#branchContext()));
   }
 
   /** What is waited for may be taken back. */
-  #stopAwaiting(): void {
-    if (this.awaits()) this.pause();
+  #cancelWait(): void {
+    if (this.isWaiting()) this.pause();
   }
 
   #jump(createTask: () => SlicedTask<unknown>): void {
-    this.#do(() => {
+    this.#runGuarded(() => {
       this.#chart.send({ type: 'JUMP' });
       this.#fault = null;
-      this.#running.jumped();
-      this.#begin(createTask());
+      this.#playback.onJump();
+      this.#startTask(createTask());
     });
   }
 
   *#stepBack(grain: Grain): SlicedTask {
     const undone = this.count();
-    yield* this.#head.back(grain);
-    this.#undid = undone > 0 ? undone : null;
+    yield* this.#playhead.stepBack(grain);
+    this.#steppedBackFrom = undone > 0 ? undone : null;
   }
 
-  *#stepForward(goal: Goal): SlicedTask {
-    const found = yield* this.#head.beginStep(goal, this.rateUs());
-    if (!found) this.#parts.nothingAhead(typeof goal === 'string' ? goal : 'beat');
-    else if (this.#parts.reducedMotion()) this.#head.finishStep();
+  *#stepForward(target: StepGoal): SlicedTask {
+    const found = yield* this.#playhead.startStep(target, this.rateUs());
+    if (!found) this.#deps.onNothingAhead(typeof target === 'string' ? target : 'beat');
+    else if (this.#deps.reducedMotion()) this.#playhead.finishStep();
     else this.#chart.send({ type: 'STEP' });
   }
 
   /** Puts another run in place of the present one: at the same moment or at `to`; at `from` when it is another world. */
-  #become(history: RunHistory | null, from: Position = START_POSITION, to?: Position): boolean {
+  #applyHistory(
+    history: RunHistory | null,
+    from: Position = START_POSITION,
+    to?: Position,
+  ): boolean {
     if (history === null) return false;
-    this.#do(() => {
+    this.#runGuarded(() => {
       this.#fault = null;
-      if (!sameWorld(this.#history.run, history.run)) {
-        const plays = this.#goesOn();
+      if (!hasSameScenarioAndSeed(this.#history.run, history.run)) {
+        const plays = this.#shouldKeepPlaying();
         this.#chart.send({ type: 'JUMP' });
-        this.#head.openRun(history.run);
+        this.#playhead.openRun(history.run);
         this.#history = history;
-        this.#running.leftWorld();
+        this.#playback.onScenarioChanged();
         if (plays) this.#chart.send({ type: 'PLAY' });
-        this.#begin(this.#head.seek(from), { plays });
+        this.#startTask(this.#playhead.seek(from), { plays });
         return;
       }
-      if (this.#head.stepping) this.#chart.send({ type: 'JUMP' });
+      if (this.#playhead.isStepping) this.#chart.send({ type: 'JUMP' });
       const before = this.#history.run;
       this.#history = history;
-      const { applied } = this.#head.timeline;
-      const at = to ?? momentIn(before, history.run, { at: this.position(), applied });
-      const plays = this.plays();
-      this.#begin(this.#head.rerun(history.run, at), { plays });
+      const { applied } = this.#playhead.timeline;
+      const at = to ?? equivalentPosition(before, history.run, { at: this.position(), applied });
+      const plays = this.isPlaying();
+      this.#startTask(this.#playhead.replayWithRun(history.run, at), { plays });
     });
     return true;
   }
 
   /** Does the first slice of something in place of what is under way; `plays`: time runs on afterwards. */
-  #begin(task: SlicedTask<unknown>, { plays = false, isStep = false } = {}): void {
-    this.#tasks.begin(task, { plays, isStep });
-    this.#goOn();
+  #startTask(task: SlicedTask<unknown>, { plays: playsAfter = false, isStep = false } = {}): void {
+    this.#tasks.start(task, { playsAfter, isStep });
+    this.#runSlice();
   }
 
   /** Does one slice of what is under way. */
-  #goOn(): void {
-    this.#slice.begin();
-    const { plays } = this.#tasks;
-    const done = this.#tasks.goOn();
-    this.#parts.computed();
+  #runSlice(): void {
+    this.#slice.start();
+    const { playsAfter } = this.#tasks;
+    const done = this.#tasks.runSlice();
+    this.#deps.onSliceComputed();
     if (done) {
-      if (this.state() === 'seeking') this.#chart.send({ type: plays ? 'PLAY' : 'FOUND' });
+      if (this.state() === 'seeking') this.#chart.send({ type: playsAfter ? 'PLAY' : 'FOUND' });
       return;
     }
     this.#chart.send({ type: 'SEEK' });
     // Whatever frame was asked for, for another purpose, is not the one wanted now.
-    this.#loop.forget();
+    this.#frameLoop.cancelPending();
   }
 
   /** Ends what is under way where it is. */
-  #abandon(): void {
-    this.#tasks.end();
-    this.#head.abandon();
+  #cancelTask(): void {
+    this.#tasks.cancel();
+    this.#playhead.cancel();
   }
 
   /** Every way in from outside: contradictions of the engine stop the player and not the page. */
-  #do(work: () => void, shown = true): void {
-    this.#undid = null;
+  #runGuarded(work: () => void, shouldNotify = true): void {
+    this.#steppedBackFrom = null;
     try {
       work();
     } catch (error) {
       this.#fault = error instanceof Error ? error : new Error(String(error));
-      this.#abandon();
-      this.#head.halt();
+      this.#cancelTask();
+      this.#playhead.syncAfterFault();
       this.#chart.send({ type: 'PAUSE' });
     }
-    this.#loop.schedule(this.#turn());
-    if (shown || !this.#tasks.busy) this.#audience.notify();
+    this.#frameLoop.schedule(this.#nextTickKind());
+    if (shouldNotify || !this.#tasks.busy) this.#notifier.notify();
   }
 
   /** What is to come: something if, and only if, it moves and somebody can see it. */
-  #turn(): Turn | null {
+  #nextTickKind(): TickKind | null {
     const chart = this.#chart.getSnapshot();
     const { busy } = this.#tasks;
     // Somebody waits for a long way to end, whether or not they look.
     if (!chart.hasTag('moving') || !(chart.hasTag('seen') || busy)) return null;
     if (busy) return 'slice';
-    return this.#parts.reducedMotion() ? 'still' : 'frame';
+    return this.#deps.reducedMotion() ? 'still' : 'frame';
   }
 
-  #frame(nowMs: number, wallMs: number): void {
-    if (this.#head.stepping) {
-      if (this.#head.showStep(nowMs)) this.#chart.send({ type: 'ARRIVE' });
+  #onFrame(nowMs: number, wallMs: number): void {
+    if (this.#playhead.isStepping) {
+      if (this.#playhead.animateStep(nowMs)) this.#chart.send({ type: 'ARRIVE' });
       return;
     }
-    this.#slice.begin();
-    const instead = this.#running.pass(wallMs);
-    if (instead !== null) this.#begin(instead, { plays: true });
+    this.#slice.start();
+    const task = this.#playback.advanceFrame(wallMs);
+    if (task !== null) this.#startTask(task, { plays: true });
   }
 
   /** A slice of a long way: drawing every one of them would take most of the time. */
   #nextSlice(): void {
-    const nowMs = this.#parts.frames.now();
-    const shown = nowMs - this.#shownMs >= SEEN_EVERY_MS;
-    if (shown) this.#shownMs = nowMs;
-    this.#do(() => this.#goOn(), shown);
+    const nowMs = this.#deps.frames.now();
+    const shouldNotify = nowMs - this.#lastProgressMs >= SEEK_PROGRESS_INTERVAL_MS;
+    if (shouldNotify) this.#lastProgressMs = nowMs;
+    this.#runGuarded(() => this.#runSlice(), shouldNotify);
   }
 }

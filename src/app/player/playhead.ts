@@ -11,14 +11,19 @@ import {
   type Position,
   START_POSITION,
 } from '../../sim/engine/time.ts';
-import { CHUNK, type SlicedTask, type TimeSlice } from '../clock/errand.ts';
+import { EVENTS_PER_CLOCK_CHECK, type SlicedTask, type TimeSlice } from '../clock/errand.ts';
 import type { Grain } from '../run/contract.ts';
-import type { OpenTimeline, RunTimeline } from '../run/run-timeline.ts';
-import { Pace, stepMs } from './playback.ts';
-import { findBack, findForward, type Goal, type Grains } from './step-target.ts';
+import type { RunTimeline, TimelineFactory } from '../run/run-timeline.ts';
+import { SlowdownMeter, stepAnimationMs } from './playback.ts';
+import {
+  type EventClassifier,
+  findNextStepTarget,
+  findPreviousStepTarget,
+  type StepGoal,
+} from './step-target.ts';
 
 /** A step being shown: shown time moves to the target within a span of wall time. */
-interface Stepping {
+interface StepAnimation {
   readonly target: Position;
   readonly fromUs: number;
   readonly durationMs: number;
@@ -27,18 +32,18 @@ interface Stepping {
 }
 
 /** A moment left by a step forward, so that stepping back returns to it at once, and exactly. */
-interface Origin {
+interface StepOrigin {
   readonly at: Position;
   readonly count: number;
   readonly shownUs: number;
-  readonly comeBack: () => void;
+  readonly restore: () => void;
 }
 
 /** Steps forward that can be taken back without computing anything. */
 const MAX_STEP_ORIGINS = 64;
 
 /** Whether to stop after an event; null when nobody asked for that. */
-export type Stops = ((event: AuroraEvent) => boolean) | null;
+export type StopPredicate = ((event: AuroraEvent) => boolean) | null;
 
 /** A way that takes longer than a frame: from where to where. */
 interface SeekRange {
@@ -48,14 +53,14 @@ interface SeekRange {
 
 interface SkipLimits {
   /** How long before the beat it ends, so that what leads to it is seen. */
-  readonly leadUs: number;
+  readonly leadInUs: number;
   readonly minSkipUs: number;
   /** It ends here at the latest. */
   readonly limitUs: number;
 }
 
 /** A stretch that was not shown. */
-interface Skip {
+interface SkipResult {
   readonly fromUs: number;
   readonly toUs: number;
   /** An event in it asked to stop there. */
@@ -64,24 +69,24 @@ interface Skip {
 
 /** The place in a run and the time shown, which lies between that place and the next event. */
 export class Playhead {
-  readonly pace = new Pace();
-  readonly #open: OpenTimeline;
-  readonly #grains: Grains;
+  readonly slowdown = new SlowdownMeter();
+  readonly #openTimeline: TimelineFactory;
+  readonly #grains: EventClassifier;
   /** What computing may take of one frame; begun by whoever calls. */
   readonly #slice: TimeSlice;
   #timeline: RunTimeline;
   #shownUs = 0;
   /** The furthest position shown: a step looks ahead, and what it finds is nobody's past yet. */
-  #seen: Position = START_POSITION;
-  #seenCount = 0;
-  #stepping: Stepping | null = null;
-  #origins: readonly Origin[] = [];
+  #edge: Position = START_POSITION;
+  #edgeCount = 0;
+  #stepAnimation: StepAnimation | null = null;
+  #origins: readonly StepOrigin[] = [];
   #view: ClusterView | null = null;
   #viewCount = -1;
   #seekRange: SeekRange | null = null;
 
-  constructor(open: OpenTimeline, grains: Grains, slice: TimeSlice, run: Run) {
-    this.#open = open;
+  constructor(open: TimelineFactory, grains: EventClassifier, slice: TimeSlice, run: Run) {
+    this.#openTimeline = open;
     this.#grains = grains;
     this.#slice = slice;
     this.#timeline = open(run);
@@ -93,23 +98,23 @@ export class Playhead {
   get shownUs(): number {
     return this.#shownUs;
   }
-  get seen(): Position {
-    return this.#seen;
+  get edge(): Position {
+    return this.#edge;
   }
-  get seenCount(): number {
-    return this.#seenCount;
+  get edgeCount(): number {
+    return this.#edgeCount;
   }
   /** The way under way; null when there is none, or when its end is still being looked for. */
   get seekRange(): SeekRange | null {
     return this.#seekRange;
   }
-  get stepping(): boolean {
-    return this.#stepping !== null;
+  get isStepping(): boolean {
+    return this.#stepAnimation !== null;
   }
 
   /** Where the step under way ends; the time shown when none is. */
   get targetUs(): number {
-    return this.#stepping?.target.timeUs ?? this.#shownUs;
+    return this.#stepAnimation?.target.timeUs ?? this.#shownUs;
   }
 
   view(): ClusterView {
@@ -121,7 +126,7 @@ export class Playhead {
   }
 
   events(from: Position, to: Position): readonly AuroraEvent[] {
-    const end = comparePositions(to, this.#seen) < 0 ? to : this.#seen;
+    const end = comparePositions(to, this.#edge) < 0 ? to : this.#edge;
     return this.#timeline.eventsBetween({ timeUs: from.timeUs, n: from.n - 1 }, end);
   }
 
@@ -141,53 +146,53 @@ export class Playhead {
 
   /** Another run, at its beginning. */
   openRun(run: Run): void {
-    this.#timeline = this.#open(run);
-    this.#restart();
-    this.#arrived();
+    this.#timeline = this.#openTimeline(run);
+    this.#resetCaches();
+    this.#syncShownTime();
   }
 
   *seek(to: Position): SlicedTask {
-    this.#leaveStep();
+    this.#clearStepAndSeek();
     this.#timeline.restoreKeyframe(to);
-    yield* this.#goOn(to);
+    yield* this.#advanceInSlices(to);
   }
 
   /** The same moment under other interventions. */
-  *rerun(run: Run, at: Position): SlicedTask {
-    this.#leaveStep();
+  *replayWithRun(run: Run, at: Position): SlicedTask {
+    this.#clearStepAndSeek();
     const shownUs = this.#shownUs;
     this.#timeline.setInterventions(run.interventions);
-    this.#restart();
+    this.#resetCaches();
     this.#timeline.restoreKeyframe(at);
-    yield* this.#goOn(at);
+    yield* this.#advanceInSlices(at);
     // Time as shown does not jump because something was done; only an earlier event may cut it short.
     const next = this.#timeline.nextUs() ?? shownUs;
     this.#shownUs = Math.max(this.#shownUs, Math.min(shownUs, next));
   }
 
   /** On to a place ahead, showing how far it has come whenever a slice is used up. */
-  *#goOn(to: Position): SlicedTask {
+  *#advanceInSlices(to: Position): SlicedTask {
     this.#origins = [];
     const fromUs = this.#timeline.position.timeUs;
-    while (!this.#timeline.advanceTo(to, CHUNK)) {
-      if (!this.#slice.late()) continue;
+    while (!this.#timeline.advanceTo(to, EVENTS_PER_CLOCK_CHECK)) {
+      if (!this.#slice.isExpired()) continue;
       this.#seekRange = { fromUs, toUs: to.timeUs };
-      this.#arrived();
+      this.#syncShownTime();
       yield;
     }
     this.#seekRange = null;
-    this.#arrived();
+    this.#syncShownTime();
   }
 
   /** Lets time run on by `spanUs`, as far as the slice allows. False when an event asked to stop. */
-  runOn(spanUs: number, stops: Stops): boolean {
+  advanceBy(spanUs: number, shouldStop: StopPredicate): boolean {
     const fromUs = this.#shownUs;
     const toUs = fromUs + spanUs;
     this.#origins = [];
-    const outcome = this.#onwardTo(toUs, stops);
+    const outcome = this.#advanceTo(toUs, shouldStop);
     this.#shownUs = outcome === 'arrived' ? toUs : Math.max(fromUs, this.#timeline.position.timeUs);
-    this.#note();
-    if (outcome !== 'stopped') this.pace.add(spanUs, this.#shownUs - fromUs);
+    this.#updateEdge();
+    if (outcome !== 'stopped') this.slowdown.add(spanUs, this.#shownUs - fromUs);
     return outcome !== 'stopped';
   }
 
@@ -195,191 +200,198 @@ export class Playhead {
    * Goes on at once to shortly before the next beat, as long as that saves `minSkipUs`. Gives the stretch that
    * is not shown; null when there is none.
    */
-  *skipIdle({ leadUs, minSkipUs, limitUs }: SkipLimits, stops: Stops): SlicedTask<Skip | null> {
-    const beat = yield* findForward(this.#timeline, this.#grains, 'beat', this.#slice);
+  *skipIdle(
+    { leadInUs, minSkipUs, limitUs }: SkipLimits,
+    shouldStop: StopPredicate,
+  ): SlicedTask<SkipResult | null> {
+    const keyEvent = yield* findNextStepTarget(this.#timeline, this.#grains, 'beat', this.#slice);
     const fromUs = this.#shownUs;
-    const toUs = Math.min((beat?.timeUs ?? fromUs) - leadUs, limitUs);
+    const toUs = Math.min((keyEvent?.timeUs ?? fromUs) - leadInUs, limitUs);
     if (toUs - fromUs < minSkipUs) return null;
-    const stopped = yield* this.seekStop(toUs, stops);
+    const stopped = yield* this.seekUntil(toUs, shouldStop);
     if (!stopped) this.#shownUs = toUs;
     return { fromUs, toUs: this.#shownUs, stopped };
   }
 
   /** Goes straight to the event that asks to stop, or to a time before it. True when that event has come. */
-  *seekStop(toUs: number, stops: Stops): SlicedTask<boolean> {
-    this.#leaveStep();
+  *seekUntil(toUs: number, shouldStop: StopPredicate): SlicedTask<boolean> {
+    this.#clearStepAndSeek();
     this.#origins = [];
     const fromUs = this.#shownUs;
-    let outcome = this.#onwardTo(toUs, stops);
+    let outcome = this.#advanceTo(toUs, shouldStop);
     while (outcome === 'late') {
       this.#seekRange = { fromUs, toUs };
-      this.#arrived();
+      this.#syncShownTime();
       yield;
-      outcome = this.#onwardTo(toUs, stops);
+      outcome = this.#advanceTo(toUs, shouldStop);
     }
     this.#seekRange = null;
-    this.#arrived();
+    this.#syncShownTime();
     return outcome === 'stopped';
   }
 
   /** Prepares a step forward. False when nothing of the kind is on its way. */
-  *beginStep(goal: Goal, rateUs: number): SlicedTask<boolean> {
-    this.#leaveStep();
-    const target = yield* findForward(this.#timeline, this.#grains, goal, this.#slice);
+  *startStep(goal: StepGoal, rateUs: number): SlicedTask<boolean> {
+    this.#clearStepAndSeek();
+    const target = yield* findNextStepTarget(this.#timeline, this.#grains, goal, this.#slice);
     if (target === null) return false;
     const fromUs = this.#shownUs;
     const origin = {
       at: this.#timeline.position,
       count: this.#timeline.count,
       shownUs: fromUs,
-      comeBack: this.#timeline.mark(),
+      restore: this.#timeline.checkpoint(),
     };
     this.#origins = [...this.#origins, origin].slice(-MAX_STEP_ORIGINS);
-    const durationMs = stepMs(target.timeUs - fromUs, rateUs);
-    this.#stepping = { target, fromUs, durationMs, startedMs: null };
+    const durationMs = stepAnimationMs(target.timeUs - fromUs, rateUs);
+    this.#stepAnimation = { target, fromUs, durationMs, startedMs: null };
     return true;
   }
 
   /** Shows one frame of the step under way. True when it has arrived. */
-  showStep(nowMs: number): boolean {
-    const stepping = this.#stepping;
-    if (stepping === null) return true;
-    stepping.startedMs ??= nowMs;
-    const { target, fromUs, durationMs, startedMs } = stepping;
-    const part = (nowMs - startedMs) / durationMs;
-    if (part >= 1) {
+  animateStep(nowMs: number): boolean {
+    const animation = this.#stepAnimation;
+    if (animation === null) return true;
+    animation.startedMs ??= nowMs;
+    const { target, fromUs, durationMs, startedMs } = animation;
+    const progress = (nowMs - startedMs) / durationMs;
+    if (progress >= 1) {
       this.finishStep();
       return true;
     }
-    this.#shownUs = fromUs + (target.timeUs - fromUs) * Math.max(part, 0);
+    this.#shownUs = fromUs + (target.timeUs - fromUs) * Math.max(progress, 0);
     // Events that share the target's microsecond wait for the end: it may lie among them.
     const floorUs = Math.min(Math.floor(this.#shownUs), target.timeUs - 1);
     if (floorUs > this.#timeline.position.timeUs) this.#timeline.seek(endOfInstant(floorUs));
-    this.#note();
+    this.#updateEdge();
     return false;
   }
 
   /** Completes the step under way at once. */
   finishStep(): void {
-    if (this.#stepping === null) return;
-    this.#timeline.seek(this.#stepping.target);
-    this.#stepping = null;
-    this.#arrived();
+    if (this.#stepAnimation === null) return;
+    this.#timeline.seek(this.#stepAnimation.target);
+    this.#stepAnimation = null;
+    this.#syncShownTime();
   }
 
   /** The same, event by event. False when one on its way asked to stop there. */
-  *finishWatched(stops: Stops): SlicedTask<boolean> {
-    const stepping = this.#stepping;
-    if (stepping === null || stops === null) {
+  *finishStepOrStop(shouldStop: StopPredicate): SlicedTask<boolean> {
+    const animation = this.#stepAnimation;
+    if (animation === null || shouldStop === null) {
       this.finishStep();
       return true;
     }
-    this.#stepping = null;
-    for (let done = 1; comparePositions(this.#timeline.position, stepping.target) < 0; done++) {
+    this.#stepAnimation = null;
+    for (let steps = 1; comparePositions(this.#timeline.position, animation.target) < 0; steps++) {
       const event = this.#timeline.stepForward();
-      this.#arrived();
+      this.#syncShownTime();
       if (event === null) break;
-      if (stops(event)) return false;
-      if (done % CHUNK === 0 && this.#slice.late()) yield;
+      if (shouldStop(event)) return false;
+      if (steps % EVENTS_PER_CLOCK_CHECK === 0 && this.#slice.isExpired()) yield;
     }
     return true;
   }
 
   /** Leaves what is under way where it is: a step between two events, a way in the middle. */
-  abandon(): void {
-    this.#leaveStep();
+  cancel(): void {
+    this.#clearStepAndSeek();
   }
 
   /** After an error: shows the time that the run actually reached. */
-  halt(): void {
-    this.#arrived();
+  syncAfterFault(): void {
+    this.#syncShownTime();
   }
 
   /** Undoes the last event, or all of them back to one of a coarser grain. */
-  *back(grain: Grain): SlicedTask {
-    this.#leaveStep();
+  *stepBack(grain: Grain): SlicedTask {
+    this.#clearStepAndSeek();
     if (grain === 'event') {
-      yield* this.#backOne();
+      yield* this.#stepBackOneEvent();
       return;
     }
-    const to = yield* findBack(this.#timeline, this.#grains, grain, this.#slice);
-    const returns = this.#comeBack((origin) => comparePositions(origin.at, to) === 0);
-    if (!returns) yield* this.seek(to);
+    const to = yield* findPreviousStepTarget(this.#timeline, this.#grains, grain, this.#slice);
+    const restored = this.#restoreOrigin((origin) => comparePositions(origin.at, to) === 0);
+    if (!restored) yield* this.seek(to);
   }
 
   /** Back to where the last step forward began, if that is the place wanted; else that is forgotten. */
-  #comeBack(predicate: (origin: Origin) => boolean): boolean {
+  #restoreOrigin(predicate: (origin: StepOrigin) => boolean): boolean {
     const origin = this.#origins.at(-1);
     this.#origins = this.#origins.slice(0, -1);
     if (!origin || !predicate(origin)) return false;
-    origin.comeBack();
+    origin.restore();
     this.#shownUs = origin.shownUs;
     return true;
   }
 
-  *#backOne(): SlicedTask {
+  *#stepBackOneEvent(): SlicedTask {
     const { count, position } = this.#timeline;
-    if (this.#comeBack((origin) => origin.count === count - 1)) return;
+    if (this.#restoreOrigin((origin) => origin.count === count - 1)) return;
     const origins = this.#origins;
     this.#timeline.restoreKeyframeByCount(Math.max(count - 1, 0));
     const range = { fromUs: this.#timeline.position.timeUs, toUs: position.timeUs };
     while (this.#timeline.count < count - 1) {
       this.#timeline.stepForward();
-      if (this.#timeline.count % CHUNK > 0 || !this.#slice.late()) continue;
+      if (this.#timeline.count % EVENTS_PER_CLOCK_CHECK > 0 || !this.#slice.isExpired()) continue;
       this.#seekRange = range;
-      this.#arrived();
+      this.#syncShownTime();
       yield;
     }
     this.#seekRange = null;
     this.#origins = origins;
-    this.#arrived();
+    this.#syncShownTime();
   }
 
-  #leaveStep(): void {
-    this.#stepping = null;
+  #clearStepAndSeek(): void {
+    this.#stepAnimation = null;
     this.#seekRange = null;
   }
 
-  #onwardTo(toUs: number, stops: Stops): 'arrived' | 'late' | 'stopped' {
-    return stops ? this.#watch(toUs, stops) : this.#advance(toUs);
+  #advanceTo(toUs: number, shouldStop: StopPredicate): 'arrived' | 'late' | 'stopped' {
+    return shouldStop ? this.#advanceUntilStop(toUs, shouldStop) : this.#advanceUnchecked(toUs);
   }
 
-  #advance(toUs: number): 'arrived' | 'late' {
+  #advanceUnchecked(toUs: number): 'arrived' | 'late' {
     const to = endOfInstant(Math.floor(toUs));
-    while (!this.#timeline.advanceTo(to, CHUNK)) if (this.#slice.late()) return 'late';
+    while (!this.#timeline.advanceTo(to, EVENTS_PER_CLOCK_CHECK))
+      if (this.#slice.isExpired()) return 'late';
     return 'arrived';
   }
 
-  #watch(toUs: number, stops: (event: AuroraEvent) => boolean): 'arrived' | 'late' | 'stopped' {
-    for (let done = 1; ; done++) {
+  #advanceUntilStop(
+    toUs: number,
+    shouldStop: (event: AuroraEvent) => boolean,
+  ): 'arrived' | 'late' | 'stopped' {
+    for (let steps = 1; ; steps++) {
       const next = this.#timeline.nextUs();
       if (next === null || next > toUs) break;
       const event = this.#timeline.stepForward();
-      if (event !== null && stops(event)) return 'stopped';
-      if (done % CHUNK === 0 && this.#slice.late()) return 'late';
+      if (event !== null && shouldStop(event)) return 'stopped';
+      if (steps % EVENTS_PER_CLOCK_CHECK === 0 && this.#slice.isExpired()) return 'late';
     }
-    this.#timeline.advanceTo(endOfInstant(Math.floor(toUs)), CHUNK);
+    this.#timeline.advanceTo(endOfInstant(Math.floor(toUs)), EVENTS_PER_CLOCK_CHECK);
     return 'arrived';
   }
 
   /** After a jump the time shown is the moment jumped to. */
-  #arrived(): void {
+  #syncShownTime(): void {
     this.#shownUs = this.#timeline.position.timeUs;
-    this.#note();
+    this.#updateEdge();
   }
 
-  #note(): void {
-    if (comparePositions(this.#timeline.position, this.#seen) <= 0) return;
-    this.#seen = this.#timeline.position;
-    this.#seenCount = this.#timeline.count;
+  #updateEdge(): void {
+    if (comparePositions(this.#timeline.position, this.#edge) <= 0) return;
+    this.#edge = this.#timeline.position;
+    this.#edgeCount = this.#timeline.count;
   }
 
   /** What was seen of the future is nobody's any more. */
-  #restart(): void {
+  #resetCaches(): void {
     this.#view = null;
     this.#origins = [];
-    this.#seen = this.#timeline.position;
-    this.#seenCount = this.#timeline.count;
-    this.pace.reset();
+    this.#edge = this.#timeline.position;
+    this.#edgeCount = this.#timeline.count;
+    this.slowdown.reset();
   }
 }

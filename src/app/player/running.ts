@@ -2,201 +2,211 @@ import type { Run } from '../../scenario/run.ts';
 import { endOfInstant, type Micros, type Position } from '../../sim/engine/time.ts';
 import type { SlicedTask } from '../clock/errand.ts';
 import type { Grain } from '../run/contract.ts';
-import { Course, type Loop } from '../run/course.ts';
-import type { Awaited, Skipped } from '../run/run-player.ts';
-import { Idleness, skipSpans } from './guided-pace.ts';
-import { DEFAULT_RATE, frameUs, STILL_MS } from './playback.ts';
-import type { Playhead, Stops } from './playhead.ts';
-import type { Grains } from './step-target.ts';
+import { type LoopRange, PlaybackBounds } from '../run/course.ts';
+import type { SkippedRange, WaitCondition } from '../run/run-player.ts';
+import { IdleTimer, idleSkipThresholds } from './guided-pace.ts';
+import { DEFAULT_PLAYBACK_RATE, STILL_FRAME_MS, simulatedUsPerFrame } from './playback.ts';
+import type { Playhead, StopPredicate } from './playhead.ts';
+import type { EventClassifier } from './step-target.ts';
 
 /** At a higher speed nobody follows beats: as much time passes from picture to picture as in motion. */
-const LEGIBLE_US = 5_000;
+const MAX_KEY_EVENT_RATE_US = 5_000;
 
-interface RunningParts {
-  readonly head: Playhead;
-  readonly grains: Grains;
+interface PlaybackDeps {
+  readonly playhead: Playhead;
+  readonly eventClassifier: EventClassifier;
   run(): Run;
-  pauseAt(): Stops;
-  guided(): boolean;
-  nothingAhead(grain: Grain): void;
+  pausePredicate(): StopPredicate;
+  skipsIdleTime(): boolean;
+  onNothingAhead(grain: Grain): void;
   /** Ends playing where it is. */
   pause(): void;
 }
 
 /** How time runs while a run is played: how fast, what is skipped of it, where it turns back and where it ends. */
-export class Running {
-  readonly #parts: RunningParts;
-  readonly #course = new Course();
-  readonly #idleness = new Idleness();
-  #rateUs: Micros = DEFAULT_RATE;
-  #skipped: Skipped | null = null;
+export class PlaybackController {
+  readonly #deps: PlaybackDeps;
+  readonly #bounds = new PlaybackBounds();
+  readonly #idleTimer = new IdleTimer();
+  #rateUs: Micros = DEFAULT_PLAYBACK_RATE;
+  #skipped: SkippedRange | null = null;
   /** What time runs for, by itself; nothing when somebody lets it run. */
-  #awaited: readonly Awaited[] = [];
+  #waitConditions: readonly WaitCondition[] = [];
 
-  constructor(parts: RunningParts) {
-    this.#parts = parts;
+  constructor(deps: PlaybackDeps) {
+    this.#deps = deps;
   }
 
   get rateUs(): Micros {
     return this.#rateUs;
   }
-  get skipped(): Skipped | null {
+  get skipped(): SkippedRange | null {
     return this.#skipped;
   }
-  get awaits(): boolean {
-    return this.#awaited.length > 0;
+  get isWaiting(): boolean {
+    return this.#waitConditions.length > 0;
   }
-  get loop(): Loop | null {
-    return this.#course.loop;
+  get loop(): LoopRange | null {
+    return this.#bounds.loop;
   }
 
   setRate(rateUs: Micros): void {
     this.#rateUs = rateUs;
-    this.#parts.head.pace.reset();
-    this.#idleness.end();
+    this.#deps.playhead.slowdown.reset();
+    this.#idleTimer.reset();
   }
 
-  setLoop(loop: Loop | null): void {
-    this.#course.setLoop(loop);
+  setLoop(loop: LoopRange | null): void {
+    this.#bounds.setLoop(loop);
   }
 
   /** Another run is shown, from here on. */
-  opened(run: Run, at: Position, endUs: Micros | null): void {
-    this.#course.opened(run, at, endUs);
-    this.leftWorld();
+  onRunOpened(run: Run, at: Position, endUs: Micros | null): void {
+    this.#bounds.onRunOpened(run, at, endUs);
+    this.onScenarioChanged();
   }
 
   /** Another world is shown: a stretch of the one before means nothing in it. */
-  leftWorld(): void {
-    this.#course.setLoop(null);
-    this.jumped();
+  onScenarioChanged(): void {
+    this.#bounds.setLoop(null);
+    this.onJump();
   }
 
   /** Another moment is shown, to which no time ran on. */
-  jumped(): void {
+  onJump(): void {
     this.#skipped = null;
-    this.#awaited = [];
+    this.#waitConditions = [];
   }
 
-  /** Time runs until something comes; `besides`: and until all that was waited for already has. */
-  await(awaited: Awaited, besides: boolean): void {
-    this.#idleness.end();
-    this.#awaited = besides ? [...this.#awaited, awaited] : [awaited];
+  /** Time runs until something comes; `keepExisting`: and until all that was waited for already has. */
+  waitFor(condition: WaitCondition, keepExisting: boolean): void {
+    this.#idleTimer.reset();
+    this.#waitConditions = keepExisting ? [...this.#waitConditions, condition] : [condition];
   }
 
   /** From where it is played, when that is not here. */
-  begin(): Position | null {
-    this.#idleness.end();
-    this.#awaited = [];
-    return this.#turn() ?? this.beginning();
+  start(): Position | null {
+    this.#idleTimer.reset();
+    this.#waitConditions = [];
+    return this.#loopRestartPosition() ?? this.replayPosition();
   }
 
   /** Where a script begins anew that has just ended; null anywhere else. */
-  beginning(): Position | null {
-    return this.#course.beginning(this.#parts.run(), this.#parts.head.shownUs);
+  replayPosition(): Position | null {
+    return this.#bounds.replayPosition(this.#deps.run(), this.#deps.playhead.shownUs);
   }
 
   /** Lets the time of a frame pass. What leads on from there when that is no frame; null when it is. */
-  pass(wallMs: number): SlicedTask | null {
-    const { head, guided, pause } = this.#parts;
-    this.#idleness.pass(wallMs);
-    const remainingUs = this.#limitUs() - head.shownUs;
-    const spanUs = Math.min(frameUs(wallMs, this.#rateUs), remainingUs);
-    if (!head.runOn(spanUs, this.#stops()) || this.beginning() !== null) {
+  advanceFrame(wallMs: number): SlicedTask | null {
+    const { playhead, skipsIdleTime, pause } = this.#deps;
+    this.#idleTimer.advance(wallMs);
+    const remainingUs = this.#limitUs() - playhead.shownUs;
+    const spanUs = Math.min(simulatedUsPerFrame(wallMs, this.#rateUs), remainingUs);
+    if (!playhead.advanceBy(spanUs, this.#frameStopPredicate()) || this.replayPosition() !== null) {
       pause();
       return null;
     }
-    if (this.#isInVain()) return null;
-    const from = this.#turn();
-    if (from === null) return guided() && this.#idleness.isLong() ? this.#skipIdle() : null;
-    this.#idleness.end();
-    return head.seek(from);
+    if (this.#expireWaits()) return null;
+    const from = this.#loopRestartPosition();
+    if (from === null)
+      return skipsIdleTime() && this.#idleTimer.fireIfDue() ? this.#skipIdle() : null;
+    this.#idleTimer.reset();
+    return playhead.seek(from);
   }
 
   /** One still picture of reduced motion: what is waited for, else the next beat. */
-  still(): SlicedTask {
-    if (this.awaits) return this.#fetch();
-    const from = this.#turn();
-    if (from !== null) return this.#parts.head.seek(from);
-    return this.#rateUs > LEGIBLE_US ? this.#stillMoment() : this.#stillBeat();
+  advanceStillFrame(): SlicedTask {
+    if (this.isWaiting) return this.#seekToAwaitedEvent();
+    const from = this.#loopRestartPosition();
+    if (from !== null) return this.#deps.playhead.seek(from);
+    return this.#rateUs > MAX_KEY_EVENT_RATE_US
+      ? this.#advanceStillByTime()
+      : this.#advanceStillToKeyEvent();
   }
 
   /** Nobody has to sit through every beat on the way to what they wait for. */
-  *#fetch(): SlicedTask {
-    const { head, pause } = this.#parts;
-    if (yield* head.seekStop(this.#limitUs(), this.#pauseAt())) pause();
-    else this.#isInVain();
+  *#seekToAwaitedEvent(): SlicedTask {
+    const { playhead, pause } = this.#deps;
+    if (yield* playhead.seekUntil(this.#limitUs(), this.#pausePredicate())) pause();
+    else this.#expireWaits();
   }
 
-  *#stillMoment(): SlicedTask {
-    const { head, pause } = this.#parts;
-    const toUs = Math.min(this.#limitUs(), head.shownUs + (this.#rateUs * STILL_MS) / 1_000);
-    const stopped = yield* head.seekStop(toUs, this.#pauseAt());
-    if (!stopped) yield* head.seek(endOfInstant(Math.floor(toUs)));
-    if (stopped || this.beginning() !== null) pause();
+  *#advanceStillByTime(): SlicedTask {
+    const { playhead, pause } = this.#deps;
+    const toUs = Math.min(
+      this.#limitUs(),
+      playhead.shownUs + (this.#rateUs * STILL_FRAME_MS) / 1_000,
+    );
+    const stopped = yield* playhead.seekUntil(toUs, this.#pausePredicate());
+    if (!stopped) yield* playhead.seek(endOfInstant(Math.floor(toUs)));
+    if (stopped || this.replayPosition() !== null) pause();
   }
 
-  *#stillBeat(): SlicedTask {
-    const { head, nothingAhead, pause } = this.#parts;
+  *#advanceStillToKeyEvent(): SlicedTask {
+    const { playhead, onNothingAhead, pause } = this.#deps;
     const limitUs = this.#limitUs();
-    const found = yield* head.beginStep('beat', this.#rateUs);
-    if (limitUs < (found ? head.targetUs : Number.POSITIVE_INFINITY)) {
-      yield* head.seek(endOfInstant(limitUs));
-      if (this.beginning() !== null) pause();
+    const found = yield* playhead.startStep('beat', this.#rateUs);
+    if (limitUs < (found ? playhead.targetUs : Number.POSITIVE_INFINITY)) {
+      yield* playhead.seek(endOfInstant(limitUs));
+      if (this.replayPosition() !== null) pause();
       return;
     }
-    if (!found) nothingAhead('beat');
-    const goesOn = found && (yield* head.finishWatched(this.#pauseAt()));
-    if (!goesOn) pause();
+    if (!found) onNothingAhead('beat');
+    const keepPlaying = found && (yield* playhead.finishStepOrStop(this.#pausePredicate()));
+    if (!keepPlaying) pause();
   }
 
   /** Whoever waits for something is not led back before it comes. */
-  #turn = (): Position | null => (this.awaits ? null : this.#course.turn(this.#parts.head.shownUs));
+  #loopRestartPosition = (): Position | null =>
+    this.isWaiting ? null : this.#bounds.loopRestartPosition(this.#deps.playhead.shownUs);
 
   #limitUs(): number {
-    const { run, head } = this.#parts;
-    if (!this.awaits) return this.#course.limitUs(run(), head.shownUs);
-    return Math.max(head.shownUs, ...this.#awaited.map(({ untilUs }) => untilUs()));
+    const { run, playhead } = this.#deps;
+    if (!this.isWaiting) return this.#bounds.limitUs(run(), playhead.shownUs);
+    return Math.max(
+      playhead.shownUs,
+      ...this.#waitConditions.map(({ deadlineUs }) => deadlineUs()),
+    );
   }
 
   /** Ends playing where waiting has an end, and tells whoever waits. */
-  #isInVain(): boolean {
-    if (!this.awaits || this.#limitUs() > this.#parts.head.shownUs) return false;
-    const missed = this.#awaited;
-    this.#awaited = [];
-    this.#parts.pause();
-    for (const awaited of missed) awaited.missed();
+  #expireWaits(): boolean {
+    if (!this.isWaiting || this.#limitUs() > this.#deps.playhead.shownUs) return false;
+    const expired = this.#waitConditions;
+    this.#waitConditions = [];
+    this.#deps.pause();
+    for (const condition of expired) condition.onTimeout();
     return true;
   }
 
   /** What playing stops at: what somebody asked for, and the last thing that it goes on for. */
-  #pauseAt(): Stops {
-    const stops = this.#parts.pauseAt();
-    if (!this.awaits) return stops;
+  #pausePredicate(): StopPredicate {
+    const shouldStop = this.#deps.pausePredicate();
+    if (!this.isWaiting) return shouldStop;
     return (event) => {
-      this.#awaited = this.#awaited.filter((awaited) => !awaited.comes(event));
-      return (stops?.(event) ?? false) || !this.awaits;
+      this.#waitConditions = this.#waitConditions.filter((condition) => !condition.matches(event));
+      return (shouldStop?.(event) ?? false) || !this.isWaiting;
     };
   }
 
   /** What stops playing; with guided pace, all that happens is looked at. */
-  #stops(): Stops {
-    const { guided, grains } = this.#parts;
-    const stops = this.#pauseAt();
-    if (!guided()) return stops;
+  #frameStopPredicate(): StopPredicate {
+    const { skipsIdleTime, eventClassifier } = this.#deps;
+    const shouldStop = this.#pausePredicate();
+    if (!skipsIdleTime()) return shouldStop;
     return (event) => {
-      if (grains.isBeat(event)) this.#idleness.end();
-      return stops?.(event) ?? false;
+      if (eventClassifier.isKeyEvent(event)) this.#idleTimer.reset();
+      return shouldStop?.(event) ?? false;
     };
   }
 
   /** Nothing has happened for a while: on to what comes next. */
   *#skipIdle(): SlicedTask {
-    const { head, pause } = this.#parts;
-    const limits = { ...skipSpans(this.#rateUs), limitUs: this.#limitUs() };
-    const skip = yield* head.skipIdle(limits, this.#pauseAt());
+    const { playhead, pause } = this.#deps;
+    const limits = { ...idleSkipThresholds(this.#rateUs), limitUs: this.#limitUs() };
+    const skip = yield* playhead.skipIdle(limits, this.#pausePredicate());
     if (skip === null) return;
     this.#skipped = skip;
-    if (skip.stopped || this.beginning() !== null) pause();
+    if (skip.stopped || this.replayPosition() !== null) pause();
   }
 }

@@ -18,11 +18,11 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import { LifecycleTracker } from '../reading/tales.ts';
-import { happensByItself } from '../run/happens-by-itself.ts';
+import { isStatusChangeOrConsoleReply } from '../run/happens-by-itself.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { skipTo } from '../run/skip.ts';
+import { skipToEvent } from '../run/skip.ts';
 import type { AppStore } from '../store/app-store.ts';
-import { Waiting } from './waiting.ts';
+import { QuestionPlayback } from './waiting.ts';
 
 interface QuestionControllerDeps {
   readonly player: RunPlayer;
@@ -31,19 +31,20 @@ interface QuestionControllerDeps {
 }
 
 /** A run as it was left. */
-interface Left extends QuestionOpening {
+interface SavedQuestionState extends QuestionOpening {
   /** Where sliders stood. */
   readonly sliderSteps?: readonly number[];
 }
 
-const UNREADABLE = 'This question could not be loaded. Check your connection and try again.';
+const QUESTION_LOAD_ERROR =
+  'This question could not be loaded. Check your connection and try again.';
 
 /** Whether a deed does nothing but let time run. */
-const onlyWaits = ({ acts, opensRun, resetsZoom }: QuestionAction): boolean =>
+const isWaitOnlyAction = ({ acts, opensRun, resetsZoom }: QuestionAction): boolean =>
   !(acts?.length || opensRun || resetsZoom);
 
 /** What leads to the questions is itself loaded with the first. */
-const named = async (name: QuestionScreenName): Promise<Question | null> =>
+const importQuestion = async (name: QuestionScreenName): Promise<Question | null> =>
   (await import('../../lessons/questions/load.ts')).loadQuestion(name);
 
 /** How many acts a run has from the question that it was begun with: they were there before anybody could do any. */
@@ -55,7 +56,7 @@ function countPresetInterventions(run: Run, question: Question | null): number {
 }
 
 /** The first question has the run of the first visit. */
-const FIRST: QuestionOpening = {
+const LANDING_OPENING: QuestionOpening = {
   run: createLandingRun(),
   at: LANDING_START_POSITION,
   rateUs: LANDING_SIM_US_PER_SECOND,
@@ -63,10 +64,10 @@ const FIRST: QuestionOpening = {
 
 /** Asks the twelve questions of the run that the page plays. Knows no page. */
 export class QuestionController {
-  readonly #parts: QuestionControllerDeps;
+  readonly #deps: QuestionControllerDeps;
   readonly #lifecycles: LifecycleTracker;
-  readonly #waiting: Waiting;
-  readonly #left = new Map<QuestionScreenName, Left>();
+  readonly #playback: QuestionPlayback;
+  readonly #savedStates = new Map<QuestionScreenName, SavedQuestionState>();
   readonly #listeners = new Set<() => void>();
   #moment: QuestionMoment | null = null;
   #captionCache: {
@@ -75,22 +76,23 @@ export class QuestionController {
     readonly caption: QuestionCaption | null;
   } | null = null;
   /** A question that is on its way: what stands there stays until then. */
-  coming: Promise<unknown> | null = null;
+  pendingLoad: Promise<unknown> | null = null;
   /** How fast time runs in this question, unless something has to be waited for. */
-  #paceUs: Micros | null = null;
+  #baseRateUs: Micros | null = null;
   /** How many times something was asked. */
-  #turns = 0;
+  #latestRequestId = 0;
   /** Another number whenever a link has brought its own run. */
-  adopted = 0;
+  linkRequestId = 0;
   /** Where somebody looks from who has left the question's own picture, and the question that waits. */
-  #zoomState: { readonly height: ZoomLevel; readonly waits: Question | null } | null = null;
+  #zoomState: { readonly level: ZoomLevel; readonly originalQuestion: Question | null } | null =
+    null;
   /** The question that is asked now; null while the first or none is, or while another one comes. */
   question: Question | null = null;
 
-  constructor(parts: QuestionControllerDeps) {
-    this.#parts = parts;
-    this.#lifecycles = new LifecycleTracker(parts.player);
-    this.#waiting = new Waiting(parts, () => this.#paceUs);
+  constructor(deps: QuestionControllerDeps) {
+    this.#deps = deps;
+    this.#lifecycles = new LifecycleTracker(deps.player);
+    this.#playback = new QuestionPlayback(deps, () => this.#baseRateUs);
   }
 
   /** Calls back whenever another question is asked, or something is chosen in it. */
@@ -98,31 +100,31 @@ export class QuestionController {
     this.#listeners.add(listener);
   }
 
-  /** Asks a question where it was left, or, the first time or `anew`, from its beginning. */
-  async open(name: QuestionScreenName, anew = false): Promise<void> {
-    const { store } = this.#parts;
-    const turn = ++this.#turns;
+  /** Asks a question where it was left, or, the first time or `restart`, from its beginning. */
+  async open(name: QuestionScreenName, restart = false): Promise<void> {
+    const { store } = this.#deps;
+    const requestId = ++this.#latestRequestId;
     const question = await this.#load(name);
     // What was asked for last counts, whatever comes last.
-    if (question === undefined || turn !== this.#turns) return;
-    const { question: before, isLanding } = store.getState();
+    if (question === undefined || requestId !== this.#latestRequestId) return;
+    const { question: previous, isLanding } = store.getState();
     // Whoever comes back to the same one has kept it before they went.
-    if (isLanding && before !== name) this.keep();
-    const left = anew ? undefined : this.#left.get(name);
-    const opening = name === 'copies' ? FIRST : question?.opening();
+    if (isLanding && previous !== name) this.saveState();
+    const saved = restart ? undefined : this.#savedStates.get(name);
+    const opening = name === 'copies' ? LANDING_OPENING : question?.opening();
     this.question = null;
-    if (left) this.#openRun(left, question);
+    if (saved) this.#openRun(saved, question);
     else if (opening) this.#openRun(opening, question);
-    this.#activate(name, question, left?.sliderSteps);
-    if (!left) await this.#play(opening);
+    this.#activate(name, question, saved?.sliderSteps);
+    if (!saved) await this.#playOpening(opening);
   }
 
   /** Asks a question on its own stage. Whoever has come from it goes on where they are. */
   async show(name: QuestionScreenName): Promise<void> {
-    const { player, store } = this.#parts;
+    const { player, store } = this.#deps;
     const question = await this.#load(name);
     if (question === undefined) return;
-    const opening = name === 'copies' ? FIRST : question?.opening();
+    const opening = name === 'copies' ? LANDING_OPENING : question?.opening();
     const isCurrent = store.getState().question === name;
     const isRunOpen = isCurrent && opening?.run.scenario.id === player.run().scenario.id;
     store.getState().setLanding(true);
@@ -130,43 +132,43 @@ export class QuestionController {
   }
 
   /** What is to be seen first; the first question plays on until somebody does something. */
-  async #play(opening: QuestionOpening | null | undefined): Promise<void> {
-    const { player, reducedMotion } = this.#parts;
-    if (opening?.until) await this.#waiting.until(opening.until);
-    else if (opening === FIRST && !reducedMotion()) player.play();
+  async #playOpening(opening: QuestionOpening | null | undefined): Promise<void> {
+    const { player, reducedMotion } = this.#deps;
+    if (opening?.until) await this.#playback.playUntil(opening.until);
+    else if (opening === LANDING_OPENING && !reducedMotion()) player.play();
   }
 
   /** Remembers the run of the present question, to go on there. */
-  keep(): void {
-    const { player, store } = this.#parts;
+  saveState(): void {
+    const { player, store } = this.#deps;
     const [run, at] = [player.run(), player.position()];
-    const rateUs = this.#paceUs ?? player.rateUs();
+    const rateUs = this.#baseRateUs ?? player.rateUs();
     const { question, sliderSteps } = store.getState();
-    this.#left.set(question, { run, at, rateUs, sliderSteps });
+    this.#savedStates.set(question, { run, at, rateUs, sliderSteps });
   }
 
   /** Asks a question of the run that is there: a link has brought it. */
   async adopt(name: QuestionScreenName, chosen: readonly number[] = []): Promise<void> {
-    const turn = ++this.#turns;
-    this.adopted = turn;
+    const requestId = ++this.#latestRequestId;
+    this.linkRequestId = requestId;
     const question = name === 'copies' ? null : await this.#load(name);
-    if (question === undefined || turn !== this.#turns) return;
-    const { player } = this.#parts;
-    this.#paceUs = question?.opening()?.rateUs ?? null;
-    player.give(countPresetInterventions(player.run(), question));
+    if (question === undefined || requestId !== this.#latestRequestId) return;
+    const { player } = this.#deps;
+    this.#baseRateUs = question?.opening()?.rateUs ?? null;
+    player.lockActs(countPresetInterventions(player.run(), question));
     this.#activate(name, question, chosen);
   }
 
   /** Brings a question that is likely to be asked next. */
-  async prepare(name: QuestionScreenName): Promise<void> {
-    await named(name).catch(() => {});
+  async preload(name: QuestionScreenName): Promise<void> {
+    await importQuestion(name).catch(() => {});
   }
 
   #activate(name: QuestionScreenName, question: Question | null, chosen?: readonly number[]): void {
     this.#zoomState = null;
     this.question = question;
     this.#moment = null;
-    this.#parts.store.getState().setQuestion(name, chosen);
+    this.#deps.store.getState().setQuestion(name, chosen);
     this.#notify();
   }
 
@@ -177,18 +179,18 @@ export class QuestionController {
   /** Undefined, which is told, when it cannot be had. */
   async #load(name: QuestionScreenName): Promise<Question | null | undefined> {
     try {
-      const coming = named(name);
-      this.coming = coming;
-      return await coming;
+      const pendingLoad = importQuestion(name);
+      this.pendingLoad = pendingLoad;
+      return await pendingLoad;
     } catch {
-      this.#parts.store.getState().toast(UNREADABLE, { tone: 'problem' });
+      this.#deps.store.getState().toast(QUESTION_LOAD_ERROR, { tone: 'problem' });
       return undefined;
     }
   }
 
   #openRun({ run, at, rateUs }: QuestionOpening, question: Question | null): void {
-    const { player } = this.#parts;
-    this.#paceUs = rateUs;
+    const { player } = this.#deps;
+    this.#baseRateUs = rateUs;
     player.pause();
     player.setRate(rateUs);
     player.open(run, at, null, countPresetInterventions(run, question));
@@ -196,9 +198,9 @@ export class QuestionController {
 
   /** The present moment; the same object until an event changes it. */
   moment(): QuestionMoment {
-    const { player } = this.#parts;
+    const { player } = this.#deps;
     const view = player.view();
-    const { write, page } = this.#lifecycles.now();
+    const { write, page } = this.#lifecycles.current();
     const cached = this.#moment;
     if (cached?.view === view && cached.write === write && cached.page === page) return cached;
     const group = view.groups[lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
@@ -209,10 +211,10 @@ export class QuestionController {
       group,
       write,
       page,
-      lostCommitLsn: this.#lifecycles.lost(),
-      sliderSteps: this.#parts.store.getState().sliderSteps,
-      eventsNewestFirst: () => this.#lifecycles.back(),
-      inspect: player.see,
+      lostCommitLsn: this.#lifecycles.lostCommitLsn(),
+      sliderSteps: this.#deps.store.getState().sliderSteps,
+      eventsNewestFirst: () => this.#lifecycles.eventsNewestFirst(),
+      inspect: player.inspect,
     };
     return this.#moment;
   }
@@ -226,91 +228,96 @@ export class QuestionController {
       this.#captionCache = { moment, question, caption: question?.caption(moment) ?? null };
     }
     const { caption } = this.#captionCache;
-    if (!caption?.action || !onlyWaits(caption.action) || !this.#parts.player.plays())
+    if (!caption?.action || !isWaitOnlyAction(caption.action) || !this.#deps.player.isPlaying())
       return caption;
     const { action: _, ...rest } = caption;
     return rest;
   }
 
   /** The short address of a question in which nobody has done anything yet. */
-  address(): string | undefined {
-    const { player, store } = this.#parts;
+  shortUrlHash(): string | undefined {
+    const { player, store } = this.#deps;
     const { question, isLanding, sliderSteps } = store.getState();
-    const begun = this.question?.opening()?.run;
-    const isFresh =
+    const initialRun = this.question?.opening()?.run;
+    const isUnmodified =
       question === 'answers' ||
-      (sliderSteps.length === 0 && begun !== undefined && deepEqual(player.run(), begun));
-    return isLanding && isFresh ? `#q=${question}` : undefined;
+      (sliderSteps.length === 0 && initialRun !== undefined && deepEqual(player.run(), initialRun));
+    return isLanding && isUnmodified ? `#q=${question}` : undefined;
   }
 
   /** Moves a slider. */
-  choose(slider: number, step: number): void {
-    this.#parts.store.getState().choose(slider, step);
+  setSlider(slider: number, step: number): void {
+    this.#deps.store.getState().setSliderStep(slider, step);
     this.#moment = null;
     this.#notify();
   }
 
   /** Does what the question proposes, and lets time run until it has been seen. */
-  async press({ acts = [], opensRun, until, resetsZoom }: QuestionAction): Promise<void> {
-    const { player } = this.#parts;
-    if (resetsZoom) this.#return();
+  async runAction({ acts = [], opensRun, until, resetsZoom }: QuestionAction): Promise<void> {
+    const { player } = this.#deps;
+    if (resetsZoom) this.#resetZoom();
     if (opensRun?.until) this.#openRun(opensRun, this.question);
     // Where nothing is played, the run before can be had again as it stood.
-    else if (opensRun) player.beginAnew(opensRun.run, opensRun.at);
-    const seen = until ?? opensRun?.until;
-    if (!seen) return this.#see(acts);
+    else if (opensRun) player.replaceRun(opensRun.run, opensRun.at);
+    const stopCondition = until ?? opensRun?.until;
+    if (!stopCondition) return this.#applyAndPlay(acts);
     for (const act of acts) player.intervene(act);
-    await this.#waiting.until(seen);
+    await this.#playback.playUntil(stopCondition);
   }
 
   /** Does something in the picture: what is proposed, or something else. */
   async act(act: Act): Promise<void> {
     const action = this.caption()?.action;
-    if (action && deepEqual(action.acts?.at(-1), act)) return this.press(action);
-    await this.#see([act]);
+    if (action && deepEqual(action.acts?.at(-1), act)) return this.runAction(action);
+    await this.#applyAndPlay([act]);
   }
 
   /** Does something, and lets time run until what comes of it has been seen. */
-  async #see(acts: readonly Act[]): Promise<void> {
+  async #applyAndPlay(acts: readonly Act[]): Promise<void> {
     const last = acts.at(-1);
     if (!last) return;
-    const { player } = this.#parts;
+    const { player } = this.#deps;
     const { pauseConditionForAct } = await import('../../lessons/questions/load.ts');
-    const until = pauseConditionForAct(player.view(), last, this.#paceUs ?? player.rateUs());
+    const until = pauseConditionForAct(player.view(), last, this.#baseRateUs ?? player.rateUs());
     for (const act of acts) player.intervene(act);
-    await this.#waiting.until(until);
+    await this.#playback.playUntil(until);
   }
 
   /** Looks closer at a thing of this name, or from farther away; the question waits meanwhile. */
-  async zoom(by: 1 | -1, name: string | null): Promise<void> {
+  async zoom(direction: 1 | -1, name: string | null): Promise<void> {
     const { zoomLevelBelow, zoomLevelAbove, initialZoomLevel, questionForZoomLevel } = await import(
       '../../lessons/questions/heights/looks.ts'
     );
     const moment = this.moment();
     const height =
-      this.#zoomState?.height ?? initialZoomLevel(this.#parts.store.getState().question, moment);
-    const next = by === 1 ? zoomLevelBelow(height, moment, name) : zoomLevelAbove(height, moment);
+      this.#zoomState?.level ?? initialZoomLevel(this.#deps.store.getState().question, moment);
+    const next =
+      direction === 1 ? zoomLevelBelow(height, moment, name) : zoomLevelAbove(height, moment);
     if (!next) return;
     this.#zoomState = {
-      height: next,
-      waits: this.#zoomState ? this.#zoomState.waits : this.question,
+      level: next,
+      originalQuestion: this.#zoomState ? this.#zoomState.originalQuestion : this.question,
     };
     this.question = questionForZoomLevel(next);
     this.#notify();
   }
 
   /** Back to the picture of the question. */
-  #return(): void {
+  #resetZoom(): void {
     if (!this.#zoomState) return;
-    this.question = this.#zoomState.waits;
+    this.question = this.#zoomState.originalQuestion;
     this.#zoomState = null;
     this.#notify();
   }
 
   /** Goes straight to what happens next by itself. */
-  skip = (): Promise<void> =>
-    skipTo(this.#parts.player, happensByItself, () => this.caption()?.isWaiting === true);
+  skipToNextEvent = (): Promise<void> =>
+    skipToEvent(
+      this.#deps.player,
+      isStatusChangeOrConsoleReply,
+      () => this.caption()?.isWaiting === true,
+    );
 
   /** Whether time runs at the pace that each of several things takes: nothing of that may be left out. */
-  isPaced = (): boolean => this.#waiting.isPaced;
+  isMultiPhasePlayback = (): boolean => this.#playback.isMultiPhase;
 }

@@ -12,12 +12,12 @@ const keptIn = ({ groups }: ClusterView) =>
   ]);
 
 it('gets another group when the first is full, and one more whenever the newest is', async () => {
-  const { caption, press, openedMs, player } = await openTestQuestion('growth');
+  const { caption, runAction, openingDurationMs, player } = await openTestQuestion('growth');
   const groups = (): number => player.view().groups.length;
-  expect(openedMs).toBe(0);
+  expect(openingDurationMs).toBe(0);
   expect(caption().headline).toBe('This volume’s only protection group is full: 10 GB.');
   expect(groups()).toBe(1);
-  expect(await press()).toBeLessThan(5_000);
+  expect(await runAction()).toBeLessThan(5_000);
   expect(groups()).toBe(2);
   expect(caption()).toMatchObject({
     headline: 'Aurora adds a protection group for every 10 GB.',
@@ -26,7 +26,7 @@ it('gets another group when the first is full, and one more whenever the newest 
   });
   for (let pressed = 0; pressed < 3; pressed++) {
     const before = groups();
-    expect(await press()).toBeLessThan(6_000);
+    expect(await runAction()).toBeLessThan(6_000);
     expect(groups()).toBeGreaterThanOrEqual(before + 9);
     expect(caption().headline).toBe(
       `${groups()} protection groups hold up to ${groups() * 10} GB.`,
@@ -35,36 +35,37 @@ it('gets another group when the first is full, and one more whenever the newest 
 });
 
 it('grows although a node is dead', async () => {
-  const { press, questions, rest, player } = await openTestQuestion('growth');
+  const { runAction, questions, playUntilPaused, player } = await openTestQuestion('growth');
   await questions.act({ op: 'crash', target: 'B1' });
-  rest();
-  await press();
+  playUntilPaused();
+  await runAction();
   expect(player.view().groups).toHaveLength(2);
   expect(player.view().clients.filter(({ waitingSinceUs }) => waitingSinceUs !== null)).toEqual([]);
 });
 
 it('waits for six machines in engine 6, and goes on when they are there', async () => {
-  const { caption, press, questions, rest, player } = await openTestQuestion('growth');
+  const { caption, runAction, questions, playUntilPaused, player } =
+    await openTestQuestion('growth');
   player.open(withEngine(player.run(), 6), player.position());
   await questions.act({ op: 'crash', target: 'B1' });
-  rest();
-  await press();
+  playUntilPaused();
+  await runAction();
   expect(caption()).toMatchObject({
     headline: 'The new protection group cannot be created yet.',
     action: { label: 'Restart B1' },
   });
-  expect(await press()).toBeLessThan(5_000);
+  expect(await runAction()).toBeLessThan(5_000);
   expect(player.view().groups).toHaveLength(2);
   expect(caption().isAnswered).toBe(true);
 });
 
 it.each([1, 2, 3, 4, 5])('says what is so, whatever the seed: %i', async (seed) => {
-  const { caption, press, player } = await openTestQuestion('growth');
+  const { caption, runAction, player } = await openTestQuestion('growth');
   player.open({ ...player.run(), seed }, player.position());
   const before = keptIn(player.view());
   const [[first = 0, last = 0] = []] = before;
   expect(caption().detail).toContain(`${Number(last) - Number(first) + 1} pages stand for 10 GB`);
-  await press();
+  await runAction();
   expect(caption().detail).toContain('Existing data does not move.');
   expect(keptIn(player.view()).slice(0, 1)).toEqual(before);
   expect(player.view().groups[1]?.segments).toHaveLength(6);
@@ -73,8 +74,8 @@ it.each([1, 2, 3, 4, 5])('says what is so, whatever the seed: %i', async (seed) 
 });
 
 it('can be looked into, group by group', async () => {
-  const { press, questions, caption } = await openTestQuestion('growth');
-  await press();
+  const { runAction, questions, caption } = await openTestQuestion('growth');
+  await runAction();
   await questions.zoom(1, 'group:1');
   expect(caption().action?.label).toBe('Back to the question');
 });

@@ -16,7 +16,7 @@ it('looks from the volume down to a page of any run, and up again', async () => 
   expect(said()).toBe('This volume has one protection group.');
   const action = questions.caption()?.action;
   expect(action?.label).toBe('Back to the question');
-  if (action) await questions.press(action);
+  if (action) await questions.runAction(action);
   expect(questions.question).toBe(question);
   expect(player.canUndo()).toBe(false);
 });

@@ -7,32 +7,32 @@ const msText = (us: number): string => (us / 1_000).toFixed(1);
 
 describe('why it is faster than mirrored MySQL', () => {
   it('shows each answer within five seconds', async () => {
-    const { caption, press, openedMs } = await openTestQuestion('mysql');
-    expect(openedMs).toBe(0);
+    const { caption, runAction, openingDurationMs } = await openTestQuestion('mysql');
+    expect(openingDurationMs).toBe(0);
     expect(caption().headline).toBe('Two databases commit the same update.');
     expect(caption().isAnswered).toBeUndefined();
-    expect(await press()).toBeLessThan(5_000);
+    expect(await runAction()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({
       headline: 'One parallel round trip instead of 12 sequential hops.',
       isAnswered: true,
     });
-    expect(await press()).toBeLessThan(5_000);
+    expect(await runAction()).toBeLessThan(5_000);
     expect(caption().detail).toContain('35 times as many transactions (SIGMOD 2017, Table 1)');
   });
 
   it.each([97, 1, 2, 3])('says what both systems measured (seed %i)', async (seed) => {
-    const { player, caption, press } = await openTestQuestion('mysql');
+    const { player, caption, runAction } = await openTestQuestion('mysql');
     player.open({ ...player.run(), seed }, player.position());
     // MySQL may have had to read a page first: its clock begins later.
     const measured = () => compareWithMysql(player.run(), player.position().timeUs + millis(60));
 
-    await press();
+    await runAction();
     const once = measured();
     expect([once.aurora.transactions, once.mysql.transactions]).toEqual([1, 1]);
     expect(once.mysql.synchronousHops).toBe(12);
     expect(once.mysql.commitUs.p50).toBeGreaterThan(2 * once.aurora.commitUs.p50);
 
-    await press();
+    await runAction();
     const { aurora, mysql } = measured();
     expect([aurora.transactions, mysql.transactions]).toEqual([2, 2]);
     const waits = player
@@ -47,10 +47,10 @@ describe('why it is faster than mirrored MySQL', () => {
   });
 
   it('goes back to the race before, and to the beginning', async () => {
-    const { player, caption, press } = await openTestQuestion('mysql');
-    await press();
+    const { player, caption, runAction } = await openTestQuestion('mysql');
+    await runAction();
     const { headline } = caption();
-    await press();
+    await runAction();
     player.undo();
     expect(caption().headline).toBe(headline);
     player.undo();
@@ -59,9 +59,9 @@ describe('why it is faster than mirrored MySQL', () => {
   });
 
   it('says who still waits on the way', async () => {
-    const { player, caption, press } = await openTestQuestion('mysql');
+    const { player, caption, runAction } = await openTestQuestion('mysql');
     const { timeUs } = player.position();
-    await press();
+    await runAction();
     player.seek({ timeUs: timeUs + 300, n: 0 });
     expect(caption().headline).toBe('Both are writing the update.');
     player.seek({ timeUs: timeUs + 4_000, n: 0 });

@@ -5,10 +5,11 @@ import { openTestQuestion } from './asking.testkit.ts';
 
 describe('a cluster of one’s own', () => {
   it('says what everybody waits for, and the deed ends the wait', async () => {
-    const { questions, caption, press, rest, player } = await openTestQuestion('own');
+    const { questions, caption, runAction, playUntilPaused, player } =
+      await openTestQuestion('own');
     const act = async (does: Act): Promise<void> => {
       await questions.act(does);
-      rest();
+      playUntilPaused();
     };
     expect(caption()).toMatchObject({
       headline: 'The writer and all six storage nodes are up.',
@@ -24,17 +25,17 @@ describe('a cluster of one’s own', () => {
     });
     await act({ op: 'crash', target: 'W' });
     for (let i = 0; i < 6 && caption().isWaiting; i++) {
-      await questions.skip();
-      rest();
+      await questions.skipToNextEvent();
+      playUntilPaused();
     }
     expect(caption()).toMatchObject({
       headline: expect.stringMatching(/^R\d cannot recover yet: it needs a fourth segment\.$/),
       action: { label: 'Restart B1' },
     });
-    await press();
+    await runAction();
     for (let i = 0; i < 6 && caption().isWaiting; i++) {
-      await questions.skip();
-      rest();
+      await questions.skipToNextEvent();
+      playUntilPaused();
     }
     expect(caption().headline).toBe('Writes continue with four segments.');
     expect(currentWriter(player.view())?.id).not.toBe('W');

@@ -9,50 +9,50 @@ const hostOf = ({ group }: QuestionMoment, segment: string): string | undefined 
 const BUILT = 'B1 reconstructed this page from its redo log.';
 
 it('builds a page from the log of one copy when somebody reads a row of it', async () => {
-  const { caption, press, openedMs, questions } = await openTestQuestion('page');
-  expect(openedMs).toBeLessThan(5_000);
+  const { caption, runAction, openingDurationMs, questions } = await openTestQuestion('page');
+  expect(openingDurationMs).toBeLessThan(5_000);
   expect(caption().headline).toBe('B1 has an old page and three newer redo records.');
   expect(caption().action?.label).toBe('Read row 1970 on R1');
-  const ms = await press();
+  const ms = await runAction();
   expect(ms).toBeLessThan(5_000);
   expect(ms).toBeGreaterThan(2_000);
   expect(caption()).toMatchObject({ headline: BUILT, isAnswered: true });
   expect(questions.moment().page).toMatchObject({ segment: '0/c', recordCount: 3 });
   // Three more of its pages have changed.
   for (let pages = 0; pages < 3; pages++) {
-    expect(await press()).toBeLessThan(5_000);
+    expect(await runAction()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({ headline: BUILT, isAnswered: true });
   }
   expect(caption().action).toBeUndefined();
 });
 
 it('goes on without the copy that is asked first, and without the reader', async () => {
-  const { caption, press, rest, questions } = await openTestQuestion('page');
+  const { caption, runAction, playUntilPaused, questions } = await openTestQuestion('page');
   const { headline } = caption();
   await questions.act({ op: 'crash', target: 'B1' });
-  rest();
+  playUntilPaused();
   expect(caption()).toMatchObject({
     headline: 'B1 is down. Its log and pages are still on disk.',
     detail: 'Five other storage nodes can reconstruct the same page from the same redo records.',
   });
-  expect(await press()).toBeLessThan(5_000);
+  expect(await runAction()).toBeLessThan(5_000);
   expect(caption().headline).toBe('B2 reconstructed this page from its redo log.');
   await questions.act({ op: 'crash', target: 'R1' });
-  rest();
+  playUntilPaused();
   expect(caption().headline).toBe('R1 is down. It held only cached pages.');
-  expect(await press()).toBeLessThan(5_000);
+  expect(await runAction()).toBeLessThan(5_000);
   expect(caption().action?.label).toBe('Read another row');
   expect(headline).not.toBe(caption().headline);
 });
 
 it.each([1, 2, 3, 4, 5, 6])('says what is true of seed %i', async (seed) => {
-  const { caption, press, player, questions } = await openTestQuestion('page');
+  const { caption, runAction, player, questions } = await openTestQuestion('page');
   player.open({ ...player.run(), seed }, { timeUs: 50_000, n: 0 });
   await player.settled();
   await questions.adopt('page');
   for (let pages = 0; caption().action && pages < 6; pages++) {
     const before = player.count();
-    expect(await press()).toBeLessThan(5_000);
+    expect(await runAction()).toBeLessThan(5_000);
     const notes = [...questions.moment().eventsNewestFirst()]
       .slice(0, player.count() - before)
       .flatMap((event) => event.notes);

@@ -28,20 +28,20 @@ const half = (all: readonly { readonly waitedUs: number }[]): number =>
 
 describe('how far behind readers are', () => {
   it('stands within five seconds, before its answer', async () => {
-    const { openedMs, caption } = await openTestQuestion('reader');
-    expect(openedMs).toBeLessThan(5_000);
+    const { openingDurationMs, caption } = await openTestQuestion('reader');
+    expect(openingDurationMs).toBeLessThan(5_000);
     expect(caption().headline).toBe('Read replica R1 shares the writer’s storage.');
     expect(caption().isAnswered).toBeUndefined();
   });
 
   it.each([114, 1, 2, 3])('no write waits for a slow reader (seed %i)', async (seed) => {
     const question = await openTestQuestion('reader');
-    const { player, caption, press } = question;
+    const { player, caption, runAction } = question;
     player.open({ ...player.run(), seed }, player.position());
     expect(missesUs(question)).toBeLessThan(1_500);
     const slowedUs = player.position().timeUs;
 
-    expect(await press()).toBeLessThan(5_000);
+    expect(await runAction()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({
       headline: 'Replica lag grows, and the writer does not wait.',
       isAnswered: true,
@@ -53,33 +53,33 @@ describe('how far behind readers are', () => {
     expect(since).toBeLessThan(1.3 * before);
     expect(caption().detail).toContain(`Commits still take ${(since / 1_000).toFixed(1)} ms.`);
 
-    expect(await press()).toBeLessThan(5_000);
+    expect(await runAction()).toBeLessThan(5_000);
     // Something that was sent while it was slow may be long in coming.
-    if (caption().headline === 'R1 is catching up.') await press();
+    if (caption().headline === 'R1 is catching up.') await runAction();
     expect(caption().headline).toMatch(/^R1 has caught up: replica lag is [01]\.\d ms\.$/);
     expect(missesUs(question)).toBeLessThan(1_500);
   });
 
   it('a dead reader stops nobody, and comes back without a copy', async () => {
     const question = await openTestQuestion('reader');
-    const { questions, caption, press, rest } = question;
+    const { questions, caption, runAction, playUntilPaused } = question;
     const written = commitsOf(question).length;
     await questions.act({ op: 'crash', target: 'R1' });
-    rest();
+    playUntilPaused();
     expect(caption().headline).toBe('R1 is down. Writes continue.');
     expect(commitsOf(question).length).toBeGreaterThan(written);
-    expect(await press()).toBeLessThan(5_000);
+    expect(await runAction()).toBeLessThan(5_000);
     expect(caption().headline).toMatch(/^R1 has caught up: replica lag is [01]\.\d ms\.$/);
     expect(missesUs(question)).toBeLessThan(1_500);
   });
 
   it('may be hit again while time still runs', async () => {
-    const { questions, frames, player, rest } = await openTestQuestion('reader');
+    const { questions, frames, player, playUntilPaused } = await openTestQuestion('reader');
     await questions.act({ op: 'crash', target: 'W' });
-    frames.pass(16);
-    expect(player.awaits()).toBe(true);
+    frames.advance(16);
+    expect(player.isWaiting()).toBe(true);
     await questions.act({ op: 'restore', target: 'W' });
-    rest();
+    playUntilPaused();
     expect(player.fault()).toBeNull();
   });
 });

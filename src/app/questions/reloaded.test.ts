@@ -2,16 +2,16 @@ import { expect, it } from 'vitest';
 import { openTestQuestion } from './asking.testkit.ts';
 
 it('keeps where the sliders stand', async () => {
-  const { questions, reloaded, caption } = await openTestQuestion('odds');
-  questions.choose(1, 2);
-  const after = await reloaded();
+  const { questions, reload, caption } = await openTestQuestion('odds');
+  questions.setSlider(1, 2);
+  const after = await reload();
   expect(after.caption()).toEqual(caption());
-  expect(after.questions.address()).toBeUndefined();
+  expect(after.questions.shortUrlHash()).toBeUndefined();
 });
 
 it('keeps them while other questions are asked', async () => {
   const { questions, caption } = await openTestQuestion('odds');
-  questions.choose(0, 1);
+  questions.setSlider(0, 1);
   const { headline } = caption();
   await questions.open('three');
   await questions.open('odds');
@@ -19,18 +19,18 @@ it('keeps them while other questions are asked', async () => {
 });
 
 it('takes back nothing of the other run that it may begin with', async () => {
-  const { press, reloaded } = await openTestQuestion('three');
-  await press();
-  await press();
-  const { player, caption } = await reloaded();
+  const { runAction, reload } = await openTestQuestion('three');
+  await runAction();
+  await runAction();
+  const { player, caption } = await reload();
   expect(caption().headline).toBe('This commit had to wait for four acks.');
   expect(player.canUndo()).toBe(false);
 });
 
 it('takes back what somebody did, and never what the question begins with', async () => {
-  const { press, reloaded } = await openTestQuestion('three');
-  await press();
-  const { player } = await reloaded();
+  const { runAction, reload } = await openTestQuestion('three');
+  await runAction();
+  const { player } = await reload();
   expect(player.canUndo()).toBe(true);
   player.undo();
   expect(player.run().interventions.length).toBeGreaterThan(0);

@@ -21,18 +21,18 @@ function notesOf(run: Run, untilUs: number) {
 
 describe('the sixth copy', () => {
   it('is filled by one of the others', async () => {
-    const { caption, press, openedMs, player } = await openTestQuestion('repair');
-    expect(openedMs).toBeLessThan(5_000);
+    const { caption, runAction, openingDurationMs, player } = await openTestQuestion('repair');
+    expect(openingDurationMs).toBeLessThan(5_000);
     expect(caption()).toMatchObject({ action: { label: 'Kill A2' } });
     expect(caption().isAnswered).toBeUndefined();
 
-    expect(await press()).toBeLessThan(5_000);
+    expect(await runAction()).toBeLessThan(5_000);
     expect(caption().headline).toBe('A3 is copying the segment from C1.');
     expect(caption().isAnswered).toBeUndefined();
     const [group] = player.view().groups;
     expect(group?.writeText).toBe('4/6 of abcdef AND 4/6 of acdefg');
 
-    expect(await press()).toBeLessThan(5_000);
+    expect(await runAction()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({
       headline: 'A3 copied the 10 GB segment from C1 in 8 seconds.',
       detail: expect.stringContaining('from C1 by gossip'),
@@ -42,35 +42,37 @@ describe('the sixth copy', () => {
   });
 
   it('is given up when the old one is brought back before it is full', async () => {
-    const { caption, press, player, questions, rest } = await openTestQuestion('repair');
-    await press();
+    const { caption, runAction, player, questions, playUntilPaused } =
+      await openTestQuestion('repair');
+    await runAction();
     await questions.act({ op: 'restore', target: 'A2' });
-    rest();
-    while (caption().headline !== 'A2 is back and keeps its segment.') await press();
+    playUntilPaused();
+    while (caption().headline !== 'A2 is back and keeps its segment.') await runAction();
     expect(player.view().groups[0]?.writeText).toBe('4/6 of abcdef');
-    expect(await press()).toBeLessThan(5_000);
+    expect(await runAction()).toBeLessThan(5_000);
     expect(caption().headline).toMatch(/^A3 copied the 10 GB segment from \w+ in 8 seconds\.$/);
   });
 
   it('is filled by another one when its source dies, too', async () => {
-    const { caption, press, questions, rest, player } = await openTestQuestion('repair');
-    await press();
+    const { caption, runAction, questions, playUntilPaused, player } =
+      await openTestQuestion('repair');
+    await runAction();
     await questions.act({ op: 'crash', target: 'C1' });
-    rest();
+    playUntilPaused();
     expect(caption().headline).toBe('C1 is down too. Another peer will continue the copy.');
     expect(player.view().groups[0]?.places[1]?.replacement?.percent).toBeGreaterThan(60);
-    await press();
+    await runAction();
     expect(player.view().groups[0]?.places[1]?.segment).toBe('0/g@A3');
   });
 
   it('stays where it was when its machine is back at once', async () => {
-    const { caption, press, questions, rest } = await openTestQuestion('repair');
+    const { caption, runAction, questions, playUntilPaused } = await openTestQuestion('repair');
     await questions.act({ op: 'crash', target: 'B1' });
-    rest();
+    playUntilPaused();
     expect(caption().headline).toBe('B1 is not responding, but is not replaced yet.');
     await questions.act({ op: 'restore', target: 'B1' });
-    rest();
-    if (caption().headline === 'B1 is restarting.') await press();
+    playUntilPaused();
+    if (caption().headline === 'B1 is restarting.') await runAction();
     expect(caption().headline).toBe('B1 is back and keeps its segment.');
   });
 
@@ -78,13 +80,14 @@ describe('the sixth copy', () => {
     [114, 'A2', 'C1'],
     [7, 'B1', 'C2'],
   ])('takes as long as is told, and delays no write: seed %i, %s', async (seed, dead, source) => {
-    const { caption, player, questions, rest, press } = await openTestQuestion('repair');
+    const { caption, player, questions, playUntilPaused, runAction } =
+      await openTestQuestion('repair');
     player.open({ ...player.run(), seed }, player.position());
     await questions.act({ op: 'crash', target: dead });
-    rest();
-    if (caption().action?.label === 'Continue') await press();
+    playUntilPaused();
+    if (caption().action?.label === 'Continue') await runAction();
     expect(caption().headline).toBe(`${dead[0]}3 is copying the segment from ${source}.`);
-    await press();
+    await runAction();
     expect(caption().headline).toBe(
       `${dead[0]}3 copied the 10 GB segment from ${source} in 8 seconds.`,
     );

@@ -7,22 +7,22 @@ import { openTestQuestion } from './asking.testkit.ts';
 /** Asks the question, and types into its field as somebody does who reads it. */
 async function typing() {
   const question = await openTestQuestion('row');
-  const { questions, caption, rest } = question;
+  const { questions, caption, playUntilPaused } = question;
   const type = async (text: string): Promise<number> => {
     const field = caption().inputs?.[0];
     if (field?.kind !== 'text') throw new Error('there is nothing to type into');
-    await questions.press(field.actionFor(text));
-    return rest();
+    await questions.runAction(field.actionFor(text));
+    return playUntilPaused();
   };
   return { ...question, type, found: () => locateLastInsertedRow(questions.moment()) };
 }
 
 it('follows a row to its page, to the group of that page, and to six machines', async () => {
-  const { openedMs, caption, press, found } = await typing();
-  expect(openedMs).toBe(0);
+  const { openingDurationMs, caption, runAction, found } = await typing();
+  expect(openingDurationMs).toBe(0);
   expect(caption().headline).toBe('Type a word to insert it as a row.');
   expect(found()).toBeNull();
-  expect(await press()).toBeLessThan(5_000);
+  expect(await runAction()).toBeLessThan(5_000);
   const row = found();
   expect(row?.holders).toHaveLength(6);
   const { no = 0 } = row?.leaf ?? {};
@@ -69,9 +69,9 @@ it('puts words of other letters on other pages, in other groups', async () => {
 });
 
 it('says how many machines have it when one is dead', async () => {
-  const { type, questions, rest, caption } = await typing();
+  const { type, questions, playUntilPaused, caption } = await typing();
   await questions.act({ op: 'crash', target: 'B1' });
-  rest();
+  playUntilPaused();
   await type('tea');
   expect(caption().headline).toMatch(/on five storage nodes\.$/);
   expect(caption().detail).toContain('B1 is down');
@@ -98,10 +98,10 @@ it.each([1, 2, 3])(
 );
 
 it('has nothing to say of its own while writes wait', async () => {
-  const { questions, rest } = await typing();
+  const { questions, playUntilPaused } = await typing();
   for (const target of ['A1', 'B1', 'C1']) {
     await questions.act({ op: 'crash', target });
-    rest();
+    playUntilPaused();
   }
   expect(questions.caption()).toBeNull();
 });

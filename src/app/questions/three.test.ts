@@ -31,16 +31,17 @@ function rowsAt(player: RunPlayer, endpoint: string): number | undefined {
 
 describe.each([114, 2, 33])('a rule of three, with seed %i', (seed) => {
   it('loses a committed row, and the true rule keeps it', async () => {
-    const { caption, press, openedMs, player, questions, rest } = await openTestQuestion('three');
-    expect(openedMs).toBeLessThan(5_000);
+    const { caption, runAction, openingDurationMs, player, questions, playUntilPaused } =
+      await openTestQuestion('three');
+    expect(openingDurationMs).toBeLessThan(5_000);
     if (seed !== 114) {
       const opening = questions.question?.opening();
       if (!opening) throw new Error('it has a run of its own');
-      await questions.press({
+      await questions.runAction({
         label: '',
         opensRun: { ...opening, run: { ...opening.run, seed } },
       });
-      rest();
+      playUntilPaused();
     }
     expect(caption()).toMatchObject({
       headline: 'With a write quorum of three, this row is committed.',
@@ -50,15 +51,15 @@ describe.each([114, 2, 33])('a rule of three, with seed %i', (seed) => {
     expect(player.view().groups[0]?.writeText).toBe('3/6 of abcdef');
     expect(rowsAt(player, 'W')).toBe(1);
 
-    expect(await press()).toBeLessThan(5_000);
+    expect(await runAction()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({ headline: 'A committed row was lost.', isAnswered: true });
     expect(rowsAt(player, 'R1')).toBe(0);
 
-    expect(await press()).toBeLessThan(5_000);
+    expect(await runAction()).toBeLessThan(5_000);
     expect(caption().headline).toBe('This commit had to wait for four acks.');
     expect(player.view().groups[0]?.writeText).toBe('4/6 of abcdef');
 
-    expect(await press()).toBeLessThan(5_000);
+    expect(await runAction()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({ headline: 'The committed row survived.', isAnswered: true });
     expect(rowsAt(player, 'R1')).toBe(1);
   });
@@ -66,41 +67,43 @@ describe.each([114, 2, 33])('a rule of three, with seed %i', (seed) => {
 
 describe('whoever does something else', () => {
   it('hears of no promise that was not kept', async () => {
-    const { caption, press, player, questions, rest } = await openTestQuestion('three');
-    await press();
-    await press();
+    const { caption, runAction, player, questions, playUntilPaused } =
+      await openTestQuestion('three');
+    await runAction();
+    await runAction();
     player.seek({ timeUs: 3_600, n: 0 });
     expect(caption().headline).toBe('The writer can reach three storage nodes.');
     await questions.act({ op: 'crash', target: 'W' });
-    rest();
+    playUntilPaused();
     expect(caption().headline).toBe('The writer is down. Will the row survive?');
-    await press();
+    await runAction();
     expect(caption()).toMatchObject({
       headline: 'R1 can reach three storage nodes.',
       action: { label: 'Reconnect the network' },
     });
-    await press();
+    await runAction();
     expect(caption().headline).toBe('No commit was lost.');
   });
 
   it('finds the row where the halves are joined in time', async () => {
-    const { caption, press, player, questions, rest } = await openTestQuestion('three');
+    const { caption, runAction, player, questions, playUntilPaused } =
+      await openTestQuestion('three');
     await questions.act({ op: 'crash', target: 'C2' });
-    rest();
-    await press();
+    playUntilPaused();
+    await runAction();
     expect(caption()).toMatchObject({
       headline: 'R1 can reach two storage nodes.',
       action: { label: 'Reconnect the network' },
     });
-    await press();
+    await runAction();
     expect(caption().headline).toBe('The committed row survived.');
     expect(rowsAt(player, 'R1')).toBe(1);
   });
 
   it('takes back no act that the question began with', async () => {
-    const { player, press } = await openTestQuestion('three');
+    const { player, runAction } = await openTestQuestion('three');
     expect(player.canUndo()).toBe(false);
-    await press();
+    await runAction();
     expect(player.canUndo()).toBe(true);
     player.undo();
     expect(player.canUndo()).toBe(false);

@@ -24,13 +24,13 @@ it.each(SEEDS)(
   'sends the change to six copies, and the page to none, with seed %i',
   async (seed) => {
     const question = await askedOf(seed);
-    const { caption, press, player, questions, openedMs } = question;
-    expect(openedMs).toBe(0);
+    const { caption, runAction, player, questions, openingDurationMs } = question;
+    expect(openingDurationMs).toBe(0);
     const { timeUs } = player.position();
     expect(caption()).toMatchObject({ action: { label: 'Update a row' } });
     expect(caption().isAnswered).toBeUndefined();
 
-    expect(await press()).toBeLessThan(5_000);
+    expect(await runAction()).toBeLessThan(5_000);
     expect(caption().headline).toBe('The writer sends redo records to all six storage nodes.');
     const fromWriter = player.view().flights.filter(({ from, to }) => from === 'W' && to !== 'R1');
     expect(fromWriter.map(({ kind }) => kind)).toEqual(Array(6).fill('redo'));
@@ -39,19 +39,19 @@ it.each(SEEDS)(
       0,
     );
 
-    expect(await press()).toBeLessThan(5_000);
+    expect(await runAction()).toBeLessThan(5_000);
     const host = /^(\w+) writes the records to disk/.exec(caption().headline)?.[1];
     const { group, write } = questions.moment();
     const holder = group.segments.find((segment) => segment.host === host);
     expect(holder?.scl).toBe(write?.commitLsn);
 
-    expect(await press()).toBeLessThan(5_000);
+    expect(await runAction()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({
       headline: 'Four acks make a write quorum: the write is durable.',
     });
     expect(questions.moment().group.meter).toMatchObject({ acked: 4, durable: true });
 
-    expect(await press()).toBeLessThan(5_000);
+    expect(await runAction()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({
       headline: 'Committed. A write sends redo records, never pages.',
       isAnswered: true,
@@ -62,15 +62,15 @@ it.each(SEEDS)(
 );
 
 it('says what is left of the copies, and lets a write wait for them', async () => {
-  const { caption, press, rest, questions } = await openTestQuestion('write');
+  const { caption, runAction, playUntilPaused, questions } = await openTestQuestion('write');
   const kill = async (target: string): Promise<void> => {
     await questions.act({ op: 'crash', target });
-    expect(rest()).toBeLessThan(5_000);
+    expect(playUntilPaused()).toBeLessThan(5_000);
   };
   await kill('A1');
   expect(caption().headline).toBe('5 of 6 storage nodes are up.');
   await kill('A2');
-  await press();
+  await runAction();
   await kill('B1');
   expect(questions.moment().group.meter?.durable).toBe(false);
   // What is true of any cluster is said instead.
@@ -78,10 +78,11 @@ it('says what is left of the copies, and lets a write wait for them', async () =
 });
 
 it('writes at whoever has taken over', async () => {
-  const { caption, press, rest, questions, player } = await openTestQuestion('write');
+  const { caption, runAction, playUntilPaused, questions, player } =
+    await openTestQuestion('write');
   await questions.act({ op: 'crash', target: 'W' });
-  rest();
+  playUntilPaused();
   expect(currentWriter(player.view())?.id).toBe('R1');
-  while (caption().action) await press();
+  while (caption().action) await runAction();
   expect(caption().headline).toBe('Committed. A write sends redo records, never pages.');
 });

@@ -3,13 +3,14 @@ import { currentWriter } from '../../status/components/machines.ts';
 import { openTestQuestion } from './asking.testkit.ts';
 
 it('loses nothing when the writer dies, and goes on writing at a replica', async () => {
-  const { caption, press, openedMs, player, questions } = await openTestQuestion('writer');
-  expect(openedMs).toBeLessThan(5_000);
+  const { caption, runAction, openingDurationMs, player, questions } =
+    await openTestQuestion('writer');
+  expect(openingDurationMs).toBeLessThan(5_000);
   expect(caption().headline).toBe('Every write goes through one writer.');
-  expect(await press()).toBeLessThan(6_000);
+  expect(await runAction()).toBeLessThan(6_000);
   expect(caption().headline).toBe('R1 finds the end of the log: the volume complete LSN (VCL).');
   expect(caption().isAnswered).toBeUndefined();
-  expect(await press()).toBeLessThan(5_000);
+  expect(await runAction()).toBeLessThan(5_000);
   expect(currentWriter(player.view())?.id).toBe('R1');
   expect(caption()).toMatchObject({
     headline: 'Failover: R1 is promoted, and no commit is lost.',
@@ -17,20 +18,21 @@ it('loses nothing when the writer dies, and goes on writing at a replica', async
     isAnswered: true,
   });
   expect(questions.moment().lostCommitLsn).toBeNull();
-  expect(await press()).toBeLessThan(5_000);
+  expect(await runAction()).toBeLessThan(5_000);
   expect(caption().headline).toBe('R1 now writes to the same six storage nodes.');
 });
 
 it('lets somebody act before the last deed was seen', async () => {
-  const { caption, press, player, questions, frames, rest } = await openTestQuestion('writer');
+  const { caption, runAction, player, questions, frames, playUntilPaused } =
+    await openTestQuestion('writer');
   const { action } = caption();
   if (!action) throw new Error('nothing is proposed');
-  void questions.press(action);
-  frames.pass(100);
+  void questions.runAction(action);
+  frames.advance(100);
   const rateUs = player.rateUs();
   await questions.act({ op: 'restore', target: 'W' });
-  frames.pass(100);
+  frames.advance(100);
   expect(player.rateUs()).not.toBe(rateUs);
-  rest();
-  expect(await press()).toBeLessThan(6_000);
+  playUntilPaused();
+  expect(await runAction()).toBeLessThan(6_000);
 });

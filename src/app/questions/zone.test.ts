@@ -7,20 +7,21 @@ const SEEDS = [114, 1, 2, 3, 4, 5];
 it.each(SEEDS)(
   'writes on without a zone, and reads on without one more, with seed %i',
   async (seed) => {
-    const { caption, press, player, questions, openedMs } = await openTestQuestion('zone');
-    expect(openedMs).toBe(0);
+    const { caption, runAction, player, questions, openingDurationMs } =
+      await openTestQuestion('zone');
+    expect(openingDurationMs).toBe(0);
     player.open({ ...player.run(), seed }, player.position());
     expect(caption()).toMatchObject({
       headline: 'Each Availability Zone (AZ) holds two of the six copies.',
     });
     const { timeUs: burntUs } = player.position();
 
-    expect(await press()).toBeLessThan(5_000);
+    expect(await runAction()).toBeLessThan(5_000);
     expect(caption().headline).toBe('Availability Zone C is down. Writes continue.');
     expect(questions.moment().write?.stages.at(-1)?.timeUs).toBeGreaterThan(burntUs);
     expect(questions.moment().group).toMatchObject({ healthy: 4, writesOk: true });
 
-    expect(await press()).toBeLessThan(5_000);
+    expect(await runAction()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({
       headline: 'Lose an AZ plus one node (AZ+1): writes stop, but data survives.',
       action: { label: 'Read all rows' },
@@ -29,7 +30,7 @@ it.each(SEEDS)(
     const waits = questions.moment().write;
     expect(questions.moment().group.meter).toMatchObject({ acked: 3, durable: false });
 
-    expect(await press()).toBeLessThan(5_000);
+    expect(await runAction()).toBeLessThan(5_000);
     expect(caption().headline).toBe('Reads continue. Writes wait for one more node.');
     const { page, write, group } = questions.moment();
     const host = group.segments.find(({ id }) => id === page?.segment)?.host;
@@ -37,7 +38,7 @@ it.each(SEEDS)(
     expect(player.view().flights.some((flight) => flight.kind === 'page')).toBe(true);
     expect(write).toEqual(waits);
 
-    expect(await press()).toBeLessThan(6_000);
+    expect(await runAction()).toBeLessThan(6_000);
     expect(caption().headline).toBe('B2 is back, and the write commits.');
     expect(questions.moment().write).toMatchObject({
       sinceUs: waits?.sinceUs,
@@ -49,34 +50,34 @@ it.each(SEEDS)(
 );
 
 it('follows whatever else is killed and brought back', async () => {
-  const { caption, press, rest, questions } = await openTestQuestion('zone');
+  const { caption, runAction, playUntilPaused, questions } = await openTestQuestion('zone');
   await questions.act({ op: 'crash', target: 'A1' });
-  rest();
+  playUntilPaused();
   expect(caption().headline).toBe('5 of 6 storage nodes are up.');
-  await press();
+  await runAction();
   expect(caption().headline).toBe(
     'Lose an AZ plus one node (AZ+1): writes stop, but data survives.',
   );
   await questions.act({ op: 'restore-zone', az: 'C' });
-  expect(rest()).toBeLessThan(6_000);
+  expect(playUntilPaused()).toBeLessThan(6_000);
   expect(caption().headline).toBe('5 of 6 storage nodes are up.');
 });
 
 it('goes on where another zone burns, with the writer in it', async () => {
-  const { caption, press, rest, questions } = await openTestQuestion('zone');
+  const { caption, runAction, playUntilPaused, questions } = await openTestQuestion('zone');
   await questions.act({ op: 'crash-zone', az: 'A' });
-  rest();
+  playUntilPaused();
   expect(caption().headline).toBe('Availability Zone A is down. Writes continue.');
   expect(caption().action?.label).toBe('Kill C2 too');
-  await press();
+  await runAction();
   expect(questions.moment().group).toMatchObject({ healthy: 3, writesOk: false });
 });
 
 it('shows a page on its way where nothing moves', async () => {
-  const { caption, press, player } = await openTestQuestion('zone', true);
+  const { caption, runAction, player } = await openTestQuestion('zone', true);
   for (const words of ['Kill AZ C', 'Kill B2 too', 'Read all rows']) {
     expect(caption().action?.label).toBe(words);
-    await press();
+    await runAction();
   }
   expect(caption().headline).toBe('Reads continue. Writes wait for one more node.');
   const { flights, timeUs } = player.view();

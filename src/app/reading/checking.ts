@@ -1,42 +1,42 @@
 import type { Run } from '../../scenario/run.ts';
-import type { Frames } from '../clock/frames.ts';
+import type { FrameScheduler } from '../clock/frames.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import type { FaultChecker } from './fault-checker.ts';
-import { type CheckerVerdict, NOTHING_CHECKED } from './verdict.ts';
+import type { EngineFaultChecker } from './fault-checker.ts';
+import { type CheckerVerdict, EMPTY_VERDICT } from './verdict.ts';
 
 /** Time the checker may take of a frame that plays, and of a moment in which nothing else happens. */
-const PLAYING_MS = 2;
-const IDLE_MS = 6;
+const PLAYING_BUDGET_MS = 2;
+const IDLE_BUDGET_MS = 6;
 /** Between two such moments. */
-const PAUSE_MS = 12;
+const SLICE_INTERVAL_MS = 12;
 /** After what somebody did: a step has the page for itself, and so has the next one. */
-const AWAY_MS = 100;
+const INTERACTION_DELAY_MS = 100;
 
-type CheckerClass = new (run: Run) => FaultChecker;
+type CheckerClass = new (run: Run) => EngineFaultChecker;
 
-interface Parts {
+interface CheckerDeps {
   readonly player: RunPlayer;
-  readonly frames: Frames;
+  readonly frames: FrameScheduler;
   /** There is something new to show. */
-  changed(): void;
+  onChange(): void;
 }
 
 /** Has the run checked as far as it is shown, a little at a time: it may lie behind, and catches up when there is time. */
-export class Checking {
-  readonly #parts: Parts;
+export class BackgroundChecker {
+  readonly #deps: CheckerDeps;
   #Checker: CheckerClass | null = null;
-  #checker: FaultChecker | null = null;
-  #verdict: CheckerVerdict = NOTHING_CHECKED;
-  #later: (() => void) | null = null;
+  #checker: EngineFaultChecker | null = null;
+  #verdict: CheckerVerdict = EMPTY_VERDICT;
+  #cancelTimer: (() => void) | null = null;
 
-  constructor(parts: Parts) {
-    this.#parts = parts;
-    parts.player.subscribe(() => this.#disturbed());
-    parts.frames.onVisibility(() => this.#schedule());
+  constructor(deps: CheckerDeps) {
+    this.#deps = deps;
+    deps.player.subscribe(() => this.#onPlayerChange());
+    deps.frames.onVisibilityChange(() => this.#schedule());
   }
 
   /** The checker comes after the first picture. */
-  use(checker: CheckerClass): void {
+  setCheckerClass(checker: CheckerClass): void {
     this.#Checker = checker;
     this.#schedule();
   }
@@ -46,33 +46,37 @@ export class Checking {
   }
 
   /** While it plays, in the frame that plays; otherwise never in the way of what somebody just did. */
-  #disturbed(): void {
-    if (this.#parts.player.state() === 'playing') {
+  #onPlayerChange(): void {
+    if (this.#deps.player.state() === 'playing') {
       this.#schedule();
       return;
     }
-    this.#later?.();
-    this.#later = null;
-    this.#schedule(AWAY_MS);
+    this.#cancelTimer?.();
+    this.#cancelTimer = null;
+    this.#schedule(INTERACTION_DELAY_MS);
   }
 
-  #schedule(waitMs = PAUSE_MS): void {
-    const { player, frames } = this.#parts;
-    if (this.#Checker === null || !frames.visible()) return;
-    if (player.state() === 'playing') this.#follow();
-    else this.#later ??= frames.after(waitMs, () => this.#follow());
+  #schedule(waitMs = SLICE_INTERVAL_MS): void {
+    const { player, frames } = this.#deps;
+    if (this.#Checker === null || !frames.isVisible()) return;
+    if (player.state() === 'playing') this.#runSlice();
+    else this.#cancelTimer ??= frames.after(waitMs, () => this.#runSlice());
   }
 
-  #follow(): void {
-    const { player, frames } = this.#parts;
-    this.#later?.();
-    this.#later = null;
-    if (this.#Checker === null || !frames.visible()) return;
+  #runSlice(): void {
+    const { player, frames } = this.#deps;
+    this.#cancelTimer?.();
+    this.#cancelTimer = null;
+    if (this.#Checker === null || !frames.isVisible()) return;
     const playing = player.state() === 'playing';
-    const until = frames.now() + (playing ? PLAYING_MS : IDLE_MS);
+    const deadlineMs = frames.now() + (playing ? PLAYING_BUDGET_MS : IDLE_BUDGET_MS);
     const run = player.run();
     this.#checker ??= new this.#Checker(run);
-    const isCaughtUp = this.#checker.follow(run, player.edge(), () => frames.now() >= until);
+    const isCaughtUp = this.#checker.checkUpTo(
+      run,
+      player.edge(),
+      () => frames.now() >= deadlineMs,
+    );
     // While it plays, the next frame brings it here again.
     if (!isCaughtUp && !playing) this.#schedule();
     const before = this.#verdict;
@@ -83,6 +87,6 @@ export class Checking {
       violations.length !== before.violations.length ||
       olderEngineNotice !== before.olderEngineNotice
     )
-      this.#parts.changed();
+      this.#deps.onChange();
   }
 }

@@ -18,24 +18,24 @@ export function slowestReplica(view: ClusterView): InstanceView | null {
   return slowest;
 }
 
-const lagText = (us: number): string =>
+const formatLag = (us: number): string =>
   us < 10_000 ? `${(us / 1_000).toFixed(1)} ms` : `${Math.round(us / 1_000)} ms`;
 
-export const lagSentence = ({ id, lagUs }: InstanceView): string =>
-  `Replica lag on ${id} is ${lagText(lagUs)}`;
+export const describeReplicaLag = ({ id, lagUs }: InstanceView): string =>
+  `Replica lag on ${id} is ${formatLag(lagUs)}`;
 
 /** Everything that is down, zones by name and not by what they hold. */
-export function whatIsDown(view: ClusterView): readonly string[] {
+export function downComponentNames(view: ClusterView): readonly string[] {
   const zones = view.zones
     .filter((zone) => zoneStatus(view, zone).name === 'down')
     .map(({ az }) => az);
-  const isAlone = (nodeOrInstance: NodeOrInstanceView): boolean =>
+  const isDownIndividually = (nodeOrInstance: NodeOrInstanceView): boolean =>
     isDownOrDestroyed(nodeOrInstance) && !zones.includes(nodeOrInstance.az);
   return [
     ...zones.map((az) => `Availability Zone ${az}`),
     ...view.instances
-      .filter(isAlone)
+      .filter(isDownIndividually)
       .map(({ id, role }) => (role === 'writer' ? 'the writer' : id)),
-    ...view.hosts.filter(isAlone).map(({ id }) => id),
+    ...view.hosts.filter(isDownIndividually).map(({ id }) => id),
   ];
 }

@@ -3,26 +3,26 @@ import { describePriceSource, pricesWithOverrides } from '../../scenario/cost/pr
 import { billedVolumeBytes, UsageMeter } from '../../scenario/cost/usage.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { RunReader } from './run-reader.ts';
+import { IncrementalRunReader } from './run-reader.ts';
 
 /** What a run used up to the present moment, and what a month of that costs. */
 export interface CostEstimate {
   readonly usage: UsageMeter;
   /** How much of the run that is. */
-  readonly countedUs: Micros;
+  readonly measuredUs: Micros;
   readonly bill: MonthlyBill;
   /** Where its prices come from. */
-  readonly origin: string;
+  readonly priceSource: string;
 }
 
 /** Makes out bills of a player's run, with these prices in place of published ones. */
-export function billing(): (
+export function createCostEstimator(): (
   player: RunPlayer,
-  typed: Readonly<Record<string, number>>,
+  priceOverrides: Readonly<Record<string, number>>,
 ) => CostEstimate {
-  const reader = new RunReader(() => new UsageMeter());
-  return (player, typed) => {
-    const usage = reader.upToNow(player);
+  const reader = new IncrementalRunReader(() => new UsageMeter());
+  return (player, priceOverrides) => {
+    const usage = reader.readToPlayhead(player);
     const untilUs = player.shownUs();
     const { groups, instances } = player.view();
     const cluster = {
@@ -33,9 +33,9 @@ export function billing(): (
     };
     return {
       usage,
-      countedUs: untilUs - usage.fromUs,
-      bill: estimateMonthlyBill(cluster, pricesWithOverrides(typed)),
-      origin: describePriceSource(typed),
+      measuredUs: untilUs - usage.fromUs,
+      bill: estimateMonthlyBill(cluster, pricesWithOverrides(priceOverrides)),
+      priceSource: describePriceSource(priceOverrides),
     };
   };
 }

@@ -4,8 +4,10 @@ import type { RunPlayer } from '../run/run-player.ts';
 import { LifecycleTracker } from './tales.ts';
 
 /** The row that was changed last of those whose page a replica lacks; none when no replica is up. */
-export function lackedRow(player: RunPlayer): UncachedRow | undefined {
+export function findRowUncachedOnReplica(player: RunPlayer): UncachedRow | undefined {
   const [replica] = runningReplicas(player.view());
-  const [row] = replica ? findUncachedRows(replica, new LifecycleTracker(player).back()) : [];
+  const [row] = replica
+    ? findUncachedRows(replica, new LifecycleTracker(player).eventsNewestFirst())
+    : [];
   return row;
 }

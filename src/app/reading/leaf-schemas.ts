@@ -10,27 +10,27 @@ import { schemaVersionOf } from '../../sim/database/statements/schema.ts';
 import type { Table } from '../../sim/database/statements/table.ts';
 
 /** How far a leaf has followed its table's ALTERs. */
-export interface LeafSchema {
+export interface LeafSchemaVersion {
   readonly page: PageNo;
   readonly table: Table;
   readonly version: number;
   /** Columns that its rows get only as they are read. */
-  readonly lacks: readonly string[];
+  readonly missingColumns: readonly string[];
 }
 
 /** The leaves of all tables that were ever altered, as the writer has them, or else storage. */
-export function leafSchemas(view: ClusterView, world: World): readonly LeafSchema[] {
-  const { cache } = getCurrentWriter(world).context.db;
-  const getPage: GetPage = (no) =>
-    peekPage(cache, no) ?? reconstructLatestPage({ view }, world, no);
+export function leafSchemaVersions(view: ClusterView, kernel: World): readonly LeafSchemaVersion[] {
+  const { cache } = getCurrentWriter(kernel).context.db;
+  const getPage: GetPage = (pageNo) =>
+    peekPage(cache, pageNo) ?? reconstructLatestPage({ view }, kernel, pageNo);
   const catalog = getPage(CATALOG_PAGE);
   if (catalog === undefined) return [];
   const tables = catalogBodyOf(catalog).databases.flatMap((database) => database.tables);
-  return tables.flatMap((table) => (table.schema ? leavesOf(table, getPage) : []));
+  return tables.flatMap((table) => (table.schema ? tableLeafVersions(table, getPage) : []));
 }
 
-function leavesOf(table: Table, getPage: GetPage): readonly LeafSchema[] {
-  const leaves: LeafSchema[] = [];
+function tableLeafVersions(table: Table, getPage: GetPage): readonly LeafSchemaVersion[] {
+  const leaves: LeafSchemaVersion[] = [];
   // Each page once: copies that are behind may not make a tree together.
   const pages = new Set([table.root]);
   for (const page of pages) {
@@ -41,13 +41,13 @@ function leavesOf(table: Table, getPage: GetPage): readonly LeafSchema[] {
         page,
         table,
         version: schemaVersionOf(body.schema),
-        lacks: lackedBy(body, table),
+        missingColumns: missingColumnsOf(body, table),
       });
   }
   return leaves;
 }
 
-const lackedBy = ({ schema }: LeafBody, { columns }: Table): readonly string[] =>
+const missingColumnsOf = ({ schema }: LeafBody, { columns }: Table): readonly string[] =>
   columns
     .slice(schema?.fill.length)
     .flatMap(({ name, since }) => (since === undefined ? [] : name));

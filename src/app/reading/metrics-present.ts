@@ -4,7 +4,7 @@ import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
 import { leastHealthyGroup } from '../../status/components/groups.ts';
 
 /** What charts show of a moment: the quorums of the group that is worst off, and the commits that wait. */
-export function presentOf(view: ClusterView | null, nowUs: number): PlotContext {
+export function plotContextOf(view: ClusterView | null, nowUs: number): PlotContext {
   const worst = view && leastHealthyGroup(view);
   const quorums = {
     write: worst ? minQuorumSize(worst.write) : 0,

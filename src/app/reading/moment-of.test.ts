@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import { testApp } from '../app.testkit.ts';
+import { createPausedTestApp } from '../app.testkit.ts';
 import { milestonePosition } from './moment-of.ts';
 
 it('finds when a record was sent, when it was durable, and when its commit was answered, in this order', async () => {
-  const { app, api } = await testApp();
+  const { app, api } = await createPausedTestApp();
   await api.seek(20_000);
   const { player } = app;
   const lsn = 1004;
-  const sent = milestonePosition(player, { of: 'sending', lsn });
-  const durable = milestonePosition(player, { of: 'durability', lsn });
+  const sent = milestonePosition(player, { kind: 'sending', lsn });
+  const durable = milestonePosition(player, { kind: 'durability', lsn });
   expect(sent!.timeUs).toBeGreaterThan(0);
   expect(durable!.timeUs).toBeGreaterThan(sent!.timeUs);
   await api.seek(durable!);
@@ -18,8 +18,8 @@ it('finds when a record was sent, when it was durable, and when its commit was a
 });
 
 it('finds nothing for what has not happened', async () => {
-  const { app, api } = await testApp();
+  const { app, api } = await createPausedTestApp();
   await api.seek(5_000);
-  expect(milestonePosition(app.player, { of: 'durability', lsn: 9_999 })).toBeNull();
-  expect(milestonePosition(app.player, { of: 'answer', txn: 9_999 })).toBeNull();
+  expect(milestonePosition(app.player, { kind: 'durability', lsn: 9_999 })).toBeNull();
+  expect(milestonePosition(app.player, { kind: 'answer', txn: 9_999 })).toBeNull();
 });

@@ -1,15 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { parseSql } from '../../sql/parse-sql.ts';
-import { testApp } from '../app.testkit.ts';
-import type { AppParts } from '../app.ts';
+import { createPausedTestApp } from '../app.testkit.ts';
+import type { AppServices } from '../app.ts';
 import { PageOwnersReader } from './page-owners-reader.ts';
 
 const TEXT = `CREATE DATABASE crm; CREATE TABLE crm.people (id BIGINT PRIMARY KEY);
 INSERT INTO crm.people VALUES ${Array.from({ length: 30 }, (_, i) => `(${i})`).join(', ')}`;
 
 /** How many pages each database has in the whole volume. */
-function counted({ player }: AppParts, reader: PageOwnersReader): Readonly<Record<string, number>> {
-  const owners = reader.now(player);
+function counted(
+  { player }: AppServices,
+  reader: PageOwnersReader,
+): Readonly<Record<string, number>> {
+  const owners = reader.current(player);
   const counts: Record<string, number> = {};
   for (const { id } of player.view().groups)
     for (const { database, count } of owners.groupPages(id).databases)
@@ -19,7 +22,7 @@ function counted({ player }: AppParts, reader: PageOwnersReader): Readonly<Recor
 
 describe('whose pages are, in a run that somebody watches', () => {
   it('is right after going back and forth and after another past', async () => {
-    const { app, api } = await testApp({ parse: parseSql });
+    const { app, api } = await createPausedTestApp({ parse: parseSql });
     const reader = new PageOwnersReader();
     await api.open({ id: 'first-write', config: { workload: { perSecond: 50 } } });
     const start = counted(app, reader);
@@ -32,14 +35,14 @@ describe('whose pages are, in a run that somebody watches', () => {
     await api.seek(300_000);
     const later = counted(app, reader);
     expect(later['crm']).toBeGreaterThan(3);
-    const before = reader.now(app.player);
+    const before = reader.current(app.player);
 
     await api.seek(40_000);
     expect(counted(app, reader)['crm']).toBeUndefined();
     await api.seek(300_000);
     expect(counted(app, reader)).toEqual(later);
     expect(counted(app, new PageOwnersReader())).toEqual(later);
-    expect(reader.now(app.player).groupPages(0)).toEqual(before.groupPages(0));
+    expect(reader.current(app.player).groupPages(0)).toEqual(before.groupPages(0));
 
     app.player.undo();
     expect(await app.player.settled()).toBe(true);

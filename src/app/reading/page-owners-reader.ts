@@ -11,7 +11,7 @@ export class PageOwnersReader {
   #last: AuroraEvent | null = null;
   #owners: PageOwnerIndex | null = null;
 
-  now(player: RunPlayer): PageOwnerIndex {
+  current(player: RunPlayer): PageOwnerIndex {
     const { config } = player.run().scenario;
     const events = player.landmarks().filter(changesPageOwnership);
     const last = events.at(-1) ?? null;

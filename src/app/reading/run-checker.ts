@@ -1,10 +1,10 @@
 import type { Run } from '../../scenario/run.ts';
-import { Checker } from '../../verify/checker.ts';
-import { FaultChecker } from './fault-checker.ts';
+import { InvariantChecker } from '../../verify/checker.ts';
+import { EngineFaultChecker } from './fault-checker.ts';
 
 /** Replays the run behind the playhead and checks every invariant. */
-export class RunChecker extends FaultChecker {
+export class RunInvariantChecker extends EngineFaultChecker {
   constructor(run: Run) {
-    super(run, (world) => new Checker(world));
+    super(run, (kernel) => new InvariantChecker(kernel));
   }
 }

@@ -17,7 +17,7 @@ export interface LatestLifecycles {
 }
 
 /** So many events back a write is looked for; one that waits may have begun long ago. */
-const FARTHEST = 3_000;
+const MAX_LOOKBACK_EVENTS = 3_000;
 
 /** Follows a run's writes and pages, event by event where time runs on. */
 export class LifecycleTracker {
@@ -29,25 +29,26 @@ export class LifecycleTracker {
   #stagePositions: readonly Position[] = [];
 
   /** Who became the writer last, in which run, and how far it was looked for what it found. */
-  #opened: AuroraEvent | undefined;
-  #openedIn: unknown = null;
-  #sought = 0;
-  #found: { readonly count: number; readonly lost: Lsn | null } | null = null;
+  #writerOpenEvent: AuroraEvent | undefined;
+  #writerOpenRun: unknown = null;
+  #scannedCount = 0;
+  #recoveryResult: { readonly count: number; readonly lostCommitLsn: Lsn | null } | null = null;
 
   constructor(player: RunPlayer) {
     this.#player = player;
   }
 
   /** As of the present position; the same object until an event changes something. */
-  now(): LatestLifecycles {
+  current(): LatestLifecycles {
     const run = this.#player.run();
     const count = this.#player.count();
     if (run === this.#run && count === this.#count) return this.#lifecycles;
-    const goesOn = run === this.#run && count > this.#count && count - this.#count < FARTHEST;
-    const from = goesOn ? this.#count : Math.max(0, count - FARTHEST);
-    if (!goesOn) this.#stagePositions = [];
+    const canContinue =
+      run === this.#run && count > this.#count && count - this.#count < MAX_LOOKBACK_EVENTS;
+    const from = canContinue ? this.#count : Math.max(0, count - MAX_LOOKBACK_EVENTS);
+    if (!canContinue) this.#stagePositions = [];
     this.#lifecycles = this.#applyEvents(
-      goesOn ? this.#lifecycles : { write: null, page: null },
+      canContinue ? this.#lifecycles : { write: null, page: null },
       from,
       count,
     );
@@ -58,34 +59,39 @@ export class LifecycleTracker {
 
   /** The last station that any write passed before the present position; null when none is known. */
   previousStagePosition(): Position | null {
-    this.now();
+    this.current();
     const now = this.#player.position();
     return this.#stagePositions.findLast((at) => comparePositions(at, now) < 0) ?? null;
   }
 
   /** A committed change that whoever writes now did not find; null when nothing is lost. */
-  lost(): Lsn | null {
+  lostCommitLsn(): Lsn | null {
     const player = this.#player;
     const run = player.run();
-    const opened = player.landmarks().findLast((landmark) => findNewWriter(landmark) !== null);
-    if (opened !== this.#opened || run !== this.#openedIn) {
-      this.#opened = opened;
-      this.#openedIn = run;
-      this.#found = null;
-      this.#sought = opened?.count ?? 0;
+    const openEvent = player.landmarks().findLast((landmark) => findNewWriter(landmark) !== null);
+    if (openEvent !== this.#writerOpenEvent || run !== this.#writerOpenRun) {
+      this.#writerOpenEvent = openEvent;
+      this.#writerOpenRun = run;
+      this.#recoveryResult = null;
+      this.#scannedCount = openEvent?.count ?? 0;
     }
     // What it found is known some time after it began to ask.
     const count = player.count();
-    while (opened && !this.#found && this.#sought < count) {
-      const notes = player.eventAt(++this.#sought)?.notes;
+    while (openEvent && !this.#recoveryResult && this.#scannedCount < count) {
+      const notes = player.eventAt(++this.#scannedCount)?.notes;
       if (notes?.some(({ type }) => type === 'recovery-points'))
-        this.#found = { count: this.#sought, lost: findLostCommitLsn(this.back(this.#sought)) };
+        this.#recoveryResult = {
+          count: this.#scannedCount,
+          lostCommitLsn: findLostCommitLsn(this.eventsNewestFirst(this.#scannedCount)),
+        };
     }
-    return this.#found && this.#found.count <= count ? this.#found.lost : null;
+    return this.#recoveryResult && this.#recoveryResult.count <= count
+      ? this.#recoveryResult.lostCommitLsn
+      : null;
   }
 
   /** What has happened, the newest first. */
-  *back(from = this.#player.count()): Iterable<AuroraEvent> {
+  *eventsNewestFirst(from = this.#player.count()): Iterable<AuroraEvent> {
     for (let count = from; count > 0; count--) {
       const event = this.#player.eventAt(count);
       if (event === null) return;
@@ -108,7 +114,9 @@ export class LifecycleTracker {
       if (last && lifecycles.write?.stages !== passed) stagePositions.push(last);
     }
     if (stagePositions.length > 0)
-      this.#stagePositions = [...this.#stagePositions, ...stagePositions].slice(-FARTHEST);
+      this.#stagePositions = [...this.#stagePositions, ...stagePositions].slice(
+        -MAX_LOOKBACK_EVENTS,
+      );
     return lifecycles;
   }
 }

@@ -13,7 +13,7 @@ export interface CheckerVerdict {
   readonly upTo: Position;
 }
 
-export const NOTHING_CHECKED: CheckerVerdict = {
+export const EMPTY_VERDICT: CheckerVerdict = {
   invariantCount: 0,
   violations: [],
   olderEngineNotice: null,

@@ -1,5 +1,5 @@
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
-import type { Seeking } from '../run/run-player.ts';
+import type { SeekProgress } from '../run/run-player.ts';
 
 /** What is said of a long way through a run, on every stage. */
 
@@ -8,7 +8,7 @@ export const STOP_SEEK_LABEL = 'Stop here';
 /** Screen readers hear of a way that takes longer than this. */
 export const SEEK_ANNOUNCE_DELAY_MS = 1_000;
 
-export const seekProgressText = ({ toUs }: Seeking): string =>
+export const seekProgressText = ({ toUs }: SeekProgress): string =>
   toUs === null ? 'Searching for the next event' : `Going to ${formatClockTime(toUs)}`;
 
 export const seekAnnouncement = (progressText: string): string =>

@@ -5,7 +5,7 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 
 export type Grain = 'event' | 'beat' | 'commit';
-export type Direction = 1 | -1;
+export type StepDirection = 1 | -1;
 
 /** What the player is doing, a state of its chart. */
 export type PlayerState = 'paused' | 'playing' | 'stepping' | 'seeking';
@@ -39,7 +39,7 @@ export interface Player {
    */
   open(run: Run, at?: Position, endUs?: Micros | null): void;
   seek(to: Position): void;
-  step(grain: Grain, direction: Direction): void;
+  step(grain: Grain, direction: StepDirection): void;
   play(): void;
   pause(): void;
   setRate(rateUs: number): void;

@@ -2,7 +2,7 @@ import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import type { RunPlayer } from './run-player.ts';
 
 /** The number of the first event at or after a position. What is kept is looked at first: all else is computed anew. */
-export function firstFrom(
+export function findFirstEventAtOrAfter(
   player: Pick<RunPlayer, 'cachedRange' | 'eventAt'>,
   position: Position,
 ): number {

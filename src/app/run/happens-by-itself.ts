@@ -3,7 +3,7 @@ import type { NoteType } from '../../sim/aurora/notes/notes.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
 
 /** What somebody waits for who has nothing to do: machines that come back, a new writer, a new copy. */
-const TURNS: readonly NoteType[] = [
+const STATUS_CHANGE_NOTES: readonly NoteType[] = [
   ...(['epoch-raised', 'volume-opened', 'instance', 'node', 'zone', 'endpoint'] as const),
   ...(['hydrated', 'write-quorum-regained', 'read-quorum-regained', 'group-founded'] as const),
   'writer-patch',
@@ -11,10 +11,10 @@ const TURNS: readonly NoteType[] = [
 ];
 
 /** Whether an event changes how the cluster stands, or answers a statement that was typed. */
-export const happensByItself = ({ envelope, notes }: AuroraEvent): boolean =>
+export const isStatusChangeOrConsoleReply = ({ envelope, notes }: AuroraEvent): boolean =>
   notes.some(
     (note) =>
-      TURNS.includes(note.type) ||
+      STATUS_CHANGE_NOTES.includes(note.type) ||
       (note.type === 'reconnect' && note.state === 'found') ||
       (note.type === 'segment-state' && note.state === 'complete'),
   ) ||

@@ -1,12 +1,12 @@
 import type { RunPlayer } from './run-player.ts';
 
 /** Has time stand for as long as a moment is looked at; what it returns lets it go on where it ran before. */
-export function holdTime(
-  player: Pick<RunPlayer, 'plays' | 'pause' | 'play' | 'state'>,
+export function pauseTemporarily(
+  player: Pick<RunPlayer, 'isPlaying' | 'pause' | 'play' | 'state'>,
 ): () => void {
-  const plays = player.plays();
+  const wasPlaying = player.isPlaying();
   player.pause();
   return () => {
-    if (plays && player.state() === 'paused') player.play();
+    if (wasPlaying && player.state() === 'paused') player.play();
   };
 }

@@ -5,41 +5,41 @@ import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { buildBaselineView } from '../../sim/mysql/view.ts';
-import { HandFrames } from '../player/player.testkit.ts';
+import { FakeFrames } from '../player/player.testkit.ts';
 import { TimelinePlayer } from '../player/player.ts';
-import { MirroredRun } from './mirrored-run.ts';
-import { overTimeline } from './run-timeline.ts';
+import { MirroredMysqlRun } from './mirrored-run.ts';
+import { toRunTimeline } from './run-timeline.ts';
 
-let frames: HandFrames;
+let frames: FakeFrames;
 let player: TimelinePlayer;
-let mirrored: MirroredRun;
+let mirrored: MirroredMysqlRun;
 let moves = 0;
 
 beforeEach(() => {
-  frames = new HandFrames();
+  frames = new FakeFrames();
   player = new TimelinePlayer(
     {
-      open: (run) => overTimeline(createTimeline(run), buildClusterView),
+      open: (run) => toRunTimeline(createTimeline(run), buildClusterView),
       frames,
       scenarios: () => PRESETS,
-      grains: { isBeat: () => false, isCommit: () => false },
-      pauseAt: () => null,
+      eventClassifier: { isKeyEvent: () => false, isCommit: () => false },
+      pausePredicate: () => null,
       reducedMotion: () => false,
-      nothingAhead: () => {},
-      guided: () => false,
-      computed: () => {},
+      onNothingAhead: () => {},
+      skipsIdleTime: () => false,
+      onSliceComputed: () => {},
       describeAct: () => '',
     },
     DEFAULT_RUN,
   );
-  mirrored = new MirroredRun({ player, frames });
+  mirrored = new MirroredMysqlRun({ player, frames });
   moves = 0;
 });
 
-const watch = () => mirrored.watch(() => moves++);
+const watch = () => mirrored.subscribe(() => moves++);
 const seek = (ms: number): void => {
   player.seek(endOfInstant(millis(ms)));
-  frames.pass(2_000);
+  frames.advance(2_000);
 };
 
 /** How many commits the other system has, computed afresh to where the player stands. */
@@ -53,14 +53,14 @@ it('computes nothing until somebody watches, and nothing more when nobody does',
   seek(50);
   expect(mirrored.view()).toBeNull();
   const stop = watch();
-  frames.pass(500);
+  frames.advance(500);
   expect(mirrored.isCaughtUp).toBe(true);
   expect(mirrored.timeUs).toBe(player.shownUs());
   stop();
   const before = mirrored.version();
   seek(80);
   expect(mirrored.version()).toBe(before);
-  expect(frames.waiting).toBe(0);
+  expect(frames.pendingCount).toBe(0);
 });
 
 it('stands where the player stands, on the way there and back', () => {
@@ -102,7 +102,7 @@ it('forks with the run, and comes back with undo', () => {
   expect(told().length).toBeLessThan(before.length);
   expect(mirrored.view()?.counters.commits).toBe(afreshCommits());
   player.undo();
-  frames.pass(2_000);
+  frames.advance(2_000);
   expect(stateOfB()).toBe('up');
   expect(told()).toEqual(before);
 });
@@ -111,7 +111,7 @@ it('begins anew with another world', () => {
   watch();
   seek(100);
   player.open({ ...DEFAULT_RUN, seed: 5 });
-  frames.pass(100);
+  frames.advance(100);
   expect(mirrored.timeUs).toBe(0);
   expect(mirrored.commits.all).toEqual([]);
   seek(100);
@@ -125,11 +125,11 @@ it('takes a long way in slices, and says that it lies behind', () => {
   expect(mirrored.isCaughtUp).toBe(false);
   const from = mirrored.timeUs;
   const seen = moves;
-  frames.pass(40);
+  frames.advance(40);
   expect(mirrored.timeUs).toBeGreaterThan(from);
   expect(moves).toBeGreaterThan(seen);
   frames.costMs = 0;
-  frames.pass(3_000);
+  frames.advance(3_000);
   expect(mirrored.isCaughtUp).toBe(true);
   expect(mirrored.timeUs).toBe(millis(400));
 });
@@ -137,10 +137,10 @@ it('takes a long way in slices, and says that it lies behind', () => {
 it('follows while it plays, and asks for no frame of its own', () => {
   watch();
   player.play();
-  frames.pass(320);
+  frames.advance(320);
   expect(mirrored.timeUs).toBeGreaterThan(0);
   expect(player.shownUs() - mirrored.timeUs).toBeLessThan(millis(1));
   player.pause();
-  frames.pass(100);
-  expect(frames.waiting).toBe(0);
+  frames.advance(100);
+  expect(frames.pendingCount).toBe(0);
 });

@@ -7,40 +7,40 @@ import {
 import type { Run } from '../../scenario/run.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import { type BaselineView, buildBaselineView } from '../../sim/mysql/view.ts';
-import type { Frames } from '../clock/frames.ts';
-import { sameWorld } from './run-history.ts';
+import type { FrameScheduler } from '../clock/frames.ts';
+import { hasSameScenarioAndSeed } from './run-history.ts';
 import type { RunPlayer } from './run-player.ts';
 
 /** Time it may take of a frame that plays, and of a moment in which nothing else happens. */
-const PLAYING_MS = 2;
-const IDLE_MS = 6;
+const PLAYING_BUDGET_MS = 2;
+const IDLE_BUDGET_MS = 6;
 /** Events between two looks at the clock. */
-const CHUNK = 64;
+const CHUNK_SIZE = 64;
 
-interface Parts {
+interface MysqlRunDeps {
   readonly player: RunPlayer;
-  readonly frames: Frames;
+  readonly frames: FrameScheduler;
 }
 
 /**
  * The player's run on the other system, at the time that the player shows: played on, sought back and
  * forked with it, a little at a time and only while somebody watches. It may lie behind, and says so.
  */
-export class MirroredRun {
-  readonly #parts: Parts;
+export class MirroredMysqlRun {
+  readonly #deps: MysqlRunDeps;
   readonly #listeners = new Set<() => void>();
   #run: Run | null = null;
   #timeline: MysqlTimeline | null = null;
   #commits = new MysqlCommitHistory();
-  #read = 0;
+  #readCount = 0;
   #version = 0;
   #view: BaselineView | null = null;
   #isCaughtUp = false;
-  #later: (() => void) | null = null;
-  #stop: (() => void) | null = null;
+  #cancelTimer: (() => void) | null = null;
+  #unsubscribe: (() => void) | null = null;
 
-  constructor(parts: Parts) {
-    this.#parts = parts;
+  constructor(deps: MysqlRunDeps) {
+    this.#deps = deps;
   }
 
   /** What it has committed up to the furthest moment computed. */
@@ -68,76 +68,77 @@ export class MirroredRun {
   }
 
   /** Follows the player as long as somebody watches; calls back after every move. Returns what ends that. */
-  readonly watch = (listener: () => void): (() => void) => {
+  readonly subscribe = (listener: () => void): (() => void) => {
     this.#listeners.add(listener);
-    if (this.#stop === null) {
-      const { player, frames } = this.#parts;
-      const stops = [
-        player.subscribe(() => this.#follow()),
-        frames.onVisibility(() => this.#follow()),
+    if (this.#unsubscribe === null) {
+      const { player, frames } = this.#deps;
+      const unsubscribers = [
+        player.subscribe(() => this.#catchUp()),
+        frames.onVisibilityChange(() => this.#catchUp()),
       ];
-      this.#stop = () => {
-        for (const stop of stops) stop();
+      this.#unsubscribe = () => {
+        for (const unsubscribe of unsubscribers) unsubscribe();
       };
-      this.#follow();
+      this.#catchUp();
     }
     return () => {
       this.#listeners.delete(listener);
       if (this.#listeners.size > 0) return;
-      this.#later?.();
-      this.#later = null;
-      this.#stop?.();
-      this.#stop = null;
+      this.#cancelTimer?.();
+      this.#cancelTimer = null;
+      this.#unsubscribe?.();
+      this.#unsubscribe = null;
     };
   };
 
-  #follow(): void {
-    const { player, frames } = this.#parts;
-    this.#later?.();
-    this.#later = null;
-    if (!frames.visible()) return;
+  #catchUp(): void {
+    const { player, frames } = this.#deps;
+    this.#cancelTimer?.();
+    this.#cancelTimer = null;
+    if (!frames.isVisible()) return;
     const playing = player.state() === 'playing';
-    const until = frames.now() + (playing ? PLAYING_MS : IDLE_MS);
-    const timeline = this.#adopt(player.run());
+    const deadlineMs = frames.now() + (playing ? PLAYING_BUDGET_MS : IDLE_BUDGET_MS);
+    const timeline = this.#syncRun(player.run());
     const to = endOfInstant(Math.floor(player.shownUs()));
     timeline.restoreKeyframe(to);
     let arrived = false;
     do {
-      arrived = timeline.advanceTo(to, CHUNK);
-      this.#readOn(timeline);
-    } while (!arrived && frames.now() < until);
+      arrived = timeline.advanceTo(to, CHUNK_SIZE);
+      this.#readNewEvents(timeline);
+    } while (!arrived && frames.now() < deadlineMs);
     this.#isCaughtUp = arrived;
     // While it plays, the next frame brings it here again.
-    if (!arrived && !playing) this.#later = frames.after(0, () => this.#follow());
+    if (!arrived && !playing) this.#cancelTimer = frames.after(0, () => this.#catchUp());
     this.#view = null;
     this.#version++;
     for (const listener of this.#listeners) listener();
   }
 
   /** The timeline of this run: another one for another world, the same one replanned for other acts. */
-  #adopt(run: Run): MysqlTimeline {
+  #syncRun(run: Run): MysqlTimeline {
     const before = this.#run;
     this.#run = run;
-    if (this.#timeline === null || before === null || !sameWorld(before, run)) {
+    if (this.#timeline === null || before === null || !hasSameScenarioAndSeed(before, run)) {
       this.#timeline = openMysqlTimeline(run);
-      this.#forget(0);
+      this.#resetCommits(0);
     } else if (before !== run) {
       this.#timeline.setInterventions(mysqlInterventions(run));
       // What was read of a future that is no more cannot be taken out again.
-      if (this.#timeline.edgeCount < this.#read) this.#forget(this.#timeline.oldestCachedCount - 1);
+      if (this.#timeline.edgeCount < this.#readCount)
+        this.#resetCommits(this.#timeline.oldestCachedCount - 1);
     }
     return this.#timeline;
   }
 
-  #forget(read: number): void {
+  #resetCommits(readCount: number): void {
     this.#commits = new MysqlCommitHistory();
-    this.#read = read;
+    this.#readCount = readCount;
   }
 
-  #readOn(timeline: MysqlTimeline): void {
-    while (this.#read < timeline.edgeCount) {
-      this.#read++;
-      const event = timeline.eventAt(this.#read);
+  #readNewEvents(timeline: MysqlTimeline): void {
+    while (this.#readCount < timeline.edgeCount) {
+      this.#readCount++;
+      const event = timeline.eventAt(this.#readCount);
       if (event !== null) this.#commits.read(event);
     }
   }

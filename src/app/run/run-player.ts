@@ -5,11 +5,11 @@ import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { Player } from './contract.ts';
-import type { Loop } from './course.ts';
-import type { Fork } from './run-timeline.ts';
+import type { LoopRange } from './course.ts';
+import type { RunFork } from './run-timeline.ts';
 
 /** A run left behind when its past was changed: it can be returned to. */
-export interface Branch {
+export interface RunBranch {
   readonly id: number;
   readonly run: Run;
   readonly leftAt: Position;
@@ -18,27 +18,27 @@ export interface Branch {
 }
 
 /** A long way under way. */
-export interface Seeking {
+export interface SeekProgress {
   /** Where it leads; null while the end of a step is being looked for. */
   readonly toUs: Micros | null;
   /** How much of it is done, from 0 to 1. */
-  readonly part: number;
+  readonly fraction: number;
 }
 
 /** A stretch that guided pace did not show. */
-export interface Skipped {
+export interface SkippedRange {
   readonly fromUs: number;
   readonly toUs: number;
 }
 
 /** Something that time runs for, by itself. */
-export interface Awaited {
+export interface WaitCondition {
   /** Reads every event in order; true for the one that was waited for. */
-  comes(event: AuroraEvent): boolean;
+  matches(event: AuroraEvent): boolean;
   /** The time at which waiting ends. It may change while one waits. */
-  untilUs(): Micros;
+  deadlineUs(): Micros;
   /** It has not come. */
-  missed(): void;
+  onTimeout(): void;
 }
 
 /** The player as the page's own parts see it: the contract and what only they need. */
@@ -46,60 +46,60 @@ export interface RunPlayer extends Player {
   /** The same as in the contract; so many acts belong to the run itself, and undo leaves them. */
   open(run: Run, at?: Position, endUs?: Micros | null, lockedActs?: number): void;
   /** So many acts of the run belong to it: undo leaves them. */
-  give(lockedActs: number): void;
+  lockActs(lockedActs: number): void;
   /** Turns to another run. Where time ran, or had come to the end of a script, it runs there, too. */
-  goOnIn(turn: () => void): void;
+  keepPlayingAcross(openRun: () => void): void;
   /** Begins another run in place of this one, at its beginning or `from` a moment, and goes on in it; undo leads back to this one's beginning. */
-  beginAnew(run: Run, from?: Position): void;
+  replaceRun(run: Run, from?: Position): void;
   /** Intervenes, and goes on to all that the act brings about at once: that comes in later events of its microsecond. */
-  carryOut(act: Act): string;
+  executeAct(act: Act): string;
   /** Plays until something has come, and pauses there; whatever else was waited for, for that too. */
-  playFor(awaited: Awaited): void;
+  playUntil(condition: WaitCondition): void;
   /** Whether time runs, or will as soon as a long way is done. */
-  plays(): boolean;
+  isPlaying(): boolean;
   /** Whether time runs only until something has come. */
-  awaits(): boolean;
+  isWaiting(): boolean;
   /** Pauses without giving up what playback is waiting for. */
   suspend(): void;
   /** Undoes `suspend`, unless playback was paused or moved meanwhile. */
   resume(): void;
   /** Does several things one after the other, of which only what came of them is shown. */
-  together(work: () => void): void;
+  batch(work: () => void): void;
   /** How many times slower than asked the simulation runs; 1 when it keeps up. */
   slowBy(): number;
   /** A step forward to an event that somebody describes. */
-  stepTo(ends: (event: AuroraEvent) => boolean): void;
+  stepTo(isTarget: (event: AuroraEvent) => boolean): void;
   /** Completes a step under way at once, as pressing the key again does. */
   finishStep(): void;
   /** Goes straight to the event that would stop playing, or to one that `comes` describes, or to a time before it. */
-  seekStop(toUs: Micros, comes?: (event: AuroraEvent) => boolean): void;
+  seekUntil(toUs: Micros, predicate?: (event: AuroraEvent) => boolean): void;
   /** Goes to the furthest position computed. */
   seekEdge(): void;
   /** What guided pace skipped last since time began to run; null when nothing was. */
-  skipped(): Skipped | null;
+  skipped(): SkippedRange | null;
   /** True at the very end of a script: playing begins it anew. */
-  replays(): boolean;
+  isAtScriptEnd(): boolean;
   /** The stretch that is played again and again; null when none is. */
-  loop(): Loop | null;
+  loop(): LoopRange | null;
   /** Ends in either order; null to play on. */
-  setLoop(loop: Loop | null): void;
+  setLoop(loop: LoopRange | null): void;
   /** The number of the event that the last step back undid; null when something else was done since. */
-  undid(): number | null;
+  steppedBackFrom(): number | null;
   /** What undo would take back, the newest first, in words. */
-  undoList(): readonly string[];
+  undoLabels(): readonly string[];
   /** What redo would bring back, the next first. */
-  redoList(): readonly string[];
+  redoLabels(): readonly string[];
   /** The same as that many times undo, or redo. */
   undo(times?: number): boolean;
   redo(times?: number): boolean;
   /** How far a long way has come; null when none is under way. */
-  seeking(): Seeking | null;
+  seekProgress(): SeekProgress | null;
   /** Comes true when nothing is under way any more: whether it got there, or was ended by something else. */
   settled(): Promise<boolean>;
   /** Runs left by changing their past, newest first, at most eight. */
-  branches(): readonly Branch[];
+  branches(): readonly RunBranch[];
   /** Returns to a branch at the moment it was left; the present run becomes a branch. */
-  switchTo(branch: number): boolean;
+  switchToBranch(branch: number): boolean;
   /** The event with this number, if its account is kept. */
   eventAt(count: number): AuroraEvent | null;
   /** The range of events whose accounts are kept: from, to, both included; empty when to < from. */
@@ -112,12 +112,12 @@ export interface RunPlayer extends Player {
    */
   landmarks(): readonly AuroraEvent[];
   /** Reads of the present moment what its view does not tell. */
-  see<Seen>(read: (world: World) => Seen): Seen;
+  inspect<T>(read: (kernel: World) => T): T;
   /**
    * The present moment once more, with an act done or with nothing done, and nothing that was planned for
    * later: it can be played on without anybody's run, past or address changing.
    */
-  fork(act: Act | null): Fork;
+  fork(act: Act | null): RunFork;
   /** The engine contradicted itself; the run stands where it was noticed. Cleared by going elsewhere. */
   fault(): Error | null;
 }

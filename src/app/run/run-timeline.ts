@@ -7,7 +7,7 @@ import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { Timeline } from '../../sim/engine/timeline.ts';
 
 /** A run that went another way from some moment on, for whoever wants to know what would happen. */
-export interface Fork {
+export interface RunFork {
   readonly position: Position;
   /** Time of the next event; null when nothing is due any more. */
   nextUs(): Micros | null;
@@ -18,38 +18,38 @@ export interface Fork {
 /** The engine's own timeline, seen through the Aurora model. */
 export interface RunTimeline extends Omit<Timeline<AuroraSystem>, 'kernel'> {
   /** Remembers this moment; what it returns comes back to it at once, as long as the past stays the same. */
-  mark(): () => void;
+  checkpoint(): () => void;
   view(): ClusterView;
   /** Reads of the present moment what its view does not tell. */
-  see<Seen>(read: (world: World) => Seen): Seen;
+  inspect<T>(read: (world: World) => T): T;
   /** The same moment with another future. Nothing it does is felt here. */
-  fork(later: readonly Intervention[]): Fork;
+  fork(interventions: readonly Intervention[]): RunFork;
 }
 
-export type OpenTimeline = (run: Run) => RunTimeline;
+export type TimelineFactory = (run: Run) => RunTimeline;
 
 /** Gives a timeline the ways to see its world. */
-export function overTimeline(
+export function toRunTimeline(
   timeline: Timeline<AuroraSystem>,
   view: (world: World) => ClusterView,
 ): RunTimeline {
   const { kernel } = timeline;
   return Object.assign(timeline, {
-    mark: () => {
-      const moment = kernel.save();
-      return () => kernel.restore(moment);
+    checkpoint: () => {
+      const snapshot = kernel.save();
+      return () => kernel.restore(snapshot);
     },
     view: () => view(kernel),
-    see: <Seen>(read: (world: World) => Seen): Seen => read(kernel),
-    fork: (later: readonly Intervention[]) => {
-      const other = kernel.fork(later);
+    inspect: <T>(read: (world: World) => T): T => read(kernel),
+    fork: (interventions: readonly Intervention[]) => {
+      const forked = kernel.fork(interventions);
       return {
         get position() {
-          return other.position;
+          return forked.position;
         },
-        nextUs: () => other.nextUs(),
-        step: () => other.step(),
-        view: () => view(other),
+        nextUs: () => forked.nextUs(),
+        step: () => forked.step(),
+        view: () => view(forked),
       };
     },
   });

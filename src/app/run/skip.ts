@@ -6,23 +6,23 @@ import type { RunPlayer } from './run-player.ts';
 const STRIDES_US = [2, 8, 32, 128, 512, 2_000, 8_000, 50_000].map(millis);
 
 /**
- * Goes straight to the next event that `comes` describes, and to all that it brings about at once; no further than
+ * Goes straight to the next event that `predicate` describes, and to all that it brings about at once; no further than
  * something is to come.
  */
-export async function skipTo(
+export async function skipToEvent(
   player: RunPlayer,
-  comes: (event: AuroraEvent) => boolean,
-  isToCome: () => boolean,
+  predicate: (event: AuroraEvent) => boolean,
+  shouldContinue: () => boolean,
 ): Promise<void> {
   for (const strideUs of STRIDES_US) {
     const toUs = player.position().timeUs + strideUs;
-    let hasCome = false;
-    player.seekStop(toUs, (event) => {
-      hasCome = comes(event);
-      return hasCome;
+    let hasMatched = false;
+    player.seekUntil(toUs, (event) => {
+      hasMatched = predicate(event);
+      return hasMatched;
     });
     if (!(await player.settled())) return;
-    if (hasCome || player.position().timeUs < toUs || !isToCome()) break;
+    if (hasMatched || player.position().timeUs < toUs || !shouldContinue()) break;
   }
   // What an event brings about comes in later ones of the same microsecond.
   player.seek(endOfInstant(player.position().timeUs));

@@ -3,7 +3,7 @@ import { comparePositions } from '../../sim/engine/time.ts';
 import type { Player } from './contract.ts';
 
 /** The steady workload as it stands now: the scenario's, or what somebody last set it to. */
-export function workloadOf(player: Pick<Player, 'run' | 'position'>): WorkloadConfig {
+export function currentWorkload(player: Pick<Player, 'run' | 'position'>): WorkloadConfig {
   const { scenario, interventions } = player.run();
   const position = player.position();
   for (const { at, act } of interventions.toReversed()) {

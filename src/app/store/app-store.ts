@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { type ConnectionSlice, connectionSlice } from './connection.ts';
-import { type EventsSlice, eventsSlice } from './event-filter.ts';
-import { type ForeseenSlice, foreseenSlice } from './foreseen.ts';
+import { type EventFilterSlice, eventFilterSlice } from './event-filter.ts';
+import { type ActionPreviewSlice, actionPreviewSlice } from './foreseen.ts';
 import { type UiSlice, uiSlice } from './look.ts';
 import { type SettingsSlice, settingsSlice } from './settings.ts';
 import { type SqlSlice, sqlSlice } from './sql-sessions.ts';
@@ -19,8 +19,8 @@ export type AppState = UiSlice &
   ToastSlice &
   SqlSlice &
   ConnectionSlice &
-  EventsSlice &
-  ForeseenSlice &
+  EventFilterSlice &
+  ActionPreviewSlice &
   StorySlice &
   SummarySlice;
 
@@ -33,8 +33,8 @@ export function createAppStore(storage: SettingsStorage): AppStore {
     ...toastSlice(set, get),
     ...sqlSlice(set, get),
     ...connectionSlice(set, get),
-    ...eventsSlice(set, get),
-    ...foreseenSlice(set, get),
+    ...eventFilterSlice(set, get),
+    ...actionPreviewSlice(set, get),
     ...storySlice(set, get),
     ...summarySlice(set, get),
   }));
@@ -42,15 +42,15 @@ export function createAppStore(storage: SettingsStorage): AppStore {
 
 export type { EntityKind, EntityRef } from '../../graphics/scene/drawing/picture.ts';
 export type { EventFilter, FilterChip, PauseReason } from './event-filter.ts';
-export type { Prospect } from './foreseen.ts';
-export type { DialogName, FleetForm, FleetScale } from './look.ts';
+export type { ActionPreviewState } from './foreseen.ts';
+export type { DialogName, FleetLayoutMode, FleetScale } from './look.ts';
 export type {
-  HistoryEntry,
   ResultTable,
+  SqlHistoryEntry,
   SqlOutcome,
   SqlResponseInfo,
   SqlSession,
 } from './sql-sessions.ts';
-export type { Motion, ThemeSetting, Verbosity } from './storage.ts';
-export type { EngineFault, EventListRow, StatusSummary, Summary } from './summary.ts';
+export type { AnnouncementVerbosity, MotionSetting, ThemeSetting } from './storage.ts';
+export type { EngineFault, EventListRow, PlayerSummary, StatusSummary } from './summary.ts';
 export type { Toast } from './toasts.ts';

@@ -1,5 +1,5 @@
 import type { NarrationLevel } from '../../sim/aurora/narration/beats.ts';
-import type { Slice } from './slice.ts';
+import type { SliceCreator } from './slice.ts';
 
 export type FilterChip = 'selection' | 'transaction' | 'failures' | 'reads' | 'changes';
 
@@ -12,7 +12,7 @@ export interface EventFilter {
 
 /** Moments at which playing stops by itself, chosen by the person. */
 export type PauseReason = 'fourth ack' | 'commit' | 'quorum lost' | 'gap' | 'failure' | 'filter';
-export const PAUSE_ON: readonly PauseReason[] = [
+export const PAUSE_REASONS: readonly PauseReason[] = [
   'fourth ack',
   'commit',
   'quorum lost',
@@ -21,26 +21,26 @@ export const PAUSE_ON: readonly PauseReason[] = [
   'filter',
 ];
 
-export interface EventsSlice {
+export interface EventFilterSlice {
   readonly filter: EventFilter;
   readonly pauseOn: readonly PauseReason[];
   setFilter(change: Partial<EventFilter>): void;
   toggleChip(chip: FilterChip): void;
   clearFilter(): void;
-  togglePauseOn(moment: PauseReason): void;
+  togglePauseOn(reason: PauseReason): void;
 }
 
-const NO_FILTER: EventFilter = { level: 'beat', text: '', chips: [] };
+const DEFAULT_FILTER: EventFilter = { level: 'beat', text: '', chips: [] };
 
-const toggled = <T>(list: readonly T[], item: T): readonly T[] =>
+const toggleItem = <T>(list: readonly T[], item: T): readonly T[] =>
   list.includes(item) ? list.filter((i) => i !== item) : [...list, item];
 
-export const eventsSlice: Slice<EventsSlice> = (set, get) => ({
-  filter: NO_FILTER,
+export const eventFilterSlice: SliceCreator<EventFilterSlice> = (set, get) => ({
+  filter: DEFAULT_FILTER,
   pauseOn: [],
   setFilter: (change) => set({ filter: { ...get().filter, ...change } }),
   toggleChip: (chip) =>
-    set({ filter: { ...get().filter, chips: toggled(get().filter.chips, chip) } }),
-  clearFilter: () => set({ filter: { ...NO_FILTER, level: get().filter.level } }),
-  togglePauseOn: (moment) => set({ pauseOn: toggled(get().pauseOn, moment) }),
+    set({ filter: { ...get().filter, chips: toggleItem(get().filter.chips, chip) } }),
+  clearFilter: () => set({ filter: { ...DEFAULT_FILTER, level: get().filter.level } }),
+  togglePauseOn: (reason) => set({ pauseOn: toggleItem(get().pauseOn, reason) }),
 });

@@ -1,23 +1,23 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
-import type { Foreseen } from '../dry-run/dry-run.ts';
-import type { Slice } from './slice.ts';
+import type { ActPreview } from '../dry-run/dry-run.ts';
+import type { SliceCreator } from './slice.ts';
 
 /** What somebody is about to do, and what would come of it; the answer takes a moment. */
-export interface Prospect {
+export interface ActionPreviewState {
   /** The control that asks. */
-  readonly asker: string;
+  readonly controlId: string;
   readonly act: Act;
-  readonly result: Foreseen | null;
+  readonly result: ActPreview | null;
 }
 
 /** What would be done by the control that is pointed at; never part of a run. */
-export interface ForeseenSlice {
-  readonly foreseen: Prospect | null;
-  setForeseen(foreseen: Prospect | null): void;
+export interface ActionPreviewSlice {
+  readonly preview: ActionPreviewState | null;
+  setPreview(foreseen: ActionPreviewState | null): void;
 }
 
 /** Nobody asks at first. */
-export const foreseenSlice: Slice<ForeseenSlice> = (set) => ({
-  foreseen: null,
-  setForeseen: (foreseen) => set({ foreseen }),
+export const actionPreviewSlice: SliceCreator<ActionPreviewSlice> = (set) => ({
+  preview: null,
+  setPreview: (preview) => set({ preview }),
 });

@@ -3,7 +3,7 @@ import type { QuestionScreenName } from '../../lessons/questions/names.ts';
 import type { Scenario } from '../../scenario/run.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { TxnId } from '../../sim/database/ids.ts';
-import type { Slice } from './slice.ts';
+import type { SliceCreator } from './slice.ts';
 import type { ViewTab } from './views.ts';
 
 /** A picture that can be looked at more closely; the view in sight offers itself as one. */
@@ -13,7 +13,7 @@ export interface Zoomable {
   /** All of it, or as much as it shows by itself. */
   fit(): void;
   /** Brings a thing close; again, shows all. False where the picture does not have it. */
-  show?(selection: EntityRef): boolean;
+  zoomTo?(selection: EntityRef): boolean;
 }
 
 /** What can be done next in a view. */
@@ -46,23 +46,23 @@ export type ShareTab = 'link' | 'image' | 'data' | 'video' | 'embed' | 'page';
 
 /** A link that could not be opened: why, and the text as it came. */
 interface LinkProblem {
-  readonly sentence: string;
+  readonly message: string;
   readonly raw: string;
   /** A newer version of the page could open it. */
-  readonly newer: boolean;
+  readonly needsUpdate: boolean;
 }
 
 /** The run's own volume, or so many groups by its rules. */
 export type FleetScale = 'live' | number;
 
 /** Hexagons, or storage nodes down and groups across. */
-export const FLEET_FORMS = ['comb', 'matrix'] as const;
-export type FleetForm = (typeof FLEET_FORMS)[number];
+export const FLEET_LAYOUT_MODES = ['comb', 'matrix'] as const;
+export type FleetLayoutMode = (typeof FLEET_LAYOUT_MODES)[number];
 
 /** How much of the volume the Fleet shows, and in which form. */
 export interface FleetViewSettings {
   readonly scale: FleetScale;
-  readonly form: FleetForm;
+  readonly form: FleetLayoutMode;
 }
 
 export const DEFAULT_FLEET_VIEW_SETTINGS: FleetViewSettings = { scale: 'live', form: 'comb' };
@@ -86,20 +86,20 @@ export interface UiSlice {
   readonly tab: ViewTab;
   readonly fleet: FleetViewSettings;
   /** What the laboratory is asked, as `asked.ts` reads it; '' before anybody asked. */
-  readonly lab: string;
+  readonly labQuery: string;
   /** The view is shown as a table of what it draws. */
   readonly asTable: boolean;
   /** What the marks of the view mean is told beside it. */
   readonly legend: boolean;
   /** What the run would cost is told in full below the charts. */
-  readonly bill: boolean;
+  readonly billOpen: boolean;
   /** The picture in sight, when it can be looked at more closely. */
   readonly zoomable: Zoomable | null;
   readonly viewCaption: ViewCaption | null;
   /** Where the view in sight puts its figures and tools; null while Inspect shows something else. */
   readonly viewPanel: HTMLElement | null;
   /** What was selected when somebody turned to the laboratory, which is about other runs. */
-  readonly leftBehind: EntityRef | null;
+  readonly selectionBeforeLab: EntityRef | null;
   readonly killMode: boolean;
   readonly dialog: DialogName | null;
   /** What the dialog that shares opens with. */
@@ -108,10 +108,10 @@ export interface UiSlice {
   readonly menu: EntityRef | null;
   readonly linkProblem: LinkProblem | null;
   /** The scenario whose description is shown, until the user dismisses it or the run uses another one. */
-  readonly described: Scenario | null;
+  readonly describedScenario: Scenario | null;
   setLanding(on: boolean): void;
   setQuestion(question: QuestionScreenName, chosen?: readonly number[]): void;
-  choose(slider: number, step: number): void;
+  setSliderStep(slider: number, step: number): void;
   select(selection: EntityRef | null): void;
   /** Selects something and asks for its statechart; null once it is shown. */
   requestChart(subject: EntityRef | null): void;
@@ -119,37 +119,40 @@ export interface UiSlice {
   /** Keeps a group in focus; null lets the focus go with the newest write again. */
   setFocusGroup(group: GroupId | 'all' | null): void;
   /** Moves the focus, unless a person has chosen one. */
-  leadFocus(group: GroupId): void;
-  follow(txn: TxnId | null): void;
+  autoFocusGroup(group: GroupId): void;
+  followTxn(txn: TxnId | null): void;
   setTab(tab: ViewTab): void;
   setFleet(change: Partial<FleetViewSettings>): void;
-  setLab(query: string): void;
+  setLabQuery(query: string): void;
   setAsTable(on: boolean): void;
   setLegend(open: boolean): void;
-  setBill(open: boolean): void;
+  setBillOpen(open: boolean): void;
   setZoomable(picture: Zoomable | null): void;
   setViewCaption(caption: ViewCaption | null): void;
-  setViewPanel(place: HTMLElement | null): void;
+  setViewPanel(element: HTMLElement | null): void;
   setKillMode(on: boolean): void;
   openDialog(dialog: DialogName | null): void;
-  share(tab: ShareTab): void;
+  openShareDialog(tab: ShareTab): void;
   openMenu(subject: EntityRef | null): void;
   setLinkProblem(problem: LinkProblem | null): void;
-  setDescribed(scenario: Scenario | null): void;
+  setDescribedScenario(scenario: Scenario | null): void;
 }
 
 /** The cluster is drawn: there are machines to press. */
-export const drawsCluster = ({ tab, asTable }: Pick<UiSlice, 'tab' | 'asTable'>): boolean =>
-  tab === 'cluster' && !asTable;
+export const isClusterDiagramVisible = ({
+  tab,
+  asTable,
+}: Pick<UiSlice, 'tab' | 'asTable'>): boolean => tab === 'cluster' && !asTable;
 
 /** A click kills: kill mode is on, and there is something to kill in sight. */
-export const killsHere = (state: Pick<UiSlice, 'tab' | 'asTable' | 'killMode'>): boolean =>
-  state.killMode && drawsCluster(state);
+export const isClickToKillActive = (
+  state: Pick<UiSlice, 'tab' | 'asTable' | 'killMode'>,
+): boolean => state.killMode && isClusterDiagramVisible(state);
 
-const sameSelection = (a: EntityRef | null, b: EntityRef | null): boolean =>
+const isSameSelection = (a: EntityRef | null, b: EntityRef | null): boolean =>
   a === b || (a !== null && b !== null && a.kind === b.kind && a.id === b.id);
 
-export const uiSlice: Slice<UiSlice> = (set, get) => ({
+export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
   isLanding: false,
   question: 'copies',
   sliderSteps: [],
@@ -161,26 +164,26 @@ export const uiSlice: Slice<UiSlice> = (set, get) => ({
   followedTxn: null,
   tab: 'cluster',
   fleet: DEFAULT_FLEET_VIEW_SETTINGS,
-  lab: '',
+  labQuery: '',
   asTable: false,
   legend: false,
-  bill: false,
+  billOpen: false,
   zoomable: null,
   viewCaption: null,
   viewPanel: null,
-  leftBehind: null,
+  selectionBeforeLab: null,
   killMode: false,
   dialog: null,
   shareTab: 'link',
   menu: null,
   linkProblem: null,
-  described: null,
+  describedScenario: null,
   setLanding: (isLanding) => set({ isLanding }),
   setQuestion: (question, sliderSteps = []) => set({ question, sliderSteps }),
-  choose: (slider, step) =>
+  setSliderStep: (slider, step) =>
     set({ sliderSteps: Object.assign([...get().sliderSteps], { [slider]: step }) }),
   select: (selection) => {
-    if (!sameSelection(selection, get().selection)) set({ selection });
+    if (!isSameSelection(selection, get().selection)) set({ selection });
   },
   requestChart: (subject) => {
     if (subject) get().select(subject);
@@ -188,20 +191,20 @@ export const uiSlice: Slice<UiSlice> = (set, get) => ({
   },
   // Pointer moves are many and mostly stay on one thing: listeners hear only changes.
   setHover: (hover) => {
-    if (!sameSelection(hover, get().hover)) set({ hover });
+    if (!isSameSelection(hover, get().hover)) set({ hover });
   },
   setFocusGroup: (group) =>
     set(group === null ? { focusPinned: false } : { focusGroup: group, focusPinned: true }),
-  leadFocus: (focusGroup) => {
+  autoFocusGroup: (focusGroup) => {
     if (!get().focusPinned && get().focusGroup !== focusGroup) set({ focusGroup });
   },
-  follow: (followedTxn) => set({ followedTxn }),
-  setTab: (tab) => set({ tab, leftBehind: tab === 'lab' ? get().selection : null }),
+  followTxn: (followedTxn) => set({ followedTxn }),
+  setTab: (tab) => set({ tab, selectionBeforeLab: tab === 'lab' ? get().selection : null }),
   setFleet: (change) => set({ fleet: { ...get().fleet, ...change } }),
-  setLab: (lab) => set({ lab }),
+  setLabQuery: (labQuery) => set({ labQuery }),
   setAsTable: (asTable) => set({ asTable }),
   setLegend: (legend) => set({ legend }),
-  setBill: (bill) => set({ bill }),
+  setBillOpen: (billOpen) => set({ billOpen }),
   setZoomable: (zoomable) => set({ zoomable }),
   setViewCaption: (viewCaption) => set({ viewCaption }),
   setViewPanel: (viewPanel) => set({ viewPanel }),
@@ -209,8 +212,8 @@ export const uiSlice: Slice<UiSlice> = (set, get) => ({
   setKillMode: (killMode) =>
     set(killMode ? { killMode, tab: 'cluster', asTable: false } : { killMode }),
   openDialog: (dialog) => set({ dialog, shareTab: 'link' }),
-  share: (shareTab) => set({ dialog: 'share', shareTab }),
+  openShareDialog: (shareTab) => set({ dialog: 'share', shareTab }),
   openMenu: (menu) => set({ menu }),
   setLinkProblem: (linkProblem) => set({ linkProblem }),
-  setDescribed: (described) => set({ described }),
+  setDescribedScenario: (describedScenario) => set({ describedScenario }),
 });

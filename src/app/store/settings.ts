@@ -1,21 +1,21 @@
 import type { QuestionScreenName } from '../../lessons/questions/names.ts';
-import type { Slice } from './slice.ts';
+import type { SliceCreator } from './slice.ts';
 import {
-  isTheme,
+  isThemeSetting,
   type PanelName,
-  type Settings,
-  type SettingsChange,
   type SettingsStorage,
+  type SettingsUpdater,
+  type UserSettings,
 } from './storage.ts';
 
 /** Choices that stay with this browser. */
 export interface SettingsSlice {
-  readonly settings: Settings;
+  readonly settings: UserSettings;
   /** True when the browser lets nothing be kept: said once, in Settings. */
   readonly storageBlocked: boolean;
-  change(settings: Partial<Settings>): void;
+  updateSettings(settings: Partial<UserSettings>): void;
   /** Shows a theme that a link asks for, until a person chooses one: what the person chose before is kept. */
-  wearTheme(theme: unknown): void;
+  applyLinkTheme(theme: unknown): void;
   /** What is open beside the picture; undefined until somebody chose, or something led there. */
   readonly panel: PanelName | null | undefined;
   /** Shows a panel, or none, for this visit. */
@@ -25,60 +25,63 @@ export interface SettingsSlice {
   setPanelSize(size: number): void;
   resetLayout(): void;
   /** Remembers that a step of the story came true, by its name. */
-  keepStoryDone(step: string): void;
+  markStepDone(step: string): void;
   /** Remembers where somebody is in the story. */
-  keepStoryPlace(step: string): void;
+  saveStoryPosition(step: string): void;
   /** Remembers that somebody has seen the answer to a question. */
-  keepSeen(question: QuestionScreenName): void;
+  markQuestionSeen(question: QuestionScreenName): void;
 }
 
 /** Settings of which each change is kept by itself: other tabs have changed others meanwhile. */
 export const settingsSlice =
-  (storage: SettingsStorage): Slice<SettingsSlice> =>
+  (storage: SettingsStorage): SliceCreator<SettingsSlice> =>
   (set, get) => {
-    const keep = (change: SettingsChange): void => {
-      const isSaved = storage.change(change);
+    const persist = (change: SettingsUpdater): void => {
+      const isSaved = storage.update(change);
       set({ settings: change(get().settings), storageBlocked: !isSaved });
     };
-    const keepStory = (change: (story: Settings['story']) => Partial<Settings['story']>): void =>
-      keep((settings) => ({
+    const persistStory = (
+      change: (story: UserSettings['story']) => Partial<UserSettings['story']>,
+    ): void =>
+      persist((settings) => ({
         ...settings,
         story: { ...settings.story, ...change(settings.story) },
       }));
     return {
       settings: storage.read(),
-      storageBlocked: storage.blocked(),
-      change: (part) => keep((settings) => ({ ...settings, ...part })),
-      wearTheme: (theme) => {
+      storageBlocked: storage.isBlocked(),
+      updateSettings: (patch) => persist((settings) => ({ ...settings, ...patch })),
+      applyLinkTheme: (theme) => {
         const { settings } = get();
-        if (isTheme(theme) && theme !== settings.theme) set({ settings: { ...settings, theme } });
+        if (isThemeSetting(theme) && theme !== settings.theme)
+          set({ settings: { ...settings, theme } });
       },
       panel: undefined,
       showPanel: (panel) => set({ panel }),
       openPanel: (open) => {
         set({ panel: open });
-        keep((settings) => ({ ...settings, panel: { ...settings.panel, open } }));
+        persist((settings) => ({ ...settings, panel: { ...settings.panel, open } }));
       },
       setPanelSize: (size) =>
-        keep((settings) => ({ ...settings, panel: { ...settings.panel, size } })),
+        persist((settings) => ({ ...settings, panel: { ...settings.panel, size } })),
       resetLayout: () => {
         set({ panel: undefined });
-        keep((settings) => ({ ...settings, panel: storage.initial.panel }));
+        persist((settings) => ({ ...settings, panel: storage.defaults.panel }));
       },
-      keepStoryDone: (step) => {
+      markStepDone: (step) => {
         if (get().settings.story.done.includes(step)) return;
-        keepStory(({ done }) => ({ done: [...new Set([...done, step])] }));
+        persistStory(({ done }) => ({ done: [...new Set([...done, step])] }));
       },
-      keepStoryPlace: (last) => keepStory(() => ({ last })),
-      keepSeen: (question) => {
+      saveStoryPosition: (last) => persistStory(() => ({ last })),
+      markQuestionSeen: (question) => {
         if (get().settings.seen.includes(question)) return;
-        keep((settings) => ({ ...settings, seen: [...new Set([...settings.seen, question])] }));
+        persist((settings) => ({ ...settings, seen: [...new Set([...settings.seen, question])] }));
       },
     };
   };
 
 /** The panel in sight. */
-export const panelNow = ({
+export const activePanel = ({
   panel,
   settings,
 }: Pick<SettingsSlice, 'panel' | 'settings'>): PanelName | null =>

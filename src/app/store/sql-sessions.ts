@@ -6,16 +6,16 @@ import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
-import type { Slice } from './slice.ts';
+import type { SliceCreator } from './slice.ts';
 
 /** What one statement answered. */
 export interface ResultTable {
   readonly columns: readonly string[];
   readonly rows: readonly (readonly Value[])[];
   /** In words: "2 rows", "1 row changed". */
-  readonly sentence: string;
+  readonly message: string;
   /** It answers an EXPLAIN. */
-  readonly explains: boolean;
+  readonly isExplain: boolean;
 }
 
 /** What a statement waited for at a replica that forwards: the writer's answer, or its turn to read. */
@@ -28,9 +28,9 @@ export interface SqlResponseInfo {
   /** Who gave it. */
   readonly from: ActorId;
   /** How long after it was asked for. */
-  readonly afterUs: Micros;
+  readonly latencyUs: Micros;
   /** A page had to be fetched for it. */
-  readonly fetched: boolean;
+  readonly fetchedPage: boolean;
   /** What was committed before it. */
   readonly txn: TxnId | null;
   /** Only where the session forwards its writes. */
@@ -48,13 +48,13 @@ export type SqlOutcome =
     }
   | {
       readonly kind: 'problem';
-      readonly sentence: string;
+      readonly message: string;
       /** A replica refused the statement, and supports write forwarding. */
       readonly canForward?: true | undefined;
     };
 
 /** One thing typed: kept as it was typed, whatever became of it. */
-export interface HistoryEntry {
+export interface SqlHistoryEntry {
   readonly id: number;
   readonly text: string;
   readonly endpoint: ActorId;
@@ -69,7 +69,7 @@ export interface SqlSession {
   readonly endpoint: ActorId;
   /** What stands in the box, not sent yet. */
   readonly draft: string;
-  readonly history: readonly HistoryEntry[];
+  readonly history: readonly SqlHistoryEntry[];
 }
 
 /** How people call a session, as long as it is there: the first is 1. */
@@ -87,28 +87,28 @@ export interface SqlSlice {
   setEndpoint(id: SessionId, endpoint: ActorId): void;
   setDraft(id: SessionId, draft: string): void;
   /** Of a session that is not there yet, too. */
-  addEntry(id: SessionId, entry: Omit<HistoryEntry, 'id'>): number;
-  settleEntry(id: SessionId, entry: number, outcome: SqlOutcome): void;
+  addEntry(id: SessionId, entry: Omit<SqlHistoryEntry, 'id'>): number;
+  setEntryOutcome(id: SessionId, entry: number, outcome: SqlOutcome): void;
 }
 
-const empty = (id: SessionId, endpoint: ActorId): SqlSession => ({
+const createSession = (id: SessionId, endpoint: ActorId): SqlSession => ({
   id,
   endpoint,
   draft: '',
   history: [],
 });
 
-export const sqlSlice: Slice<SqlSlice> = (set, get) => {
+export const sqlSlice: SliceCreator<SqlSlice> = (set, get) => {
   let nextEntry = 1;
   let nextSession = FIRST_CONSOLE_SESSION + 1;
   const edit = (id: SessionId, change: (session: SqlSession) => SqlSession): void =>
     set({ sessions: get().sessions.map((s) => (s.id === id ? change(s) : s)) });
   return {
-    sessions: [empty(FIRST_CONSOLE_SESSION, CLUSTER_ENDPOINT)],
+    sessions: [createSession(FIRST_CONSOLE_SESSION, CLUSTER_ENDPOINT)],
     activeSession: FIRST_CONSOLE_SESSION,
     openSession: (endpoint) => {
       const id: SessionId = nextSession++;
-      set({ sessions: [...get().sessions, empty(id, endpoint)], activeSession: id });
+      set({ sessions: [...get().sessions, createSession(id, endpoint)], activeSession: id });
       return id;
     },
     closeSession: (id) => {
@@ -123,14 +123,14 @@ export const sqlSlice: Slice<SqlSlice> = (set, get) => {
     setEndpoint: (id, endpoint) => edit(id, (s) => ({ ...s, endpoint })),
     setDraft: (id, draft) => edit(id, (s) => ({ ...s, draft })),
     addEntry: (id, entry) => {
-      const added: HistoryEntry = { ...entry, id: nextEntry++ };
+      const added: SqlHistoryEntry = { ...entry, id: nextEntry++ };
       if (!get().sessions.some((session) => session.id === id))
-        set({ sessions: [...get().sessions, empty(id, entry.endpoint)] });
+        set({ sessions: [...get().sessions, createSession(id, entry.endpoint)] });
       nextSession = Math.max(nextSession, id + 1);
       edit(id, (s) => ({ ...s, history: [...s.history, added].slice(-MAX_HISTORY_ENTRIES) }));
       return added.id;
     },
-    settleEntry: (id, entry, outcome) =>
+    setEntryOutcome: (id, entry, outcome) =>
       edit(id, (s) => ({
         ...s,
         history: s.history.map((e) => (e.id === entry ? { ...e, outcome } : e)),

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { createAppStore } from './app-store.ts';
-import { panelNow } from './settings.ts';
-import { type KeyValue, settingsStorage } from './storage.ts';
+import { activePanel } from './settings.ts';
+import { createSettingsStorage, type KeyValueStorage } from './storage.ts';
 
 function drawer(
   initial: Record<string, string> = {},
-): KeyValue & { readonly kept: Map<string, string> } {
+): KeyValueStorage & { readonly kept: Map<string, string> } {
   const kept = new Map(Object.entries(initial));
   return {
     kept,
@@ -19,11 +19,13 @@ const KEY = 'redoscope:settings';
 describe('settings', () => {
   it('come back as they were left', () => {
     const storage = drawer();
-    const first = createAppStore(settingsStorage(() => storage)).getState();
-    first.change({ theme: 'dark', palette: 'tol', labels: 'few', singleKeys: false });
+    const first = createAppStore(createSettingsStorage(() => storage)).getState();
+    first.updateSettings({ theme: 'dark', palette: 'tol', labels: 'few', singleKeys: false });
     first.openPanel('events');
     first.setPanelSize(30);
-    const { settings, storageBlocked } = createAppStore(settingsStorage(() => storage)).getState();
+    const { settings, storageBlocked } = createAppStore(
+      createSettingsStorage(() => storage),
+    ).getState();
     expect(settings).toMatchObject({
       theme: 'dark',
       palette: 'tol',
@@ -43,7 +45,9 @@ describe('settings', () => {
       seen: ['writer', 'who?', 7, 'copies', 'writer'],
       panel: { open: 'cellar', size: 1e9 },
     });
-    const { settings } = createAppStore(settingsStorage(() => drawer({ [KEY]: text }))).getState();
+    const { settings } = createAppStore(
+      createSettingsStorage(() => drawer({ [KEY]: text })),
+    ).getState();
     expect(settings).toMatchObject({
       theme: 'system',
       palette: 'aurora',
@@ -55,24 +59,26 @@ describe('settings', () => {
   });
 
   it.each(['', '{', 'null', '[]', '7'])('survive %j in storage', (text) => {
-    const { settings } = createAppStore(settingsStorage(() => drawer({ [KEY]: text }))).getState();
+    const { settings } = createAppStore(
+      createSettingsStorage(() => drawer({ [KEY]: text })),
+    ).getState();
     expect(settings.theme).toBe('system');
   });
 
   it('changed in one tab are not undone by another that was open before', () => {
     const storage = drawer();
-    const tab = () => createAppStore(settingsStorage(() => storage)).getState();
+    const tab = () => createAppStore(createSettingsStorage(() => storage)).getState();
     const [one, two] = [tab(), tab()];
-    one.change({ theme: 'dark' });
+    one.updateSettings({ theme: 'dark' });
     one.setPanelSize(30);
-    one.keepStoryDone('s01.a');
-    one.keepSeen('writer');
-    two.wearTheme('light');
-    two.change({ labels: 'few' });
+    one.markStepDone('s01.a');
+    one.markQuestionSeen('writer');
+    two.applyLinkTheme('light');
+    two.updateSettings({ labels: 'few' });
     two.openPanel('sql');
-    two.keepStoryDone('s02.b');
-    two.keepSeen('copies');
-    two.keepStoryPlace('s02.c');
+    two.markStepDone('s02.b');
+    two.markQuestionSeen('copies');
+    two.saveStoryPosition('s02.c');
     const { settings } = tab();
     expect(settings).toMatchObject({
       theme: 'dark',
@@ -84,14 +90,14 @@ describe('settings', () => {
   });
 
   it('reset the layout alone', () => {
-    const { getState } = createAppStore(settingsStorage(() => drawer()));
-    getState().change({ theme: 'dark' });
+    const { getState } = createAppStore(createSettingsStorage(() => drawer()));
+    getState().updateSettings({ theme: 'dark' });
     getState().openPanel(null);
     getState().setPanelSize(30);
     getState().resetLayout();
     const panel = { open: 'inspect', size: 24.5 };
     expect(getState().settings).toMatchObject({ theme: 'dark', panel });
-    expect(panelNow(getState())).toBe('inspect');
+    expect(activePanel(getState())).toBe('inspect');
   });
 
   it.each([
@@ -117,13 +123,15 @@ describe('settings', () => {
     ],
   ])('that had a column on each side open the one that was there: %j', (panels, open, size) => {
     const text = JSON.stringify({ theme: 'dark', panels });
-    const { settings } = createAppStore(settingsStorage(() => drawer({ [KEY]: text }))).getState();
+    const { settings } = createAppStore(
+      createSettingsStorage(() => drawer({ [KEY]: text })),
+    ).getState();
     expect(settings).toMatchObject({ theme: 'dark', panel: { open, size } });
   });
 });
 
 describe('blocked storage', () => {
-  const refusals: Record<string, () => KeyValue | null> = {
+  const refusals: Record<string, () => KeyValueStorage | null> = {
     'is denied': () => {
       throw new DOMException('denied');
     },
@@ -136,8 +144,8 @@ describe('blocked storage', () => {
     }),
   };
   it.each(Object.keys(refusals))('that %s keeps nothing, works, and is told', (how) => {
-    const { getState } = createAppStore(settingsStorage(refusals[how]!));
-    getState().change({ theme: 'dark' });
+    const { getState } = createAppStore(createSettingsStorage(refusals[how]!));
+    getState().updateSettings({ theme: 'dark' });
     expect(getState().settings.theme).toBe('dark');
     expect(getState().storageBlocked).toBe(true);
   });

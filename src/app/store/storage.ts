@@ -2,18 +2,18 @@ import { LABEL_DENSITIES, type LabelDensity } from '../../graphics/scene/drawing
 import { PALETTE_NAMES, type PaletteName } from '../../graphics/scene/theme/palettes.ts';
 import { parseQuestionScreenName, type QuestionScreenName } from '../../lessons/questions/names.ts';
 import { parseStepRef } from '../../lessons/steps/place.ts';
-import type { PaceName } from '../player/guided-pace.ts';
-import { STORAGE_KEY } from './stored.ts';
+import type { PaceMode } from '../player/guided-pace.ts';
+import { SETTINGS_STORAGE_KEY } from './stored.ts';
 
 /** The part of `localStorage` that is used; null when the browser refuses to hand it out at all. */
-export interface KeyValue {
+export interface KeyValueStorage {
   getItem(key: string): string | null;
   setItem(key: string, value: string): void;
 }
 
 /** The panels beside the picture: one at a time. */
-export const PANELS = ['inspect', 'sql', 'events', 'story'] as const;
-export type PanelName = (typeof PANELS)[number];
+export const PANEL_NAMES = ['inspect', 'sql', 'events', 'story'] as const;
+export type PanelName = (typeof PANEL_NAMES)[number];
 
 /** Which panel somebody left open, and its share of the page in per cent. */
 interface PanelSettings {
@@ -24,31 +24,31 @@ interface PanelSettings {
 const THEMES = ['system', 'light', 'dark'] as const;
 const MOTIONS = ['system', 'full', 'reduced'] as const;
 const VERBOSITIES = ['milestones', 'off', 'every step'] as const;
-const PACES: readonly [PaceName, ...PaceName[]] = ['steady', 'guided'];
-const SCALES = ['time', 'beats'] as const;
-const USUAL_SHARE = 24.5;
+const PACES: readonly [PaceMode, ...PaceMode[]] = ['steady', 'guided'];
+const TIME_SCALES = ['time', 'beats'] as const;
+const DEFAULT_PANEL_PERCENT = 24.5;
 /** As far as a panel can be made narrow or wide. */
-export const PANEL_SHARES = { min: 20, max: 40 } as const;
+export const PANEL_PERCENT_RANGE = { min: 20, max: 40 } as const;
 
 export type ThemeSetting = (typeof THEMES)[number];
-export const isTheme = (value: unknown): value is ThemeSetting =>
+export const isThemeSetting = (value: unknown): value is ThemeSetting =>
   THEMES.some((each) => each === value);
-export type Motion = (typeof MOTIONS)[number];
-export type Verbosity = (typeof VERBOSITIES)[number];
+export type MotionSetting = (typeof MOTIONS)[number];
+export type AnnouncementVerbosity = (typeof VERBOSITIES)[number];
 /** What is evenly spaced on the timeline. */
-type TimeScaleName = (typeof SCALES)[number];
+type TimeScaleName = (typeof TIME_SCALES)[number];
 
-export interface Settings {
+export interface UserSettings {
   /** The page opens with the simple stage, and not with all tools. */
   readonly simple: boolean;
   readonly theme: ThemeSetting;
   readonly palette: PaletteName;
   /** Beside messages in the pictures. */
   readonly labels: LabelDensity;
-  readonly motion: Motion;
+  readonly motion: MotionSetting;
   readonly singleKeys: boolean;
-  readonly verbosity: Verbosity;
-  readonly pace: PaceName;
+  readonly verbosity: AnnouncementVerbosity;
+  readonly pace: PaceMode;
   readonly timeScale: TimeScaleName;
   readonly story: StoryProgress;
   /** Questions that somebody has seen the answer of. */
@@ -68,39 +68,39 @@ interface StoryProgress {
 /** More steps than the story has. */
 const MAX_STORED_STEPS = 400;
 
-type Fields = Readonly<Record<string, unknown>>;
+type UnknownRecord = Readonly<Record<string, unknown>>;
 
-const fieldsOf = (value: unknown): Fields =>
+const toRecord = (value: unknown): UnknownRecord =>
   typeof value === 'object' && value !== null ? { ...value } : {};
 
-const choice = <const T extends string>(options: readonly [T, ...T[]], value: unknown): T =>
+const parseChoice = <const T extends string>(options: readonly [T, ...T[]], value: unknown): T =>
   options.find((option) => option === value) ?? options[0];
 
-const shareIn = (size: unknown): number => {
-  const { min, max } = PANEL_SHARES;
-  return typeof size === 'number' && size >= min && size <= max ? size : USUAL_SHARE;
+const parsePanelPercent = (size: unknown): number => {
+  const { min, max } = PANEL_PERCENT_RANGE;
+  return typeof size === 'number' && size >= min && size <= max ? size : DEFAULT_PANEL_PERCENT;
 };
 
 /** `panels`: as pages kept them that had a column on each side, and could fold either. */
-function panelIn({ panel, panels }: Fields): PanelSettings {
+function parsePanelSettings({ panel, panels }: UnknownRecord): PanelSettings {
   if (panel !== undefined) {
-    const { open, size } = fieldsOf(panel);
-    const openPanel = open === null ? null : PANELS.find((name) => name === open);
-    return { open: openPanel === undefined ? 'inspect' : openPanel, size: shareIn(size) };
+    const { open, size } = toRecord(panel);
+    const openPanel = open === null ? null : PANEL_NAMES.find((name) => name === open);
+    return { open: openPanel === undefined ? 'inspect' : openPanel, size: parsePanelPercent(size) };
   }
-  const { console, inspector } = fieldsOf(panels);
-  const isFolded = (side: unknown): boolean => fieldsOf(side)['collapsed'] === true;
-  const left = isFolded(console) ? null : 'sql';
+  const { console, inspector } = toRecord(panels);
+  const isCollapsed = (side: unknown): boolean => toRecord(side)['collapsed'] === true;
+  const left = isCollapsed(console) ? null : 'sql';
   return {
-    open: isFolded(inspector) ? left : 'inspect',
-    size: shareIn(fieldsOf(inspector)['size']),
+    open: isCollapsed(inspector) ? left : 'inspect',
+    size: parsePanelPercent(toRecord(inspector)['size']),
   };
 }
 
 const isStepName = (value: unknown): value is string => parseStepRef(value) !== null;
 
-function progress(value: unknown): StoryProgress {
-  const { done, last } = fieldsOf(value);
+function parseStoryProgress(value: unknown): StoryProgress {
+  const { done, last } = toRecord(value);
   const names = Array.isArray(done) ? done.filter(isStepName) : [];
   return {
     done: [...new Set(names)].slice(0, MAX_STORED_STEPS),
@@ -108,15 +108,15 @@ function progress(value: unknown): StoryProgress {
   };
 }
 
-const stopsIn = (value: unknown): readonly QuestionScreenName[] => [
+const parseQuestionNames = (value: unknown): readonly QuestionScreenName[] => [
   ...new Set(
     Array.isArray(value) ? value.flatMap((name) => parseQuestionScreenName(name) ?? []) : [],
   ),
 ];
 
-const numbersIn = (value: unknown): Readonly<Record<string, number>> =>
+const parseNumberRecord = (value: unknown): Readonly<Record<string, number>> =>
   Object.fromEntries(
-    Object.entries(fieldsOf(value)).filter(
+    Object.entries(toRecord(value)).filter(
       (entry): entry is [string, number] => typeof entry[1] === 'number',
     ),
   );
@@ -126,55 +126,55 @@ const numbersIn = (value: unknown): Readonly<Record<string, number>> =>
  * person the others. By hand, because these few fields are needed before the first picture and a
  * validation library is not.
  */
-function checked(value: unknown): Settings {
-  const fields = fieldsOf(value);
+function sanitizeSettings(value: unknown): UserSettings {
+  const fields = toRecord(value);
   const { theme, palette, labels, motion, singleKeys, verbosity, pace, timeScale } = fields;
   return {
     // Whoever kept settings before there was a choice knows all tools.
     simple: fields['simple'] === true,
-    theme: choice(THEMES, theme),
-    palette: choice(PALETTE_NAMES, palette),
-    labels: choice(LABEL_DENSITIES, labels),
-    motion: choice(MOTIONS, motion),
+    theme: parseChoice(THEMES, theme),
+    palette: parseChoice(PALETTE_NAMES, palette),
+    labels: parseChoice(LABEL_DENSITIES, labels),
+    motion: parseChoice(MOTIONS, motion),
     singleKeys: singleKeys !== false,
-    verbosity: choice(VERBOSITIES, verbosity),
-    pace: choice(PACES, pace),
-    timeScale: choice(SCALES, timeScale),
-    story: progress(fields['story']),
-    seen: stopsIn(fields['seen']),
-    prices: numbersIn(fields['prices']),
-    panel: panelIn(fields),
+    verbosity: parseChoice(VERBOSITIES, verbosity),
+    pace: parseChoice(PACES, pace),
+    timeScale: parseChoice(TIME_SCALES, timeScale),
+    story: parseStoryProgress(fields['story']),
+    seen: parseQuestionNames(fields['seen']),
+    prices: parseNumberRecord(fields['prices']),
+    panel: parsePanelSettings(fields),
   };
 }
 
-export type SettingsChange = (settings: Settings) => Settings;
+export type SettingsUpdater = (settings: UserSettings) => UserSettings;
 
 /** Reads and writes the settings; what cannot be kept is simply not kept. */
 export interface SettingsStorage {
-  readonly initial: Settings;
-  read(): Settings;
+  readonly defaults: UserSettings;
+  read(): UserSettings;
   /** Changes what is kept now, which may be more than this tab knows of. False when that will not survive this page. */
-  change(change: SettingsChange): boolean;
-  blocked(): boolean;
+  update(change: SettingsUpdater): boolean;
+  isBlocked(): boolean;
 }
 
-const initial: Settings = { ...checked({}), simple: true };
+const DEFAULT_SETTINGS: UserSettings = { ...sanitizeSettings({}), simple: true };
 
-function settingsFrom(text: string | null): Settings {
-  if (text === null) return initial;
+function parseSettings(text: string | null): UserSettings {
+  if (text === null) return DEFAULT_SETTINGS;
   try {
-    return checked(JSON.parse(text));
+    return sanitizeSettings(JSON.parse(text));
   } catch {
-    return initial;
+    return DEFAULT_SETTINGS;
   }
 }
 
 /** The one place that touches `localStorage`. Asking for it may itself throw, hence the function. */
-export function settingsStorage(open: () => KeyValue | null): SettingsStorage {
+export function createSettingsStorage(getStorage: () => KeyValueStorage | null): SettingsStorage {
   let blocked = false;
-  const attempt = <T>(use: (storage: KeyValue) => T, otherwise: T): T => {
+  const attempt = <T>(use: (storage: KeyValueStorage) => T, fallback: T): T => {
     try {
-      const storage = open();
+      const storage = getStorage();
       if (storage) {
         const value = use(storage);
         blocked = false;
@@ -184,19 +184,20 @@ export function settingsStorage(open: () => KeyValue | null): SettingsStorage {
       // Private windows and full disks refuse in different ways; all mean "not kept".
     }
     blocked = true;
-    return otherwise;
+    return fallback;
   };
   return {
-    initial,
-    read: () => attempt((storage) => settingsFrom(storage.getItem(STORAGE_KEY)), initial),
-    change: (change) =>
+    defaults: DEFAULT_SETTINGS,
+    read: () =>
+      attempt((storage) => parseSettings(storage.getItem(SETTINGS_STORAGE_KEY)), DEFAULT_SETTINGS),
+    update: (change) =>
       attempt((storage) => {
         storage.setItem(
-          STORAGE_KEY,
-          JSON.stringify(change(settingsFrom(storage.getItem(STORAGE_KEY)))),
+          SETTINGS_STORAGE_KEY,
+          JSON.stringify(change(parseSettings(storage.getItem(SETTINGS_STORAGE_KEY)))),
         );
         return true;
       }, false),
-    blocked: () => blocked,
+    isBlocked: () => blocked,
   };
 }

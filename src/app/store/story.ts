@@ -1,26 +1,26 @@
 import type { StoryStepRef } from '../../lessons/steps/place.ts';
-import type { Slice } from './slice.ts';
+import type { SliceCreator } from './slice.ts';
 
 /** The lists of the story, one of which shows while nobody reads a step. */
-export type StoryPage = 'questions' | 'chapters' | 'puzzles' | 'read';
+export type StoryIndexTab = 'questions' | 'chapters' | 'puzzles' | 'read';
 
 /** A puzzle on the page. */
-interface PuzzleNow {
+interface ActivePuzzle {
   readonly id: string;
   /** How many of its hints were asked for. */
-  readonly hints: number;
+  readonly hintsShown: number;
 }
 
 /** A step on the page, as far as it has come. */
-export interface StoryNow extends StoryStepRef {
+export interface ActiveStoryStep extends StoryStepRef {
   /** What the step waited for has come true. */
   readonly done: boolean;
   /** The run on the page is not the story's any more: somebody opened another, or took the story's past back. */
-  readonly away: boolean;
+  readonly hasLeftRun: boolean;
   /** It was brought about without showing the way there, because motion is reduced. */
-  readonly atOnce: boolean;
+  readonly skippedAnimation: boolean;
   /** Whoever is at the step has been at it for a while. */
-  readonly hinted: boolean;
+  readonly showsHint: boolean;
   /** Which of the choices was taken; null before. */
   readonly choice: number | null;
   /** What the run told for the figures of the text. */
@@ -29,35 +29,35 @@ export interface StoryNow extends StoryStepRef {
 
 export interface StorySlice {
   /** Null while nobody reads the story. */
-  readonly story: StoryNow | null;
-  readonly storyPage: StoryPage;
+  readonly story: ActiveStoryStep | null;
+  readonly storyPage: StoryIndexTab;
   /** Null while no puzzle is open. */
-  readonly puzzle: PuzzleNow | null;
+  readonly puzzle: ActivePuzzle | null;
   /** The story plays by itself. */
-  readonly watching: boolean;
+  readonly autoplay: boolean;
   /** Large type and notes for who presents it. */
   readonly presenting: boolean;
   /** Kinds or names of things on the stage that the text points at: `node`, `node:B2`. */
-  readonly pointed: readonly string[];
-  setStory(story: StoryNow | null): void;
-  setStoryPage(page: StoryPage): void;
-  setPuzzle(puzzle: PuzzleNow | null): void;
-  setWatching(on: boolean): void;
+  readonly highlighted: readonly string[];
+  setStory(story: ActiveStoryStep | null): void;
+  setStoryPage(page: StoryIndexTab): void;
+  setPuzzle(puzzle: ActivePuzzle | null): void;
+  setAutoplay(on: boolean): void;
   setPresenting(on: boolean): void;
-  point(at: readonly string[]): void;
+  setHighlighted(entities: readonly string[]): void;
 }
 
-export const storySlice: Slice<StorySlice> = (set) => ({
+export const storySlice: SliceCreator<StorySlice> = (set) => ({
   story: null,
   storyPage: 'questions',
   puzzle: null,
-  watching: false,
+  autoplay: false,
   presenting: false,
-  pointed: [],
+  highlighted: [],
   setStory: (story) => set({ story }),
   setStoryPage: (storyPage) => set({ storyPage }),
   setPuzzle: (puzzle) => set({ puzzle }),
-  setWatching: (watching) => set({ watching }),
+  setAutoplay: (autoplay) => set({ autoplay }),
   setPresenting: (presenting) => set({ presenting }),
-  point: (pointed) => set({ pointed }),
+  setHighlighted: (highlighted) => set({ highlighted }),
 });

@@ -3,11 +3,11 @@ import type { NarrationLine } from '../../sim/aurora/narration/told.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import type { SuggestedAction } from '../../status/cluster/help.ts';
-import { type CheckerVerdict, NOTHING_CHECKED } from '../reading/verdict.ts';
+import { type CheckerVerdict, EMPTY_VERDICT } from '../reading/verdict.ts';
 import type { PlayerState } from '../run/contract.ts';
-import type { Loop } from '../run/course.ts';
-import type { Branch, Seeking, Skipped } from '../run/run-player.ts';
-import type { Slice } from './slice.ts';
+import type { LoopRange } from '../run/course.ts';
+import type { RunBranch, SeekProgress, SkippedRange } from '../run/run-player.ts';
+import type { SliceCreator } from './slice.ts';
 
 /** One row of the Events panel: an account, and where it belongs. */
 export interface EventListRow extends NarrationLine {
@@ -21,7 +21,7 @@ export interface EventListRow extends NarrationLine {
 
 /** A contradiction inside the engine, as the page reports it. */
 export interface EngineFault {
-  readonly sentence: string;
+  readonly message: string;
   readonly details: string;
 }
 
@@ -29,7 +29,7 @@ export interface EngineFault {
 export interface StatusSummary {
   readonly headline: string;
   /** One line more; empty where what happens is worth more. */
-  readonly why: string;
+  readonly detail: string;
   readonly action: SuggestedAction | null;
   /** Time alone changes how the cluster stands. */
   readonly awaits: boolean;
@@ -39,14 +39,14 @@ export interface StatusSummary {
 
 const EMPTY_STATUS: StatusSummary = {
   headline: '',
-  why: '',
+  detail: '',
   action: null,
   awaits: false,
   awaited: null,
 };
 
 /** What React shows of the player: a copy, at most ten times a second while playing. */
-export interface Summary {
+export interface PlayerSummary {
   readonly state: PlayerState;
   readonly position: Position;
   readonly shownUs: number;
@@ -55,24 +55,24 @@ export interface Summary {
   /** How many times slower than asked the simulation runs; 1 when it keeps up. */
   readonly slowBy: number;
   /** A long way under way, and how far it has come; null mostly. */
-  readonly seeking: Seeking | null;
+  readonly seeking: SeekProgress | null;
   /** What guided pace skipped last; null when nothing was since time began to run. */
-  readonly skipped: Skipped | null;
+  readonly skipped: SkippedRange | null;
   /** At the very end of a script: playing begins it anew. */
   readonly replays: boolean;
-  readonly loop: Loop | null;
+  readonly loop: LoopRange | null;
   readonly count: number;
   readonly view: ClusterView | null;
   readonly scenarioId: string;
   readonly seed: number;
   readonly interventions: readonly Intervention[];
-  readonly branches: readonly Branch[];
+  readonly branches: readonly RunBranch[];
   /** What the cluster does and waits for, and what ends the wait. */
   readonly status: StatusSummary;
   /** What just happened, in a sentence: the last beat at or before the position. */
-  readonly sentence: string;
+  readonly caption: string;
   /** What the last step back undid, in a sentence; empty after anything else. */
-  readonly undid: string;
+  readonly undoCaption: string;
   /** The engine contradicted itself: our bug, with what a report needs. */
   readonly fault: EngineFault | null;
   /** Rows around the position that pass the filter, oldest first. */
@@ -84,11 +84,11 @@ export interface Summary {
 }
 
 export interface SummarySlice {
-  readonly summary: Summary;
-  setSummary(summary: Summary): void;
+  readonly summary: PlayerSummary;
+  setSummary(summary: PlayerSummary): void;
 }
 
-const NO_SUMMARY: Summary = {
+const EMPTY_SUMMARY: PlayerSummary = {
   state: 'paused',
   position: START_POSITION,
   shownUs: 0,
@@ -106,15 +106,15 @@ const NO_SUMMARY: Summary = {
   interventions: [],
   branches: [],
   status: EMPTY_STATUS,
-  sentence: '',
-  undid: '',
+  caption: '',
+  undoCaption: '',
   fault: null,
   eventRows: [],
   eventRowsClipped: false,
-  checker: NOTHING_CHECKED,
+  checker: EMPTY_VERDICT,
 };
 
-export const summarySlice: Slice<SummarySlice> = (set) => ({
-  summary: NO_SUMMARY,
+export const summarySlice: SliceCreator<SummarySlice> = (set) => ({
+  summary: EMPTY_SUMMARY,
   setSummary: (summary) => set({ summary }),
 });

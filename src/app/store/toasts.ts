@@ -1,4 +1,4 @@
-import type { Slice } from './slice.ts';
+import type { SliceCreator } from './slice.ts';
 
 /** The one action a toast may offer. */
 type ToastAction = 'undo' | 'switch back' | 'save';
@@ -19,29 +19,31 @@ interface ToastOptions {
 }
 
 /** How long a toast stays unless pointed at or focused, in seconds in which the page answered. */
-export const TOAST_SECONDS = 6;
+export const TOAST_DURATION_SECONDS = 6;
 const MAX_TOASTS = 3;
 
-/** Short sentences about what was just done. Who shows them takes them away after `TOAST_SECONDS`. */
+/** Short sentences about what was just done. Who shows them takes them away after `TOAST_DURATION_SECONDS`. */
 export interface ToastSlice {
   readonly toasts: readonly Toast[];
-  toast(text: string, more?: ToastOptions): void;
+  toast(text: string, options?: ToastOptions): void;
   dismissToast(id: number): void;
   /** Takes away toasts whose action no longer fits, as after an undo by key. */
   dismissActions(): void;
 }
 
-export const toastSlice: Slice<ToastSlice> = (set, get) => {
-  let next = 1;
+export const toastSlice: SliceCreator<ToastSlice> = (set, get) => {
+  let nextId = 1;
   return {
     toasts: [],
     toast: (text, { tone = 'done', action = null, details = [] } = {}) => {
-      const toast: Toast = { id: next++, text, tone, action, details };
+      const toast: Toast = { id: nextId++, text, tone, action, details };
       // Only the newest action can be meant by "Undo"; and who has acted has heard what was the matter before.
-      const isPast = (t: Toast): boolean =>
+      const isSuperseded = (t: Toast): boolean =>
         t.action !== null || (t.tone === 'problem' && t.details.length === 0);
       // What is said again is not said twice.
-      const others = get().toasts.filter((t) => t.text !== text && (action === null || !isPast(t)));
+      const others = get().toasts.filter(
+        (t) => t.text !== text && (action === null || !isSuperseded(t)),
+      );
       set({ toasts: [...others, toast].slice(-MAX_TOASTS) });
     },
     dismissToast: (id) => set({ toasts: get().toasts.filter((t) => t.id !== id) }),

@@ -1,5 +1,5 @@
 /** The ways to look at a run, in the order of their tabs and keys. */
-export const VIEWS = [
+export const VIEW_TABS = [
   {
     id: 'cluster',
     title: 'Cluster',
@@ -41,6 +41,6 @@ export const VIEWS = [
   },
 ] as const;
 
-export type ViewTab = (typeof VIEWS)[number]['id'];
+export type ViewTab = (typeof VIEW_TABS)[number]['id'];
 
-export const isViewTab = (id: unknown): id is ViewTab => VIEWS.some((view) => view.id === id);
+export const isViewTab = (id: unknown): id is ViewTab => VIEW_TABS.some((view) => view.id === id);

@@ -6,14 +6,14 @@ import { clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
 /** A step that plays is over in about so many seconds, however long it takes in the run. */
-const STEP_SECONDS = 8;
+const TARGET_STEP_SECONDS = 8;
 /** Simulated microseconds per second in which a single write can be followed. */
-const SLOW_US = 300;
+const MIN_SIM_US_PER_SECOND = 300;
 
 /** The protection group that a step is about: all of several, and null where it leaves that open. */
-export function groupOf({ focus, view }: StoryStep): number | 'all' | null {
+export function focusedGroupOfStep({ focus, view }: StoryStep): number | 'all' | null {
   const groups = new Set(
-    focus.flatMap((place) => /^(?:group:|segment:)(\d+)/.exec(place)?.[1] ?? []),
+    focus.flatMap((target) => /^(?:group:|segment:)(\d+)/.exec(target)?.[1] ?? []),
   );
   if (groups.size > 1) return view === 'log' ? 'all' : null;
   const [group] = groups;
@@ -21,14 +21,15 @@ export function groupOf({ focus, view }: StoryStep): number | 'all' | null {
 }
 
 /** Links make scenarios of their own: what counts is what they say. */
-export const isSameWorld = (a: Run, b: Run): boolean =>
+export const hasSameSeedAndConfig = (a: Run, b: Run): boolean =>
   a.seed === b.seed &&
   (a.scenario === b.scenario ||
     deepEqual(clusterSettingsOf(a.scenario.config), clusterSettingsOf(b.scenario.config)));
 
 /** How fast a step plays: one write slowly, a failover of seconds within a few. */
-export const rateFor = (span: StoryStepRange): number =>
-  Math.max(SLOW_US, Math.round(lengthUs(span) / STEP_SECONDS));
+export const stepPlaybackRate = (span: StoryStepRange): number =>
+  Math.max(MIN_SIM_US_PER_SECOND, Math.round(stepDurationUs(span) / TARGET_STEP_SECONDS));
 
 /** How much simulated time a step takes by itself. */
-export const lengthUs = ({ start, end }: StoryStepRange): Micros => end.at.timeUs - start.at.timeUs;
+export const stepDurationUs = ({ start, end }: StoryStepRange): Micros =>
+  end.at.timeUs - start.at.timeUs;

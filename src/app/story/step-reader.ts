@@ -5,21 +5,21 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
 
 /** Reads a run and keeps what a step has to know of the events since it began. */
-export class StepReader {
-  readonly #since: Position;
-  #watch: PatternWatch;
+export class StepEventReader {
+  readonly #start: Position;
+  #progress: PatternWatch;
 
-  constructor(step: StoryStep, since: Position) {
-    this.#since = since;
-    this.#watch = createStepWatch(step);
+  constructor(step: StoryStep, start: Position) {
+    this.#start = start;
+    this.#progress = createStepWatch(step);
   }
 
-  get watch(): PatternWatch {
-    return this.#watch;
+  get progress(): PatternWatch {
+    return this.#progress;
   }
 
   read(event: AuroraEvent): void {
-    if (comparePositions(event, this.#since) > 0)
-      this.#watch = advancePatternWatch(this.#watch, event);
+    if (comparePositions(event, this.#start) > 0)
+      this.#progress = advancePatternWatch(this.#progress, event);
   }
 }

@@ -1,9 +1,9 @@
 import type { AppStore } from '../store/app-store.ts';
-import type { StoryPage } from '../store/story.ts';
-import type { StoryShelf } from './story-shelf.ts';
+import type { StoryIndexTab } from '../store/story.ts';
+import type { StoryLoader } from './story-shelf.ts';
 
 /** Opens one of the story's lists, which the workbench has, where somebody may be reading a step. */
-export function openStoryList(store: AppStore, story: StoryShelf, page: StoryPage): void {
+export function openStoryList(store: AppStore, story: StoryLoader, page: StoryIndexTab): void {
   story.close();
   const { showPanel, setLanding, setStoryPage } = store.getState();
   setLanding(false);

@@ -7,7 +7,7 @@ export const storyMachine = setup({
       | { readonly type: 'OPEN' }
       | { readonly type: 'MET' }
       | { readonly type: 'STRAY' }
-      | { readonly type: 'RETURN'; readonly met: boolean }
+      | { readonly type: 'RETURN'; readonly isCompleted: boolean }
       | { readonly type: 'UNDONE' }
       | { readonly type: 'CLOSE' },
   },
@@ -19,7 +19,12 @@ export const storyMachine = setup({
     waiting: { on: { MET: 'done', STRAY: 'away' } },
     done: { on: { STRAY: 'away', UNDONE: 'waiting' } },
     away: {
-      on: { RETURN: [{ guard: ({ event }) => event.met, target: 'done' }, { target: 'waiting' }] },
+      on: {
+        RETURN: [
+          { guard: ({ event }) => event.isCompleted, target: 'done' },
+          { target: 'waiting' },
+        ],
+      },
     },
   },
 });

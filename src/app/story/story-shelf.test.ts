@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { testApp } from '../app.testkit.ts';
+import { createPausedTestApp } from '../app.testkit.ts';
 
 vi.mock('../../lessons/chapters/chapters.ts', () => {
   throw new Error('no connection');
@@ -8,11 +8,11 @@ vi.mock('../../lessons/chapters/chapters.ts', () => {
 const SAYS = 'The story could not be loaded. Check your connection and try again.';
 
 it('says that the story could not be loaded, anew each time it is tried', async () => {
-  const { app } = await testApp();
+  const { app } = await createPausedTestApp();
   const place = { chapter: 's05', step: 'count' };
-  await Promise.all([app.story.open(place), app.story.adopt(place), app.story.take()]);
+  await Promise.all([app.story.open(place), app.story.resumeFromLink(place), app.story.load()]);
   const [first] = app.store.getState().toasts;
-  expect(await app.story.take()).toBeNull();
+  expect(await app.story.load()).toBeNull();
   const { toasts, story } = app.store.getState();
   expect(story).toBeNull();
   expect([first, ...toasts].map((toast) => toast?.text)).toEqual([SAYS, SAYS]);

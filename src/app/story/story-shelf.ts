@@ -1,23 +1,24 @@
 import { parseStepRef, type StoryStepRef } from '../../lessons/steps/place.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import type { StoryParts, Storyteller } from './storyteller.ts';
+import type { StoryController, StoryDeps } from './storyteller.ts';
 
 /** Said where the story would be, and of whatever asked for it. */
-export const UNREADABLE = 'The story could not be loaded. Check your connection and try again.';
+export const STORY_LOAD_ERROR =
+  'The story could not be loaded. Check your connection and try again.';
 
 /** Where the story waits until somebody asks for it. */
-export class StoryShelf {
-  readonly #parts: StoryParts;
-  #loading: Promise<Storyteller | null> | null = null;
-  #controller: Storyteller | null = null;
+export class StoryLoader {
+  readonly #deps: StoryDeps;
+  #loading: Promise<StoryController | null> | null = null;
+  #controller: StoryController | null = null;
 
-  constructor(parts: StoryParts) {
-    this.#parts = parts;
+  constructor(deps: StoryDeps) {
+    this.#deps = deps;
   }
 
   /** The storyteller, loaded with all chapters when first asked for; null, which is told, when they cannot be had. */
-  take(): Promise<Storyteller | null> {
-    this.#loading ??= this.#load();
+  load(): Promise<StoryController | null> {
+    this.#loading ??= this.#importController();
     return this.#loading;
   }
 
@@ -26,9 +27,9 @@ export class StoryShelf {
    * has no such step.
    */
   async open(place: StoryStepRef | null = null): Promise<boolean> {
-    const { store } = this.#parts;
+    const { store } = this.#deps;
     store.getState().showPanel('story');
-    const controller = await this.#takeForRun();
+    const controller = await this.#loadForCurrentRun();
     if (!controller) return true;
     if (place) return controller.open(place);
     const last = parseStepRef(store.getState().settings.story.last);
@@ -37,16 +38,16 @@ export class StoryShelf {
   }
 
   /** Goes on, goes back, or does what the step asks for. */
-  turn(command: 'next' | 'back' | 'show'): void {
+  navigate(command: 'next' | 'back' | 'show'): void {
     this.#controller?.[command]();
   }
 
   /** Goes on at a step in the run that a link has opened. False when the story has no such step. */
-  async adopt(place: StoryStepRef): Promise<boolean> {
-    const { store, player } = this.#parts;
-    const controller = await this.#takeForRun(() => player.settled());
+  async resumeFromLink(place: StoryStepRef): Promise<boolean> {
+    const { store, player } = this.#deps;
+    const controller = await this.#loadForCurrentRun(() => player.settled());
     if (!controller) return true;
-    if (!controller.adopt(place)) return false;
+    if (!controller.resumeFromLink(place)) return false;
     store.getState().showPanel('story');
     return true;
   }
@@ -62,31 +63,33 @@ export class StoryShelf {
   }
 
   /** A test of events for what the step waits for; null when nobody is at one that waits. */
-  pauseTest(): ((event: AuroraEvent) => boolean) | null {
-    return this.#controller?.pauseTest() ?? null;
+  createPausePredicate(): ((event: AuroraEvent) => boolean) | null {
+    return this.#controller?.createPausePredicate() ?? null;
   }
 
   /** Null as well when somebody has opened another run meanwhile: that one is left alone. */
-  async #takeForRun(settled = async (): Promise<boolean> => true): Promise<Storyteller | null> {
-    const { player } = this.#parts;
+  async #loadForCurrentRun(
+    settled = async (): Promise<boolean> => true,
+  ): Promise<StoryController | null> {
+    const { player } = this.#deps;
     const { scenario } = player.run();
-    const controller = await this.take();
+    const controller = await this.load();
     const isSettled = await settled();
     return isSettled && player.run().scenario === scenario ? controller : null;
   }
 
-  async #load(): Promise<Storyteller | null> {
+  async #importController(): Promise<StoryController | null> {
     try {
-      const [{ Storyteller }, { CHAPTERS }] = await Promise.all([
+      const [{ StoryController }, { CHAPTERS }] = await Promise.all([
         import('./storyteller.ts'),
         import('../../lessons/chapters/chapters.ts'),
       ]);
-      this.#controller = new Storyteller(this.#parts, CHAPTERS);
+      this.#controller = new StoryController(this.#deps, CHAPTERS);
       return this.#controller;
     } catch {
       // Whoever asks again has it tried again.
       this.#loading = null;
-      this.#parts.store.getState().toast(UNREADABLE, { tone: 'problem' });
+      this.#deps.store.getState().toast(STORY_LOAD_ERROR, { tone: 'problem' });
       return null;
     }
   }

@@ -1,67 +1,77 @@
-import { fragmentNow, OURS } from '../browser/browser.ts';
-import type { Address } from './address-bar.ts';
+import { APP_FRAGMENT_PATTERN, currentUrlFragment } from '../browser/browser.ts';
+import type { UrlAdapter } from './address-bar.ts';
 
 /** What this page keeps at a place in the browser's history. */
-interface Place {
+interface HistoryState {
   readonly view?: string;
   /** The same at all places of one opened run. */
   readonly visit?: number;
   readonly run?: unknown;
 }
 
-const here = (): Place => history.state ?? {};
-const whereabouts = (): string => `${here().visit} ${here().view} ${location.href}`;
-const base = (): string => location.href.replace(OURS, '').replace(/#.*/s, '');
+const currentState = (): HistoryState => history.state ?? {};
+const locationKey = (): string => `${currentState().visit} ${currentState().view} ${location.href}`;
+const baseUrl = (): string => location.href.replace(APP_FRAGMENT_PATTERN, '').replace(/#.*/s, '');
 
-let visit = here().visit ?? Math.random();
+let visitId = currentState().visit ?? Math.random();
 /** Where the page has last written, or heard that it is. */
-let lastLocationKey = whereabouts();
+let lastLocationKey = locationKey();
 let handleNavigation = (): void => {};
 
-function write(how: 'pushState' | 'replaceState', fragment: string, place: Place): void {
+function writeHistory(
+  method: 'pushState' | 'replaceState',
+  fragment: string,
+  state: HistoryState,
+): void {
   // A browser tells a moment later that somebody has gone elsewhere: until then their address is not ours to write.
-  if (whereabouts() !== lastLocationKey) {
+  if (locationKey() !== lastLocationKey) {
     queueMicrotask(handleNavigation);
     return;
   }
-  const address = base() + fragment;
+  const url = baseUrl() + fragment;
   try {
-    history[how](place, '', address);
+    history[method](state, '', url);
   } catch {
     // The run beside it is more than this browser keeps.
-    history[how]({ ...place, run: undefined }, '', address);
+    history[method]({ ...state, run: undefined }, '', url);
   }
-  lastLocationKey = whereabouts();
+  lastLocationKey = locationKey();
 }
 
-export const browserAddress: Address = {
-  fragment: fragmentNow,
-  base,
-  replace: (fragment, view, run) => write('replaceState', fragment, { view, visit, run }),
+export const browserUrl: UrlAdapter = {
+  fragment: currentUrlFragment,
+  base: baseUrl,
+  replace: (fragment, view, run) =>
+    writeHistory('replaceState', fragment, { view, visit: visitId, run }),
   push: (fragment, view, run, isAnotherRun) => {
     // The place that is left may never have been written: a page that was just opened.
-    if (here().visit === undefined)
-      write('replaceState', fragmentNow(), { view: 'cluster', ...here(), visit });
-    if (isAnotherRun) visit = Math.random();
-    write('pushState', fragment, { view, visit, run });
+    if (currentState().visit === undefined)
+      writeHistory('replaceState', currentUrlFragment(), {
+        view: 'cluster',
+        ...currentState(),
+        visit: visitId,
+      });
+    if (isAnotherRun) visitId = Math.random();
+    writeHistory('pushState', fragment, { view, visit: visitId, run });
   },
-  storedRun: () => here().run,
-  onMove: ({ toLink, toView }) => {
-    lastLocationKey = whereabouts();
+  storedRun: () => currentState().run,
+  onNavigate: ({ onLink, onView }) => {
+    lastLocationKey = locationKey();
     handleNavigation = () => {
-      if (whereabouts() === lastLocationKey) return;
-      lastLocationKey = whereabouts();
-      const place = here();
+      if (locationKey() === lastLocationKey) return;
+      lastLocationKey = locationKey();
+      const state = currentState();
       // Who goes back within a run wants the view, and not the moment, of before.
-      if (place.visit === visit) return toView(place.view ?? '');
+      if (state.visit === visitId) return onView(state.view ?? '');
       // Somebody else's fragment, like "#top", leaves the run as it is.
-      if (fragmentNow() !== '' || location.hash === '') visit = place.visit ?? Math.random();
-      toLink(fragmentNow() || location.hash);
+      if (currentUrlFragment() !== '' || location.hash === '')
+        visitId = state.visit ?? Math.random();
+      onLink(currentUrlFragment() || location.hash);
     };
     addEventListener('popstate', handleNavigation);
     addEventListener('hashchange', handleNavigation);
   },
-  copy: async (text) => {
+  copyToClipboard: async (text) => {
     try {
       await navigator.clipboard.writeText(text);
       return true;

@@ -1,40 +1,40 @@
 import { describe, expect, it, vi } from 'vitest';
 import { DEFAULT_LINK, decodeLink, encodeLink } from '../../scenario/links/link.ts';
-import { openedApp, testApp } from '../app.testkit.ts';
+import { createPausedTestApp, createTestApp } from '../app.testkit.ts';
 
 describe('the address bar', () => {
   it('is written at most once a second, and never because time passes', async () => {
-    const { app, address, frames } = await openedApp();
-    frames.pass(10_000);
-    const playing = address.written.length;
+    const { app, address, frames } = await createTestApp();
+    frames.advance(10_000);
+    const playing = address.replacedFragments.length;
     expect(playing).toBeLessThanOrEqual(2);
     for (let i = 0; i < 50; i++) {
       app.store.getState().select({ kind: 'node', id: `B${(i % 4) + 1}` });
-      frames.pass(100);
+      frames.advance(100);
     }
-    expect(address.written.length - playing).toBeGreaterThan(3);
-    expect(address.written.length - playing).toBeLessThanOrEqual(6);
+    expect(address.replacedFragments.length - playing).toBeGreaterThan(3);
+    expect(address.replacedFragments.length - playing).toBeLessThanOrEqual(6);
   });
 
   it('tells the present moment after a pause, and returns to its earlier text after undo', async () => {
-    const { app, address, frames } = await testApp();
+    const { app, address, frames } = await createPausedTestApp();
     app.player.seek({ timeUs: 3_000, n: 0 });
-    frames.pass(2_000);
+    frames.advance(2_000);
     const before = address.hash;
     app.player.intervene({ op: 'crash', target: 'B2' });
-    frames.pass(2_000);
+    frames.advance(2_000);
     expect(address.hash).not.toBe(before);
     app.player.undo();
-    frames.pass(2_000);
+    frames.advance(2_000);
     expect(address.hash).toBe(before);
   });
 });
 
 describe('what was done a moment ago', () => {
   it('stands in the address at once, and many acts do not wear the browser out', async () => {
-    const { app, address, frames } = await testApp();
-    frames.pass(30_000);
-    const before = address.written.length;
+    const { app, address, frames } = await createPausedTestApp();
+    frames.advance(30_000);
+    const before = address.replacedFragments.length;
     for (const target of ['B2', 'C1', 'C2']) {
       app.player.intervene({ op: 'crash', target });
       expect(decodeLink(address.hash)).toMatchObject({
@@ -43,16 +43,16 @@ describe('what was done a moment ago', () => {
     }
     for (let i = 0; i < 300; i++) {
       app.player.intervene({ op: 'loss', ppm: i });
-      frames.pass(100);
+      frames.advance(100);
     }
     // Safari takes a hundred in thirty seconds.
-    expect(address.written.length - before).toBeLessThan(60);
+    expect(address.replacedFragments.length - before).toBeLessThan(60);
   });
 
   it('is written when the page goes out of sight, with the moment that was shown', async () => {
-    const { app, address, frames } = await openedApp();
-    frames.pass(3_500);
-    frames.show(false);
+    const { app, address, frames } = await createTestApp();
+    frames.advance(3_500);
+    frames.setVisible(false);
     expect(decodeLink(address.hash)).toMatchObject({
       value: { link: { at: app.player.position(), play: true } },
     });
@@ -61,44 +61,44 @@ describe('what was done a moment ago', () => {
 
 describe('views', () => {
   it('are places of their own, and going back shows one without moving the run', async () => {
-    const { app, address, frames } = await testApp();
+    const { app, address, frames } = await createPausedTestApp();
     app.player.seek({ timeUs: 3_000, n: 0 });
-    frames.pass(2_000);
+    frames.advance(2_000);
     app.store.getState().setTab('log');
     app.store.getState().setTab('fleet');
-    expect(address.places).toEqual(['log', 'fleet']);
+    expect(address.pushedViews).toEqual(['log', 'fleet']);
     const { hash } = app.player;
     const before = hash();
     address.goBackTo('log');
     expect(app.store.getState().tab).toBe('log');
     expect(hash()).toBe(before);
-    frames.pass(2_000);
-    expect(address.places).toEqual(['log', 'fleet']);
+    frames.advance(2_000);
+    expect(address.pushedViews).toEqual(['log', 'fleet']);
   });
 
   it('of a link are not pushed: it was opened where it stands', async () => {
-    const { app } = await testApp();
+    const { app } = await createPausedTestApp();
     app.store.getState().setTab('log');
-    const link = app.links.linkHere();
-    const other = await openedApp({ hash: link.slice(link.indexOf('#')) });
+    const link = app.links.currentLink();
+    const other = await createTestApp({ hash: link.slice(link.indexOf('#')) });
     expect(other.app.store.getState().tab).toBe('log');
-    expect(other.address.places).toEqual([]);
+    expect(other.address.pushedViews).toEqual([]);
   });
 });
 
 describe('a link', () => {
   it('opens elsewhere at the same time with the same hash, selection and speed, paused', async () => {
-    const { app, frames } = await openedApp();
-    frames.pass(3_000);
+    const { app, frames } = await createTestApp();
+    frames.advance(3_000);
     app.player.intervene({ op: 'crash', target: 'B2' });
-    frames.pass(3_000);
+    frames.advance(3_000);
     app.player.pause();
     app.player.setRate(5_000);
     app.store.getState().select({ kind: 'segment', id: '0/c' });
     app.store.getState().setFocusGroup('all');
-    const link = app.links.linkHere();
+    const link = app.links.currentLink();
 
-    const other = await openedApp({ hash: link.slice(link.indexOf('#')) });
+    const other = await createTestApp({ hash: link.slice(link.indexOf('#')) });
     const { player, store } = other.app;
     expect(player.hash()).toBe(app.player.hash());
     expect([player.state(), player.rateUs(), player.position()]).toEqual([
@@ -112,18 +112,18 @@ describe('a link', () => {
   });
 
   it('opens the fleet elsewhere in the size and form it was left in, and without them as it begins', async () => {
-    const { app } = await openedApp();
+    const { app } = await createTestApp();
     app.store.getState().setTab('fleet');
     app.store.getState().setFleet({ scale: 64, form: 'matrix' });
-    const link = app.links.linkHere();
-    const other = await openedApp({ hash: link.slice(link.indexOf('#')) });
+    const link = app.links.currentLink();
+    const other = await createTestApp({ hash: link.slice(link.indexOf('#')) });
     expect(other.app.store.getState()).toMatchObject({
       tab: 'fleet',
       fleet: { scale: 64, form: 'matrix' },
     });
-    expect(other.app.links.linkHere()).toBe(link);
+    expect(other.app.links.currentLink()).toBe(link);
     app.store.getState().setFleet({ scale: 'live', form: 'comb' });
-    const bare = app.links.linkHere();
+    const bare = app.links.currentLink();
     expect(other.app.links.open(bare)).toBe(true);
     expect(other.app.store.getState().fleet).toEqual({ scale: 'live', form: 'comb' });
   });
@@ -136,7 +136,7 @@ describe('a link', () => {
     [{ form: true }, /unknown fleet layout/],
   ])('shows the fleet of the run and says why for %j', async (ui, why) => {
     const hash = encodeLink({ ...DEFAULT_LINK, ui });
-    const { app } = await openedApp({ hash });
+    const { app } = await createTestApp({ hash });
     expect(app.store.getState().fleet).toEqual({ scale: 'live', form: 'comb' });
     expect(app.store.getState().toasts.map(({ text }) => text)).toEqual([
       expect.stringMatching(why),
@@ -144,32 +144,32 @@ describe('a link', () => {
   });
 
   it('follows the size of the fleet in the address', async () => {
-    const { app, address, frames } = await openedApp();
+    const { app, address, frames } = await createTestApp();
     app.player.pause();
-    frames.pass(2_000);
+    frames.advance(2_000);
     const before = address.hash;
     app.store.getState().setFleet({ scale: 1_024 });
-    frames.pass(2_000);
+    frames.advance(2_000);
     expect(address.hash).not.toBe(before);
-    const other = await openedApp({ hash: address.hash });
+    const other = await createTestApp({ hash: address.hash });
     expect(other.app.store.getState().fleet.scale).toBe(1_024);
   });
 
   it('may play at once', async () => {
-    const { app } = await testApp();
-    const link = app.links.linkHere({ start: 'playing' });
-    const other = await openedApp({ hash: link.slice(link.indexOf('#')) });
+    const { app } = await createPausedTestApp();
+    const link = app.links.currentLink({ start: 'playing' });
+    const other = await createTestApp({ hash: link.slice(link.indexOf('#')) });
     expect(other.app.player.state()).toBe('playing');
   });
 
   it('carries the look, the speed and the theme where they are wanted, and the theme is only worn', async () => {
-    const { app } = await testApp();
+    const { app } = await createPausedTestApp();
     app.player.setRate(5_000);
     app.store.getState().select({ kind: 'node', id: 'B2' });
-    app.store.getState().change({ theme: 'dark' });
+    app.store.getState().updateSettings({ theme: 'dark' });
     const opened = async (include: { look: boolean; rate: boolean; theme: boolean }) => {
-      const link = app.links.linkHere({ include });
-      return (await openedApp({ hash: link.slice(link.indexOf('#')) })).app;
+      const link = app.links.currentLink({ include });
+      return (await createTestApp({ hash: link.slice(link.indexOf('#')) })).app;
     };
     const bare = await opened({ look: false, rate: false, theme: false });
     expect(bare.store.getState().selection).toBeNull();
@@ -182,14 +182,14 @@ describe('a link', () => {
   });
 
   it('from the beginning says no moment', async () => {
-    const { app } = await testApp();
+    const { app } = await createPausedTestApp();
     app.player.seek({ timeUs: 4_000, n: 0 });
-    expect(app.links.linkHere()).toContain('&t=');
-    expect(app.links.linkHere({ start: 'beginning' })).not.toContain('&t=');
+    expect(app.links.currentLink()).toContain('&t=');
+    expect(app.links.currentLink({ start: 'beginning' })).not.toContain('&t=');
   });
 
   it('has room for a part of a run that is too large: the browser keeps the rest for a reload', async () => {
-    const { app, address, frames } = await testApp();
+    const { app, address, frames } = await createPausedTestApp();
     const rows = Array.from({ length: 60 }, (_, i) => [i, `${i}`.repeat(900)]);
     const table = { database: 'shop', table: 'orders' };
     const insert = { kind: 'insert' as const, table, columns: null, rows, onDuplicate: [] };
@@ -197,65 +197,65 @@ describe('a link', () => {
       const statements = [insert];
       app.player.intervene({ op: 'sql', session: 101, endpoint: 'cluster', statements, text: '' });
     }
-    frames.pass(3_000);
+    frames.advance(3_000);
     const { toasts } = app.store.getState();
     expect(toasts.filter(({ text }) => text.includes('too large for a link'))).toHaveLength(1);
-    const reloaded = await openedApp({ hash: address.hash, historyState: address.storedRun() });
+    const reloaded = await createTestApp({ hash: address.hash, historyState: address.storedRun() });
     expect(reloaded.app.player.run()).toEqual(app.player.run());
     expect(reloaded.app.player.hash()).toBe(app.player.hash());
     expect(reloaded.app.store.getState().toasts).toEqual([]);
-    const elsewhere = await openedApp({ hash: address.hash });
+    const elsewhere = await createTestApp({ hash: address.hash });
     expect(elsewhere.app.player.run().interventions.length).toBeLessThan(6);
     expect(elsewhere.app.store.getState().toasts[0]?.text).toMatch(
       /Ask the sender for the scenario file/,
     );
     // What cannot be sent as a link is offered as a file.
-    await app.links.copyLinkHere();
+    await app.links.copyLinkOrOpenShare();
     expect([address.copied, app.store.getState().dialog]).toEqual([[], 'share']);
     app.player.undo(6);
-    frames.pass(3_000);
+    frames.advance(3_000);
     expect([address.storedRun(), address.hash.includes('part')]).toEqual([undefined, false]);
   });
 
   it('that is damaged gives a sentence and its text, and stays in the address', async () => {
-    const { app, address, frames } = await openedApp({ hash: '#v1.d.nonsense' });
+    const { app, address, frames } = await createTestApp({ hash: '#v1.d.nonsense' });
     const { linkProblem } = app.store.getState();
     expect(linkProblem?.raw).toBe('#v1.d.nonsense');
-    expect(linkProblem?.sentence).toMatch(/\.$/);
+    expect(linkProblem?.message).toMatch(/\.$/);
     app.player.seek({ timeUs: 500, n: 0 });
-    frames.pass(5_000);
+    frames.advance(5_000);
     expect(address.hash).toBe('#v1.d.nonsense');
   });
 
   it('typed into the address opens', async () => {
-    const { app, address } = await testApp();
-    const { app: source } = await testApp();
+    const { app, address } = await createPausedTestApp();
+    const { app: source } = await createPausedTestApp();
     source.player.seek({ timeUs: 4_000, n: 0 });
-    address.type(source.links.linkHere().replace(/^.*#/, '#'));
+    address.type(source.links.currentLink().replace(/^.*#/, '#'));
     expect(app.player.position()).toEqual({ timeUs: 4_000, n: 0 });
   });
 
   it('typed at the moment of a write opens all the same, or stays with its sentence', async () => {
-    const { app, address, frames } = await openedApp();
+    const { app, address, frames } = await createTestApp();
     app.player.pause();
-    frames.pass(2_000);
+    frames.advance(2_000);
     const link = address.hash;
     const elsewhere = (): void => app.player.seek({ timeUs: 50_000, n: 0 });
     elsewhere();
-    address.type(link, () => frames.pass(2_000));
-    expect(app.links.linkHere().endsWith(link)).toBe(true);
+    address.type(link, () => frames.advance(2_000));
+    expect(app.links.currentLink().endsWith(link)).toBe(true);
     elsewhere();
-    address.type('#v1.z.broken', () => frames.pass(2_000));
+    address.type('#v1.z.broken', () => frames.advance(2_000));
     expect(app.store.getState().linkProblem?.raw).toBe('#v1.z.broken');
     expect(address.hash).toBe('#v1.z.broken');
   });
 
   it('ignores a selection and a group that make no sense', async () => {
-    const { app } = await testApp();
+    const { app } = await createPausedTestApp();
     app.store.getState().select({ kind: 'node', id: '' });
     app.store.getState().setFocusGroup(99);
-    const link = app.links.linkHere();
-    const other = await openedApp({ hash: link.slice(link.indexOf('#')) });
+    const link = app.links.currentLink();
+    const other = await createTestApp({ hash: link.slice(link.indexOf('#')) });
     expect(other.app.store.getState().selection).toBeNull();
     expect(other.app.store.getState().focusGroup).toBe(0);
   });
@@ -263,34 +263,34 @@ describe('a link', () => {
 
 describe('copying', () => {
   it('says what came of it', async () => {
-    const { app, address } = await testApp();
-    await app.links.copyLinkHere();
-    expect(address.copied).toEqual([app.links.linkHere()]);
+    const { app, address } = await createPausedTestApp();
+    await app.links.copyLinkOrOpenShare();
+    expect(address.copied).toEqual([app.links.currentLink()]);
     expect(app.store.getState().toasts.map(({ text }) => text)).toEqual(['Link copied']);
   });
 
   it('shows the link when the clipboard is out of reach', async () => {
-    const { app, address } = await testApp();
-    address.clipboard = false;
-    await app.links.copyLinkHere();
+    const { app, address } = await createPausedTestApp();
+    address.hasClipboard = false;
+    await app.links.copyLinkOrOpenShare();
     expect(app.store.getState().dialog).toBe('share');
   });
 });
 
 describe('an address that names a step of the story', () => {
   it('takes the place of a link that could not be opened', async () => {
-    const { app, address } = await openedApp({ hash: '#v1.z.broken' });
+    const { app, address } = await createTestApp({ hash: '#v1.z.broken' });
     expect(app.store.getState().linkProblem).not.toBeNull();
     address.type('#ch=s05.count');
     expect(app.store.getState().linkProblem).toBeNull();
-    await app.story.take();
+    await app.story.load();
     await vi.waitFor(() => expect(app.store.getState().story?.step).toBe('count'));
   });
 
   it('opens a chapter at its beginning when it names no step', async () => {
-    const { app, address } = await openedApp();
+    const { app, address } = await createTestApp();
     address.type('#ch=s07');
-    await app.story.take();
+    await app.story.load();
     await vi.waitFor(() => expect(app.store.getState().story?.chapter).toBe('s07'));
     expect(app.store.getState()).toMatchObject({ linkProblem: null, story: { step: 'miss' } });
   });
@@ -298,27 +298,27 @@ describe('an address that names a step of the story', () => {
   it.each(['#ch=s05.missing', '#ch=s99.count', '#ch=s99'])(
     '%s is told when there is no such step',
     async (hash) => {
-      const { app, address, frames } = await openedApp();
+      const { app, address, frames } = await createTestApp();
       address.type(hash);
-      await app.story.take();
+      await app.story.load();
       await vi.waitFor(() => expect(app.store.getState().linkProblem).not.toBeNull());
       const { linkProblem, story } = app.store.getState();
-      expect(linkProblem).toMatchObject({ raw: hash, newer: false });
-      expect(linkProblem?.sentence).toMatch(
+      expect(linkProblem).toMatchObject({ raw: hash, needsUpdate: false });
+      expect(linkProblem?.message).toMatch(
         new RegExp(`no (step|chapter) “${hash.slice('#ch='.length)}”`),
       );
       expect(story).toBeNull();
-      frames.pass(5_000);
+      frames.advance(5_000);
       expect(address.hash).toBe(hash);
     },
   );
 
   it('is told beside its run when only the step is unknown', async () => {
-    const { app } = await testApp();
+    const { app } = await createPausedTestApp();
     const { player } = app;
     const link = encodeLink({ ...DEFAULT_LINK, run: player.run(), ui: { ch: 's05.missing' } });
     app.links.open(link);
-    await app.story.take();
+    await app.story.load();
     await vi.waitFor(() => expect(app.store.getState().toasts).toHaveLength(1));
     expect(app.store.getState().toasts[0]?.text).toContain('no step “s05.missing”');
     expect(app.store.getState().linkProblem).toBeNull();
@@ -333,7 +333,7 @@ describe('an address that names a question', () => {
     ['#q%3Dwriter&utm_source=x', 'writer'],
     ['#q=1', 'copies'],
   ])('%s opens it', async (hash, question) => {
-    const { app } = await openedApp({ hash });
+    const { app } = await createTestApp({ hash });
     // The question has to be loaded first.
     const asks = () => expect(app.store.getState().question).toBe(question);
     await vi.waitFor(asks, { timeout: 30_000 });
@@ -343,11 +343,11 @@ describe('an address that names a question', () => {
   it.each(['#q=nowhere', '#q=13', '#q=0', '#q=null'])(
     '%s says what is wrong, and stays',
     async (hash) => {
-      const { app, address, frames } = await openedApp({ hash });
+      const { app, address, frames } = await createTestApp({ hash });
       const { linkProblem } = app.store.getState();
-      expect(linkProblem?.sentence).toContain(`no question “${hash.slice('#q='.length)}”`);
+      expect(linkProblem?.message).toContain(`no question “${hash.slice('#q='.length)}”`);
       app.player.seek({ timeUs: 500, n: 0 });
-      frames.pass(5_000);
+      frames.advance(5_000);
       expect(address.hash).toBe(hash);
     },
   );

@@ -11,16 +11,16 @@ import type {
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
-import { describeOpened } from '../browser/description.ts';
+import { showScenarioDescription } from '../browser/description.ts';
 import type { parseFleetLinkOptions } from '../browser/fleet-sight.ts';
-import type { Frames } from '../clock/frames.ts';
+import type { FrameScheduler } from '../clock/frames.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
 import type { ViewTab } from '../store/views.ts';
-import { stepOfAddress } from '../story/story-link.ts';
-import type { StoryShelf } from '../story/story-shelf.ts';
-import { type Address, AddressBar } from './address-bar.ts';
-import { applyLinkUi, linkedSliders, linkedView, linkUiFromState } from './link-look.ts';
+import { parseStepFromUrl } from '../story/story-link.ts';
+import type { StoryLoader } from '../story/story-shelf.ts';
+import { AddressBarSync, type UrlAdapter } from './address-bar.ts';
+import { applyLinkUi, linkUiFromState, sliderStepsFromLink, viewTabFromLink } from './link-look.ts';
 
 /** What reads and writes links: a page that was not opened by one can do without for its first picture. */
 export interface LinkCodec {
@@ -33,21 +33,21 @@ export interface LinkCodec {
   readonly parseFleetLinkOptions: typeof parseFleetLinkOptions;
 }
 
-export interface LinkParts {
+export interface LinkSyncDeps {
   readonly player: RunPlayer;
-  readonly story: Pick<StoryShelf, 'open' | 'adopt' | 'close'>;
+  readonly story: Pick<StoryLoader, 'open' | 'resumeFromLink' | 'close'>;
   readonly questions: {
     /** Asks a question from its beginning, or of the run that is there. */
-    open(question: QuestionScreenName, anew: boolean): Promise<void>;
+    open(question: QuestionScreenName, restart: boolean): Promise<void>;
     adopt(question: QuestionScreenName, sliderSteps: readonly number[]): Promise<void>;
   };
   readonly store: AppStore;
-  readonly frames: Frames;
-  readonly address: Address;
+  readonly frames: FrameScheduler;
+  readonly address: UrlAdapter;
 }
 
 /** What a link carries beside the run. */
-export interface LinkIncludes {
+export interface LinkIncludeFlags {
   /** View, selection, group in focus, and how the fleet is looked at. */
   readonly look: boolean;
   /** Speed. */
@@ -56,10 +56,10 @@ export interface LinkIncludes {
 }
 
 /** How somebody wants a link. */
-interface LinkWishes {
+interface LinkOptions {
   readonly title?: string;
   readonly start?: 'paused' | 'playing' | 'beginning';
-  readonly include?: LinkIncludes;
+  readonly include?: LinkIncludeFlags;
 }
 
 /** A link, and whether it is on the clipboard. */
@@ -71,76 +71,76 @@ export interface CopiedLink {
 interface FragmentOptions {
   readonly title: string;
   readonly play: boolean;
-  readonly include: LinkIncludes;
+  readonly include: LinkIncludeFlags;
 }
 
-const USUAL: LinkIncludes = { look: true, rate: true, theme: false };
+const DEFAULT_INCLUDES: LinkIncludeFlags = { look: true, rate: true, theme: false };
 
 /** Says in one notice what a link or a file asked for and could not be had as it was. */
 export function notifyAdjustedSettings(store: AppStore, adjusted: readonly string[]): void {
   const { toast } = store.getState();
   const [only, ...others] = adjusted;
   if (only === undefined) return;
-  const all = `${adjusted.length} settings were out of range and were adjusted.`;
+  const summary = `${adjusted.length} settings were out of range and were adjusted.`;
   if (others.length === 0) toast(only, { tone: 'problem' });
-  else toast(all, { tone: 'problem', details: adjusted });
+  else toast(summary, { tone: 'problem', details: adjusted });
 }
 
 /** Links tell by a parameter of their own which stage they were copied on: older pages pass it over. */
 const LANDING_PARAM = '&simple=1';
 
-export const opensSimply = (fragment: string): boolean =>
+export const opensLandingPage = (fragment: string): boolean =>
   /simple(=|%)(3D)*1|^\W*(23)?q(=|%)/i.test(fragment);
 
-const noSuchStep = (place: StoryStepRef): string =>
+const unknownStepMessage = (place: StoryStepRef): string =>
   `The story has no ${place.step ? 'step' : 'chapter'} “${formatStepRef(place)}”.`;
 
-const noSuchQuestion = (name: string): string =>
+const unknownQuestionMessage = (name: string): string =>
   `There is no question “${name}”. Use #q=1 through #q=12.`;
 
 /** The whole run of an address that has only room for a part of it. */
 async function parseStoredRun(storedRun: unknown): Promise<Run | null> {
-  const { readRun } = await import('../console/console-runs.ts');
-  const read = readRun(storedRun);
-  return read.ok ? read.value.run : null;
+  const { parseRunSource } = await import('../console/console-runs.ts');
+  const parsed = parseRunSource(storedRun);
+  return parsed.ok ? parsed.value.run : null;
 }
 
 /** Opens and makes links, and has the address bar tell the present moment. */
 export class LinkSync {
-  readonly #parts: LinkParts;
-  readonly #bar: AddressBar;
+  readonly #deps: LinkSyncDeps;
+  readonly #addressBar: AddressBarSync;
   #codec: LinkCodec | null = null;
 
-  constructor(parts: LinkParts) {
-    this.#parts = parts;
-    this.#bar = new AddressBar(parts, {
-      present: () => this.#present(),
-      isPart: (fragment) => this.#codec?.isPartialLink(fragment) ?? false,
+  constructor(deps: LinkSyncDeps) {
+    this.#deps = deps;
+    this.#addressBar = new AddressBarSync(deps, {
+      currentFragment: () => this.#currentFragment(),
+      isPartialLink: (fragment) => this.#codec?.isPartialLink(fragment) ?? false,
     });
   }
 
   /** From now on links can be opened and made, and the address follows the run. */
-  use(codec: LinkCodec): void {
-    const { address } = this.#parts;
+  start(codec: LinkCodec): void {
+    const { address } = this.#deps;
     this.#codec = codec;
-    address.onMove({
-      toLink: (fragment) => void this.went(fragment),
-      toView: (view) => this.#show(linkedView({ view })),
+    address.onNavigate({
+      onLink: (fragment) => void this.handleNavigation(fragment),
+      onView: (view) => this.#showView(viewTabFromLink({ view })),
     });
-    this.#bar.follow();
+    this.#addressBar.start();
   }
 
   /** Opens what the address says. A link that cannot be read stays there, whatever was written meanwhile. */
-  async went(fragment: string): Promise<void> {
-    const storedRun = this.#parts.address.storedRun();
+  async handleNavigation(fragment: string): Promise<void> {
+    const storedRun = this.#deps.address.storedRun();
     if (!this.open(fragment, storedRun ? await parseStoredRun(storedRun) : null))
-      this.#bar.keep(fragment);
+      this.#addressBar.restoreFragment(fragment);
   }
 
   /** Shows a view that the address is of already. */
-  #show(view: ViewTab): void {
-    this.#bar.view = view;
-    this.#parts.store.getState().setTab(view);
+  #showView(view: ViewTab): void {
+    this.#addressBar.view = view;
+    this.#deps.store.getState().setTab(view);
   }
 
   /**
@@ -148,7 +148,7 @@ export class LinkSync {
    * somebody else's, like "#top", changes nothing. `fullRun`: the run that it tells a part of.
    */
   open(text: string, fullRun: Run | null = null): boolean {
-    const { player, store } = this.#parts;
+    const { player, store } = this.#deps;
     const state = store.getState();
     const codec = this.#codec;
     if (!codec) return false;
@@ -156,7 +156,7 @@ export class LinkSync {
     if (fragment === '' && text.length > 1) return true;
     const [, question] = /^#q=(.*)/.exec(fragment) ?? [];
     if (question !== undefined) return this.#openQuestion(question, text);
-    const step = stepOfAddress(fragment);
+    const step = parseStepFromUrl(fragment);
     if (step) {
       state.setLinkProblem(null);
       state.setLanding(false);
@@ -165,25 +165,25 @@ export class LinkSync {
     }
     const opened = codec.decodeLink(text);
     if (!opened.ok) {
-      const newer = codec.isNewerLinkFormat(text);
-      state.setLinkProblem({ sentence: opened.problem, raw: text, newer });
+      const needsUpdate = codec.isNewerLinkFormat(text);
+      state.setLinkProblem({ message: opened.problem, raw: text, needsUpdate });
       return false;
     }
     const { link, madeWith } = opened.value;
     const run = fullRun ?? link.run;
     const adjusted = fullRun ? [] : opened.value.adjusted;
     state.setLinkProblem(null);
-    this.#bar.setOpenedRun(run, fullRun !== null);
+    this.#addressBar.setOpenedRun(run, fullRun !== null);
     player.open(run, link.at ?? START_POSITION);
     this.#applyUi(link.ui, run);
-    describeOpened(store, run.scenario, link.at, link.ui);
+    showScenarioDescription(store, run.scenario, link.at, link.ui);
     // Last: a look that only the workbench has would lead there.
-    state.setLanding(opensSimply(fragment));
+    state.setLanding(opensLandingPage(fragment));
     if (link.play) void this.#playAfterSeek();
     const notice = codec.newerEngineWarning(madeWith);
     const fleet = codec.parseFleetLinkOptions(link.ui);
     state.setFleet(fleet.options);
-    notifyAdjustedSettings(store, [...adjusted, ...fleet.adjusted]);
+    notifyAdjustedSettings(store, [...adjusted, ...fleet.adjustments]);
     if (notice !== null) state.toast(notice, { tone: 'problem' });
     return true;
   }
@@ -191,106 +191,115 @@ export class LinkSync {
   /** Has the page look at a run as a link says. */
   #applyUi(ui: LinkUiSettings, run: Run): void {
     const place = parseStepRef(ui['ch']);
-    if (place) void this.#adopt(place);
-    else this.#parts.story.close();
-    void this.#parts.questions.adopt(
+    if (place) void this.#adoptStep(place);
+    else this.#deps.story.close();
+    void this.#deps.questions.adopt(
       parseQuestionScreenName(ui['q']) ?? 'copies',
-      linkedSliders(ui),
+      sliderStepsFromLink(ui),
     );
-    this.#show(linkedView(ui));
-    applyLinkUi(ui, run, this.#parts);
+    this.#showView(viewTabFromLink(ui));
+    applyLinkUi(ui, run, this.#deps);
   }
 
   /** An address may name a question and nothing else: it is asked from its beginning. */
   #openQuestion(name: string, raw: string): boolean {
-    const { store, questions, story } = this.#parts;
+    const { store, questions, story } = this.#deps;
     const { setLinkProblem, setPresenting, setLanding } = store.getState();
     const question = parseQuestionScreenName(name);
-    setLinkProblem(question ? null : { sentence: noSuchQuestion(name), raw, newer: false });
+    setLinkProblem(
+      question ? null : { message: unknownQuestionMessage(name), raw, needsUpdate: false },
+    );
     if (!question) return false;
     story.close();
     setLanding(true);
     if (/[&?]hall\b/i.test(raw)) setPresenting(true);
-    void this.#bar.opens(() => questions.open(question, true));
+    void this.#addressBar.whileOpening(() => questions.open(question, true));
     return true;
   }
 
   /** Whether the story has a step is known once its chapters are there. */
   async #openStep(step: StoryStepRef, text: string): Promise<void> {
-    const { store, story } = this.#parts;
-    if (await this.#bar.opens(() => story.open(step))) return;
-    store.getState().setLinkProblem({ sentence: noSuchStep(step), raw: text, newer: false });
+    const { store, story } = this.#deps;
+    if (await this.#addressBar.whileOpening(() => story.open(step))) return;
+    store
+      .getState()
+      .setLinkProblem({ message: unknownStepMessage(step), raw: text, needsUpdate: false });
     // Like any link that could not be opened it stays in the address, whatever was written there meanwhile.
-    this.#bar.keep(text.slice(text.indexOf('#')));
+    this.#addressBar.restoreFragment(text.slice(text.indexOf('#')));
   }
 
   /** The run of the link is there in any case. */
-  async #adopt(step: StoryStepRef): Promise<void> {
-    const { store, story } = this.#parts;
-    if (!(await story.adopt(step))) store.getState().toast(noSuchStep(step), { tone: 'problem' });
+  async #adoptStep(step: StoryStepRef): Promise<void> {
+    const { store, story } = this.#deps;
+    if (!(await story.resumeFromLink(step)))
+      store.getState().toast(unknownStepMessage(step), { tone: 'problem' });
   }
 
   /** Leaves the address as it is while views are only leafed through. Returns what ends that. */
-  hold(): () => void {
-    return this.#bar.hold();
+  suspendUrlUpdates(): () => void {
+    return this.#addressBar.suspend();
   }
 
   /** At once where the way is short. */
   async #playAfterSeek(): Promise<void> {
-    const { player } = this.#parts;
-    if (player.seeking() === null || (await player.settled())) player.play();
+    const { player } = this.#deps;
+    if (player.seekProgress() === null || (await player.settled())) player.play();
   }
 
   /** The link of the present moment, paused there; until the codec is there, of the page alone. */
-  linkHere({ title = '', start = 'paused', include = USUAL }: LinkWishes = {}): string {
-    const { address, player } = this.#parts;
+  currentLink({
+    title = '',
+    start = 'paused',
+    include = DEFAULT_INCLUDES,
+  }: LinkOptions = {}): string {
+    const { address, player } = this.#deps;
     const at = start === 'beginning' ? null : player.position();
-    return address.base() + this.#fragment(at, { title, play: start === 'playing', include });
+    return address.base() + this.#encodeFragment(at, { title, play: start === 'playing', include });
   }
 
   /** Whether the run fits into a link. */
-  takesAll(): boolean {
-    return !this.#codec?.isPartialLink(this.linkHere());
+  fitsInLink(): boolean {
+    return !this.#codec?.isPartialLink(this.currentLink());
   }
 
   /** Copies the link of the present moment, or of a place with an address of its own, if the browser lets it. */
-  async copyHere(fragment?: string): Promise<CopiedLink> {
-    const link = fragment === undefined ? this.linkHere() : this.#parts.address.base() + fragment;
-    return { link, copied: await this.#parts.address.copy(link) };
+  async copyLink(fragment?: string): Promise<CopiedLink> {
+    const link = fragment === undefined ? this.currentLink() : this.#deps.address.base() + fragment;
+    return { link, copied: await this.#deps.address.copyToClipboard(link) };
   }
 
   /** Copies the link of another run, and says what came of it. */
   async copyFragment(fragment: string): Promise<void> {
-    const { address, store } = this.#parts;
+    const { address, store } = this.#deps;
     const link = address.base() + fragment;
-    if (await address.copy(link)) store.getState().toast('Link copied');
+    if (await address.copyToClipboard(link)) store.getState().toast('Link copied');
     else
       store.getState().toast('The link could not be copied.', { tone: 'problem', details: [link] });
   }
 
   /** Copies the link here, and says what came of it. Shows what there is when that is no whole link, or cannot be copied. */
-  async copyLinkHere(): Promise<void> {
-    const { store } = this.#parts;
-    if (this.takesAll() && (await this.copyHere()).copied) store.getState().toast('Link copied');
+  async copyLinkOrOpenShare(): Promise<void> {
+    const { store } = this.#deps;
+    if (this.fitsInLink() && (await this.copyLink()).copied) store.getState().toast('Link copied');
     else store.getState().openDialog('share');
   }
 
-  #fragment(at: Position | null, { title, play, include }: FragmentOptions): string {
-    const { player } = this.#parts;
+  #encodeFragment(at: Position | null, { title, play, include }: FragmentOptions): string {
+    const { player } = this.#deps;
     const ui: LinkUiSettings = {
-      ...(include.look ? linkUiFromState(this.#parts.store.getState()) : {}),
+      ...(include.look ? linkUiFromState(this.#deps.store.getState()) : {}),
       ...(include.rate ? { rate: player.rateUs() } : {}),
-      ...(include.theme ? { theme: this.#parts.store.getState().settings.theme } : {}),
+      ...(include.theme ? { theme: this.#deps.store.getState().settings.theme } : {}),
     };
     if (!this.#codec) return '';
     const link = this.#codec.encodeLink({ run: player.run(), at, play, title, ui });
-    return this.#parts.store.getState().isLanding ? link + LANDING_PARAM : link;
+    return this.#deps.store.getState().isLanding ? link + LANDING_PARAM : link;
   }
 
-  #present(): string {
-    const { player } = this.#parts;
+  #currentFragment(): string {
+    const { player } = this.#deps;
     // What is waited for is over in a moment.
-    const play = player.state() === 'playing' && !player.awaits();
-    return this.#fragment(player.position(), { title: '', play, include: USUAL });
+    const play = player.state() === 'playing' && !player.isWaiting();
+    return this.#encodeFragment(player.position(), { title: '', play, include: DEFAULT_INCLUDES });
   }
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 import { validateExperimentQuery } from '../../analysis/experiments/asked-problems.ts';
-import { openedApp, testApp } from '../../app/app.testkit.ts';
+import { createPausedTestApp, createTestApp } from '../../app/app.testkit.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { findPresetRun, type PositionedRun } from '../../scenario/openings.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
@@ -59,7 +59,7 @@ describe('the guide to the papers', () => {
   it.each(PAPER_GUIDE)('$id opens the run that it names', async ({ fragment, target }) => {
     // Simulating up to each start time would take seconds, so the time is checked in the link instead.
     const hash = fragment.replace(/&t=[^&]*/, '');
-    const { store, player, questions } = (await openedApp({ hash })).app;
+    const { store, player, questions } = (await createTestApp({ hash })).app;
     if ('question' in target) {
       await vi.waitUntil(() => target.question === 'copies' || questions.question, 30_000);
       expect(store.getState()).toMatchObject({ isLanding: true, question: target.question });
@@ -67,7 +67,11 @@ describe('the guide to the papers', () => {
       const place = await vi.waitUntil(() => store.getState().story, 30_000);
       expect(formatStepRef(place)).toBe(target.step);
     } else if ('lab' in target) {
-      expect(store.getState()).toMatchObject({ isLanding: false, tab: 'lab', lab: target.lab });
+      expect(store.getState()).toMatchObject({
+        isLanding: false,
+        tab: 'lab',
+        labQuery: target.lab,
+      });
       expect(validateExperimentQuery(target.lab)).toEqual([]);
     } else {
       const { scenario, view = 'cluster', speedMs = 1 } = target;
@@ -84,13 +88,13 @@ describe('the guide to the papers', () => {
 
 it('shows the description of a scenario that a row opens', async () => {
   const row = PAPER_GUIDE.find(({ id }) => id === 'sigmod18-2-3');
-  const { store } = (await openedApp({ hash: row?.fragment ?? '' })).app;
-  expect(store.getState().described?.id).toBe('figure-3-counted');
+  const { store } = (await createTestApp({ hash: row?.fragment ?? '' })).app;
+  expect(store.getState().describedScenario?.id).toBe('figure-3-counted');
 });
 
 describe('the runs that only the guide uses', () => {
   async function playedTo({ run }: PositionedRun, untilMs: number) {
-    const { app, api } = await testApp();
+    const { app, api } = await createPausedTestApp();
     app.player.open(run, endOfInstant(millis(untilMs)));
     await app.player.settled();
     return api.events().flatMap(({ notes }) => notes);

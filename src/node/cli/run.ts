@@ -9,7 +9,7 @@ import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { ok, type Result } from '../../sim/engine/result.ts';
 import { StallError } from '../../sim/engine/stall.ts';
-import { Checker } from '../../verify/checker.ts';
+import { InvariantChecker } from '../../verify/checker.ts';
 import type { Violation } from '../../verify/invariants/invariant.ts';
 import {
   type OlderEngineFault,
@@ -88,7 +88,7 @@ function carriedOut(
 } {
   const begun = performance.now();
   const timeline = createTimeline(run);
-  const checker = engineOnly ? null : new Checker(timeline.kernel);
+  const checker = engineOnly ? null : new InvariantChecker(timeline.kernel);
   const faults = new OlderEngineFaultDetector();
   const usage = new UsageMeter();
   const passed = progressTo(() => untilUs);

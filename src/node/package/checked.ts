@@ -1,13 +1,13 @@
 import { createWorld } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Position } from '../../sim/engine/time.ts';
-import { Checker } from '../../verify/checker.ts';
+import { InvariantChecker } from '../../verify/checker.ts';
 import type { Violation } from '../../verify/invariants/invariant.ts';
 
 /** Plays a run once more, up to a position, with every invariant looking on. */
 export function checkedUpTo(run: Run, to: Position): readonly Violation[] {
   const world = createWorld(run);
-  const checker = new Checker(world);
+  const checker = new InvariantChecker(world);
   while (world.hasEventBy(to)) {
     const event = world.step();
     if (event === null) break;

@@ -1,12 +1,21 @@
 /** What programs import: the page's console API in Node, without a page. Documented in docs/package.md. */
 
-import { must, readPosition, readQuery, readStep } from '../../app/console/console-arguments.ts';
+import {
+  parseEventQuery,
+  parsePositionArg,
+  parseStepArgs,
+  unwrapOrThrow,
+} from '../../app/console/console-arguments.ts';
 import { type EventRow, jsonClone } from '../../app/console/console-events.ts';
-import { type Opened, readIntervention, readRun } from '../../app/console/console-runs.ts';
-import { eventsOf } from '../../app/console/events-of.ts';
+import {
+  type ParsedRunSource,
+  parseInterventionArg,
+  parseRunSource,
+} from '../../app/console/console-runs.ts';
+import { queryEvents } from '../../app/console/events-of.ts';
 import { EventNarrator } from '../../app/feeds/telling.ts';
 import type { Grain } from '../../app/run/contract.ts';
-import { runFullMessage } from '../../app/run/run-history.ts';
+import { interventionLimitMessage } from '../../app/run/run-history.ts';
 import { decodeFileText } from '../../scenario/files/file-text.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { withStallLink } from '../../scenario/links/stall-link.ts';
@@ -86,25 +95,25 @@ export function open(source: string | Uint8Array | object): Redoscope {
     remarks,
     run: () => jsonClone(player.run()),
     position: () => player.position(),
-    seek: (to) => doing(() => player.seek(must(readPosition(to)))),
+    seek: (to) => doing(() => player.seek(unwrapOrThrow(parsePositionArg(to)))),
     step(grain, direction) {
       const before = player.count();
-      doing(() => player.step(...must(readStep(grain, direction))));
+      doing(() => player.step(...unwrapOrThrow(parseStepArgs(grain, direction))));
       return player.count() !== before;
     },
     intervene(what) {
-      const { act, at: place } = must(readIntervention(what, player.run()));
+      const { act, at: place } = unwrapOrThrow(parseInterventionArg(what, player.run()));
       if (place) redoscope.seek(place);
-      const says = doing(() => player.carryOut(act));
-      if (says === runFullMessage()) throw new Error(says);
+      const says = doing(() => player.executeAct(act));
+      if (says === interventionLimitMessage()) throw new Error(says);
       return says;
     },
     state: () => jsonClone(player.view()),
     events(query = {}) {
       const unlimited = { limit: Number.MAX_SAFE_INTEGER };
-      return eventsOf(
+      return queryEvents(
         player,
-        must(readQuery(isRecord(query) ? { ...unlimited, ...query } : query)),
+        unwrapOrThrow(parseEventQuery(isRecord(query) ? { ...unlimited, ...query } : query)),
       );
     },
     narrate(event) {
@@ -128,10 +137,10 @@ export function open(source: string | Uint8Array | object): Redoscope {
   return redoscope;
 }
 
-function opened(source: string | Uint8Array | object): Opened {
-  if (!(source instanceof Uint8Array)) return must(readRun(source));
+function opened(source: string | Uint8Array | object): ParsedRunSource {
+  if (!(source instanceof Uint8Array)) return unwrapOrThrow(parseRunSource(source));
   const { text, adjusted } = decodeFileText(source);
-  const file = must(readRun(text));
+  const file = unwrapOrThrow(parseRunSource(text));
   return { ...file, remarks: [...adjusted, ...file.remarks] };
 }
 

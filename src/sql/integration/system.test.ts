@@ -5,7 +5,7 @@ import {
   initialVolumeStatus,
   volumeStatusAfterEvent,
 } from '../../analysis/history/track/standing.ts';
-import { waitsForSomebody } from '../../app/reading/standstill.ts';
+import { needsManualRecovery } from '../../app/reading/standstill.ts';
 import { toMysqlAct } from '../../scenario/comparison/counterpart.ts';
 import { statementSchema } from '../../scenario/statements/statement-schema.ts';
 import type { TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
@@ -211,7 +211,7 @@ describe('ALTER SYSTEM SIMULATE', () => {
     expect(describeClusterStatus(viewAt(cluster, 1_500), testConfig().detection)?.headline).toMatch(
       /^Writes are blocked/,
     );
-    expect(waitsForSomebody(viewAt(cluster, 1_500))).toBe(false);
+    expect(needsManualRecovery(viewAt(cluster, 1_500))).toBe(false);
     expect(computeAvailability(standing, testConfig()).worst?.healthy).toBe(0);
     cluster.runTo(5_000);
     expect(replyTimesMs[2]).toBeGreaterThan(2_000);

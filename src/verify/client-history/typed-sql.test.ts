@@ -10,7 +10,7 @@ import {
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { createScriptedCluster, type ScriptStep } from '../../sql/integration/cluster.testkit.ts';
 import { parseSql } from '../../sql/parse-sql.ts';
-import { Checker } from '../checker.ts';
+import { InvariantChecker } from '../checker.ts';
 import { runFuzzBatch } from '../fuzz/batch.ts';
 import { SeededRng } from '../fuzz/dice.ts';
 import { USER_SESSION_PROFILES } from '../fuzz/profiles/users/user-profiles.ts';
@@ -27,7 +27,7 @@ async function violationsOf(
     return actAt(ms, sqlAct(session, parsed.value, endpoint));
   });
   const trial = new TestCluster(idleConfig(changes), await Promise.all(acts));
-  const checker = new Checker(trial.kernel);
+  const checker = new InvariantChecker(trial.kernel);
   trial.watch((event) => checker.observe(event, trial.kernel)).runTo(untilMs);
   return checker.violations;
 }

@@ -5,7 +5,7 @@ import { InvariantError } from '../../sim/engine/assert.ts';
 import { createCompiledDriver } from '../../sim/engine/charts/driver.ts';
 import { Kernel } from '../../sim/engine/kernel/kernel.ts';
 import { StallError } from '../../sim/engine/stall.ts';
-import { Checker } from '../checker.ts';
+import { InvariantChecker } from '../checker.ts';
 import { commitStallViolations } from '../commit-stalls/stall-bound.ts';
 import { CommitStallMeter } from '../commit-stalls/stall-meter.ts';
 import type { Violation } from '../invariants/invariant.ts';
@@ -46,7 +46,7 @@ export function runSchedule(
   coverage: ChartCoverage | null = null,
 ): ScheduleOutcome {
   const world = createWorld(schedule);
-  const checker = new Checker(world);
+  const checker = new InvariantChecker(world);
   const counts = { commits: 0, faults: 0 };
   const meter = schedule.boundsCommitStalls ? new CommitStallMeter() : null;
   const isQuiescent = createQuiescenceCheck(schedule, checker);
@@ -73,7 +73,7 @@ export function runSchedule(
 }
 
 /** The next event; a simulation that contradicts itself ends there, and that is a violation as well. */
-function stepOrReport(world: World, checker: Checker): AuroraEvent | null {
+function stepOrReport(world: World, checker: InvariantChecker): AuroraEvent | null {
   try {
     return world.step();
   } catch (error) {
@@ -87,7 +87,7 @@ function stepOrReport(world: World, checker: Checker): AuroraEvent | null {
 /** Whether a healed run has come to rest: a costly question, asked now and then. */
 function createQuiescenceCheck(
   schedule: FuzzSchedule,
-  checker: Checker,
+  checker: InvariantChecker,
 ): (event: AuroraEvent) => boolean {
   const { healedUs, interventions } = schedule;
   const properties = livenessPropertiesFor(schedule);
@@ -102,14 +102,14 @@ function createQuiescenceCheck(
 const livenessPropertiesFor = ({ profile }: FuzzSchedule): readonly LivenessProperty[] =>
   findFaultProfile(profile)?.permanentFaults ? [LIVENESS_WITHOUT_HEALING] : LIVENESS_AFTER_HEALING;
 
-function runFinalChecks(schedule: FuzzSchedule, checker: Checker): void {
+function runFinalChecks(schedule: FuzzSchedule, checker: InvariantChecker): void {
   if (unexpectedViolations(checker, schedule).length > 0) return;
   checker.runPeriodicChecks();
   if (schedule.healedUs !== null) checker.requireLiveness(livenessPropertiesFor(schedule));
 }
 
 function unexpectedViolations(
-  checker: Checker,
+  checker: InvariantChecker,
   { ignoredInvariants }: FuzzSchedule,
 ): readonly Violation[] {
   const { violations } = checker;

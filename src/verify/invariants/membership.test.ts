@@ -8,7 +8,7 @@ import {
 } from '../../sim/aurora/integration/trial.testkit.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
-import { Checker } from '../checker.ts';
+import { InvariantChecker } from '../checker.ts';
 import { Ledger } from '../ledger/books.ts';
 import type { Breach } from './invariant.ts';
 import { MEMBERSHIP_INVARIANTS } from './membership.ts';
@@ -20,8 +20,8 @@ const quick = (changes: ConfigOverrides = {}) =>
 const replaced = [actAt(50, { op: 'replace', target: '0/f', reason: 'hot' })];
 
 /** A run with the checker looking on. */
-function checked(trial: TestCluster): Checker {
-  const checker = new Checker(trial.kernel);
+function checked(trial: TestCluster): InvariantChecker {
+  const checker = new InvariantChecker(trial.kernel);
   trial.watch((event) => checker.observe(event, trial.kernel));
   return checker;
 }

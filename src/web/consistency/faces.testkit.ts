@@ -1,6 +1,6 @@
 import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
-import { statusNow } from '../../app/feeds/announcer.ts';
-import { whatIsDown } from '../../app/reading/cluster-words.ts';
+import { statusAnnouncement } from '../../app/feeds/announcer.ts';
+import { downComponentNames } from '../../app/reading/cluster-words.ts';
 import type { EntityKind, EntityRef } from '../../app/store/app-store.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display.ts';
 import { DEFAULT_DISPLAY_OPTIONS } from '../../graphics/scene/drawing/look.ts';
@@ -213,7 +213,7 @@ export const FACES: readonly Face[] = [
     of: ['group'],
     omits: 'trifles',
     textFor: ({ view }) =>
-      statusNow(view, { shownUs: 0, state: 'paused', workload: LIGHT_WORKLOAD }),
+      statusAnnouncement(view, { shownUs: 0, state: 'paused', workload: LIGHT_WORKLOAD }),
   },
   {
     name: 'status that is read out',
@@ -223,7 +223,7 @@ export const FACES: readonly Face[] = [
       const names = { W: 'the writer', A: 'Availability Zone A' } as Readonly<
         Record<string, string>
       >;
-      return whatIsDown(view).includes(names[id] ?? id) ? 'down' : '';
+      return downComponentNames(view).includes(names[id] ?? id) ? 'down' : '';
     },
   },
 ];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { testApp } from '../../app/app.testkit.ts';
-import { perform } from '../../app/commands/acts.ts';
+import { createPausedTestApp } from '../../app/app.testkit.ts';
+import { performActWithToast } from '../../app/commands/acts.ts';
 import { open } from '../../node/package/redoscope.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
@@ -15,11 +15,11 @@ interface Way {
 
 const WAYS: Readonly<Record<string, () => Promise<Way>>> = {
   'the console API': async () => {
-    const { api } = await testApp();
+    const { api } = await createPausedTestApp();
     return { doing: (act) => api.intervene(act), run: api.run };
   },
   'a message to an embedded run': async () => {
-    const { app } = await testApp();
+    const { app } = await createPausedTestApp();
     const unheard = { begun: Promise.resolve(), begin() {}, flush() {}, caption: () => '' };
     const commands = commandsFor(app.player, unheard);
     const asked = { redoscope: MESSAGES_VERSION, type: 'intervene' };
@@ -27,9 +27,9 @@ const WAYS: Readonly<Record<string, () => Promise<Way>>> = {
     return { doing, run: () => app.player.run() };
   },
   'menus, keys and the palette': async () => {
-    const { app } = await testApp();
+    const { app } = await createPausedTestApp();
     const doing = async (act: Act) => {
-      perform(app.player, app.store, act);
+      performActWithToast(app.player, app.store, act);
       return app.store.getState().toasts.at(-1)?.text;
     };
     return { doing, run: () => app.player.run() };

@@ -1,7 +1,7 @@
-import { carriedOut, commandsOf } from '../../app/console/console-api.ts';
-import { must } from '../../app/console/console-arguments.ts';
-import { readIntervention } from '../../app/console/console-runs.ts';
-import { runFullMessage } from '../../app/run/run-history.ts';
+import { createConsoleCommands, executeIntervention } from '../../app/console/console-api.ts';
+import { unwrapOrThrow } from '../../app/console/console-arguments.ts';
+import { parseInterventionArg } from '../../app/console/console-runs.ts';
+import { interventionLimitMessage } from '../../app/run/run-history.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { quoteValue } from '../../scenario/quoted.ts';
 import { formatList } from '../../text/format.ts';
@@ -22,7 +22,7 @@ interface Notifier {
 
 /** What can be asked of a run. Each begins at once, so that they are done in the order in which they come. */
 export function commandsFor(player: RunPlayer, notifier: Notifier): Commands {
-  const { seek, play, pause } = commandsOf({ player });
+  const { seek, play, pause } = createConsoleCommands({ player });
   /** What came of a request is told before its answer. */
   const flushAndGetCaption = (): string => {
     notifier.flush();
@@ -33,9 +33,9 @@ export function commandsFor(player: RunPlayer, notifier: Notifier): Commands {
     play: ({ rateUs }) => play(rateUs as number | undefined).then(flushAndGetCaption),
     pause: () => pause().then(flushAndGetCaption),
     intervene: async ({ act, at }) => {
-      const parsed = readIntervention(at === undefined ? act : { act, at }, player.run());
-      const message = await carriedOut(player, must(parsed));
-      if (message === runFullMessage()) throw new Error(message);
+      const parsed = parseInterventionArg(at === undefined ? act : { act, at }, player.run());
+      const message = await executeIntervention(player, unwrapOrThrow(parsed));
+      if (message === interventionLimitMessage()) throw new Error(message);
       notifier.flush();
       return message;
     },

@@ -1,8 +1,12 @@
-import { browserFrames } from '../../app/browser/browser.ts';
-import { ALONE, beginPlaying, type Playing } from '../../app/player/begin-playing.ts';
-import { waitsForSomebody } from '../../app/reading/standstill.ts';
+import { browserFrameScheduler } from '../../app/browser/browser.ts';
+import {
+  createPlayer,
+  DEFAULT_PLAYER_HOOKS,
+  type PlayerHandle,
+} from '../../app/player/begin-playing.ts';
+import { needsManualRecovery } from '../../app/reading/standstill.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
-import { browserAddress } from '../../app/url/browser-address.ts';
+import { browserUrl } from '../../app/url/browser-address.ts';
 import { createElement } from '../../graphics/host/dom.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import {
@@ -57,11 +61,11 @@ function play(
   { run, at, ui }: LinkContent,
   embedding: Embedding,
   reducedMotion: () => boolean,
-): Playing {
-  const playing: Playing = beginPlaying(pauseWhenOffscreen(browserFrames), run, {
-    ...ALONE,
+): PlayerHandle {
+  const playing: PlayerHandle = createPlayer(pauseWhenOffscreen(browserFrameScheduler), run, {
+    ...DEFAULT_PLAYER_HOOKS,
     reducedMotion,
-    guided: () => !waitsForSomebody(playing.player.view()),
+    skipsIdleTime: () => !needsManualRecovery(playing.player.view()),
     describeAct: describeActWithTime,
   });
   const { player } = playing;
@@ -79,11 +83,11 @@ function play(
 }
 
 /** The simple stage with less around it. */
-function show({ link, problems }: Read, embedding: Embedding, playing: Playing): void {
+function show({ link, problems }: Read, embedding: Embedding, playing: PlayerHandle): void {
   const { player } = playing;
   const linkHere = (): string => {
     const here = { ...link, run: player.run(), at: player.position() };
-    return `${browserAddress.base()}${encodeLink(here)}&simple=1`;
+    return `${browserUrl.base()}${encodeLink(here)}&simple=1`;
   };
   let selected = '';
   const select = ({ kind, id }: EntityRef): void => {
@@ -113,7 +117,7 @@ function show({ link, problems }: Read, embedding: Embedding, playing: Playing):
   stage.reserveCaptionSpace(embedCaptionHeight(embedding.show));
   stage.show(true);
   new SeekProgressBanner(player).show(true);
-  explainTerms(player, { appUrl: browserAddress.base(), opensNewTab: true });
+  explainTerms(player, { appUrl: browserUrl.base(), opensNewTab: true });
   const notifier = new EmbedNotifier(player, () => stage.says, problems);
   // A press may change the sentence and leave the run where it is.
   new MutationObserver(() => notifier.changed()).observe(
@@ -131,7 +135,7 @@ function show({ link, problems }: Read, embedding: Embedding, playing: Playing):
 
 /** Nothing else is shown in place of a run that cannot be opened: whoever embeds it has to see why. */
 function showProblem(problem: string, { problems, run }: Embedding): void {
-  const appLink = (): string => browserAddress.base() + run;
+  const appLink = (): string => browserUrl.base() + run;
   const header = embeddedHeader([problem, ...problems], appLink);
   header.classList.add(styles['alone'] ?? '');
   document.body.append(header);

@@ -1,7 +1,7 @@
-import type { Frames } from '../../app/clock/frames.ts';
+import type { FrameScheduler } from '../../app/clock/frames.ts';
 
 /** Frames that stop where the page around this one is scrolled elsewhere, as they do in a hidden tab. */
-export function pauseWhenOffscreen(frames: Frames): Frames {
+export function pauseWhenOffscreen(frames: FrameScheduler): FrameScheduler {
   const listeners = new Set<() => void>();
   let seen = false;
   const watch = new IntersectionObserver((entries) => {
@@ -16,10 +16,10 @@ export function pauseWhenOffscreen(frames: Frames): Frames {
     request: (callback) => frames.request(callback),
     cancel: (request) => frames.cancel(request),
     after: (ms, callback) => frames.after(ms, callback),
-    visible: () => seen && frames.visible(),
-    onVisibility: (listener) => {
+    isVisible: () => seen && frames.isVisible(),
+    onVisibilityChange: (listener) => {
       listeners.add(listener);
-      const leave = frames.onVisibility(listener);
+      const leave = frames.onVisibilityChange(listener);
       return () => {
         listeners.delete(listener);
         leave();

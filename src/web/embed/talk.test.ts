@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { nextTask } from '../../app/clock/next-task.ts';
-import { ALONE, beginPlaying } from '../../app/player/begin-playing.ts';
-import { HandFrames } from '../../app/player/player.testkit.ts';
+import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/begin-playing.ts';
+import { FakeFrames } from '../../app/player/player.testkit.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { createLandingRun, LANDING_START_POSITION } from '../../scenario/first-run.ts';
 import { commandsFor } from './commands.ts';
@@ -24,9 +24,9 @@ async function host() {
     hear = listener;
   });
   vi.spyOn(performance, 'now').mockReturnValue(1_000);
-  const frames = new HandFrames();
-  const { player } = beginPlaying(frames, createLandingRun(), {
-    ...ALONE,
+  const frames = new FakeFrames();
+  const { player } = createPlayer(frames, createLandingRun(), {
+    ...DEFAULT_PLAYER_HOOKS,
     describeAct: describeActWithTime,
   });
   player.seek(LANDING_START_POSITION);
@@ -91,7 +91,7 @@ describe('the page around a run', () => {
     await ask({ type: 'play', rateUs: 1_000 });
     expect(told('at')).toMatchObject([{ playing: true }]);
     for (let frame = 0; frame < 250; frame++) {
-      frames.pass(16);
+      frames.advance(16);
       await nextTask();
     }
     expect(told('at')).toHaveLength(1);
@@ -104,7 +104,7 @@ describe('the page around a run', () => {
     frames.costMs = 9;
     const far = ask({ type: 'seek', at: 600_000_000 });
     for (let frame = 0; frame < 20; frame++) {
-      frames.pass(16);
+      frames.advance(16);
       await nextTask();
     }
     expect([player.state(), told('step')]).toEqual(['seeking', []]);

@@ -61,7 +61,7 @@ export class EmbedNotifier {
     this.#emitPosition();
     // What a long way passes is no step of anybody's.
     if (this.#player.state() === 'seeking') return;
-    const { write, page } = this.#lifecycles.now();
+    const { write, page } = this.#lifecycles.current();
     this.#emitIfChanged('step', {
       says: this.caption(),
       write: WRITE_STAGES[(write?.stages.length ?? 0) - 1] ?? null,
@@ -71,7 +71,7 @@ export class EmbedNotifier {
 
   #emitPosition(): void {
     const player = this.#player;
-    const playing = player.plays();
+    const playing = player.isPlaying();
     const nowMs = performance.now();
     // Out of sight no frame follows that would tell of a change later.
     const isSame = playing === this.#lastSentPlaying && this.#lastSent.at !== '';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { ALONE, beginPlaying } from '../../app/player/begin-playing.ts';
-import { HandFrames } from '../../app/player/player.testkit.ts';
+import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/begin-playing.ts';
+import { FakeFrames } from '../../app/player/player.testkit.ts';
 import { LifecycleTracker } from '../../app/reading/tales.ts';
 import { layoutLanding } from '../../graphics/scene/landing/layout.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
@@ -124,7 +124,10 @@ function open(seed: number, config: Partial<ClusterConfig> = {}) {
     seed,
     interventions: [],
   };
-  const { player } = beginPlaying(new HandFrames(), run, { ...ALONE, reducedMotion: () => true });
+  const { player } = createPlayer(new FakeFrames(), run, {
+    ...DEFAULT_PLAYER_HOOKS,
+    reducedMotion: () => true,
+  });
   player.seek(endOfInstant(millis(3)));
   return { player, reader: new LifecycleTracker(player) };
 }
@@ -172,14 +175,17 @@ function* momentsOf(seed: number, script: Script, config?: Partial<ClusterConfig
   const { player, reader } = open(seed, config);
   for (const step of script) {
     if ('op' in step) {
-      player.carryOut(step);
+      player.executeAct(step);
       continue;
     }
     const [ms, looks] = step;
     for (let k = 0; k < looks; k++) {
       player.seek(endOfInstant(player.position().timeUs + millis(ms / looks)));
-      const read = readMoment(player.view(), reader.now(), null, { page: null, selectedLsn: null });
-      yield { ...read, done: player.run().interventions, lost: reader.lost() };
+      const read = readMoment(player.view(), reader.current(), null, {
+        page: null,
+        selectedLsn: null,
+      });
+      yield { ...read, done: player.run().interventions, lost: reader.lostCommitLsn() };
     }
   }
 }
@@ -248,10 +254,10 @@ it('draws what the caption says, at every step of a write and of the read that f
   const reached = new Set<string>();
   for (const seed of SEEDS) {
     const { player, reader } = open(seed);
-    for (const host of ['A2', 'C1'].slice(0, seed % 3)) player.carryOut(kill(host));
+    for (const host of ['A2', 'C1'].slice(0, seed % 3)) player.executeAct(kill(host));
     const steps = createStepping(player, reader, () => {});
     const now = (): Read => {
-      const [lifecycles, { mode }] = [reader.now(), steps.walk];
+      const [lifecycles, { mode }] = [reader.current(), steps.walk];
       const details = {
         page: mode === 'page' ? lifecycles.page : null,
         stepping: mode === 'write',

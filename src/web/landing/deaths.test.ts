@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { ALONE, beginPlaying } from '../../app/player/begin-playing.ts';
-import { HandFrames } from '../../app/player/player.testkit.ts';
-import { lackedRow } from '../../app/reading/lacked-row.ts';
+import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/begin-playing.ts';
+import { FakeFrames } from '../../app/player/player.testkit.ts';
+import { findRowUncachedOnReplica } from '../../app/reading/lacked-row.ts';
 import { LifecycleTracker } from '../../app/reading/tales.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { createLandingRun } from '../../scenario/first-run.ts';
@@ -23,10 +23,10 @@ function without(dead: readonly string[]): RunPlayer {
       act: { op: 'crash', target },
     }),
   );
-  const { player } = beginPlaying(
-    new HandFrames(),
+  const { player } = createPlayer(
+    new FakeFrames(),
     { ...createLandingRun(), interventions },
-    ALONE,
+    DEFAULT_PLAYER_HOOKS,
   );
   player.seek({ timeUs: millis(16), n: 0 });
   return player;
@@ -34,9 +34,9 @@ function without(dead: readonly string[]): RunPlayer {
 
 function told(player: RunPlayer): string {
   const reader = new LifecycleTracker(player);
-  const read = readMoment(player.view(), reader.now(), null, { page: null, selectedLsn: null });
+  const read = readMoment(player.view(), reader.current(), null, { page: null, selectedLsn: null });
   const done = player.run().interventions;
-  const { headline, detail } = sentenceOf({ ...read, done, lost: reader.lost() });
+  const { headline, detail } = sentenceOf({ ...read, done, lost: reader.lostCommitLsn() });
   return `${headline} ${detail}`;
 }
 
@@ -52,7 +52,7 @@ describe.each(DEAD.map((dead) => [dead]))('with %j dead', (dead) => {
   it('a page that nobody has in memory is read as long as one copy lives, and that is said', () => {
     const player = without(dead);
     const says = told(player);
-    const question = lackedRow(player)?.readAct;
+    const question = findRowUncachedOnReplica(player)?.readAct;
     if (!question) throw new Error('a replica has every page');
     player.intervene(question);
     const isRead = until(player, millis(60)).includes('page-admitted');

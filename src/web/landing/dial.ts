@@ -43,7 +43,7 @@ export class Dial {
     const rule = RULES[k]?.[1];
     if (!rule) return;
     const player = this.#player;
-    player.beginAnew(under(player.run(), rule), endOfInstant(player.position().timeUs));
+    player.replaceRun(under(player.run(), rule), endOfInstant(player.position().timeUs));
   }
 
   /** Lies upon the number that it turns, and shows the rule of the run. */

@@ -44,15 +44,15 @@ export class SeekProgressBanner {
   }
 
   #follow(): void {
-    const seeking = this.#isEnabled ? this.#player.seeking() : null;
+    const seeking = this.#isEnabled ? this.#player.seekProgress() : null;
     if (seeking === null) {
       if (this.#root.isConnected) this.#end();
       return;
     }
     const isDeterminate = seeking.toUs !== null;
     this.#label.textContent = seekProgressText(seeking);
-    this.#part.textContent = isDeterminate ? `${Math.floor(100 * seeking.part)}%` : '';
-    if (isDeterminate) this.#bar.value = seeking.part;
+    this.#part.textContent = isDeterminate ? `${Math.floor(100 * seeking.fraction)}%` : '';
+    if (isDeterminate) this.#bar.value = seeking.fraction;
     else this.#bar.removeAttribute('value');
     if (!this.#root.isConnected) this.#begin();
   }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { ALONE, beginPlaying } from '../../app/player/begin-playing.ts';
-import { HandFrames } from '../../app/player/player.testkit.ts';
-import { lackedRow } from '../../app/reading/lacked-row.ts';
+import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/begin-playing.ts';
+import { FakeFrames } from '../../app/player/player.testkit.ts';
+import { findRowUncachedOnReplica } from '../../app/reading/lacked-row.ts';
 import { LifecycleTracker } from '../../app/reading/tales.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import type { DisplayItem, Rect } from '../../graphics/scene/drawing/display.ts';
@@ -26,10 +26,10 @@ function runAt(timeUs: Micros, acts: readonly Act[] = [], fromMs = 3): RunPlayer
   const interventions = acts.map(
     (act, k): Intervention => ({ at: { timeUs: millis(fromMs) + k, n: 0 }, act }),
   );
-  const { player } = beginPlaying(
-    new HandFrames(),
+  const { player } = createPlayer(
+    new FakeFrames(),
     { ...createLandingRun(), interventions },
-    ALONE,
+    DEFAULT_PLAYER_HOOKS,
   );
   player.seek({ timeUs, n: 0 });
   return player;
@@ -40,7 +40,7 @@ function pictureOf(
   [widthPx, heightPx]: readonly [number, number],
   showsPage = false,
 ) {
-  const lifecycles = new LifecycleTracker(player).now();
+  const lifecycles = new LifecycleTracker(player).current();
   const read = readMoment(player.view(), lifecycles, null, {
     page: showsPage ? lifecycles.page : null,
     selectedLsn: null,
@@ -121,7 +121,7 @@ it.each(SIZES.map((size) => [size]))(
 
 it('whoever asks for a page is in the picture, by the name in the sentence', () => {
   const player = runAt(millis(12));
-  const question = lackedRow(player)?.readAct;
+  const question = findRowUncachedOnReplica(player)?.readAct;
   if (!question) throw new Error('a replica has every page');
   player.intervene(question);
   player.seek({ timeUs: millis(13), n: 0 });

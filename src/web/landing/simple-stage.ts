@@ -1,5 +1,5 @@
-import type { Playing } from '../../app/player/begin-playing.ts';
-import { faultSentence } from '../../app/player/fault-sentence.ts';
+import type { PlayerHandle } from '../../app/player/begin-playing.ts';
+import { describeEngineFault } from '../../app/player/fault-sentence.ts';
 import { LifecycleTracker } from '../../app/reading/tales.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
 import { createElement } from '../../graphics/host/dom.ts';
@@ -57,7 +57,7 @@ export type ExtraCaptionHeight = (widthPx: number, heightPx: number) => number;
 export class LandingPage {
   readonly root: HTMLElement;
   readonly #container: HTMLElement;
-  readonly #playing: Playing;
+  readonly #playing: PlayerHandle;
   readonly #host: PictureHost<LandingHitTarget>;
   readonly #picture;
   readonly #captionBox = new SentenceBox();
@@ -85,7 +85,7 @@ export class LandingPage {
   /** There but empty: what it shows is painted when it is told to show itself. */
   constructor(
     container: HTMLElement,
-    playing: Playing,
+    playing: PlayerHandle,
     { header, stage, openQuestions, openMenu }: Surrounding,
   ) {
     const { player } = playing;
@@ -97,7 +97,7 @@ export class LandingPage {
     this.#fastForward = new AutoFastForward(player);
     this.#dial = new Dial(player);
     this.#bar = new TimeBar(player, {
-      play: () => (player.plays() ? player.pause() : player.play()),
+      play: () => (player.isPlaying() ? player.pause() : player.play()),
       forward: () => void this.#step(),
       back: () => this.#steps?.walk.back(),
       openQuestions,
@@ -176,7 +176,7 @@ export class LandingPage {
   #now(): Read {
     const { player } = this.#playing;
     const view = player.view();
-    const lifecycles = this.#reader.now();
+    const lifecycles = this.#reader.current();
     const cached = this.#read;
     if (cached?.view === view && cached.lifecycles === lifecycles && this.#fault === player.fault())
       return cached;
@@ -206,7 +206,7 @@ export class LandingPage {
     const { quorumStatus } = read;
     const step = this.#stepping()?.stepCaption(read);
     if (this.#fault) {
-      const detail = faultSentence(this.#fault);
+      const detail = describeEngineFault(this.#fault);
       this.#captionBox.show({ headline: 'The simulation has stopped.', detail }, null);
     } else if (this.#selectedOrigin) {
       this.#captionBox.show(
@@ -221,7 +221,7 @@ export class LandingPage {
       const done = interventionsUpTo(player.run(), now);
       const canUndo = quorumStatus.reachable < quorumStatus.copies && player.canUndo();
       const undo: CaptionLink | null = canUndo ? ['Undo', () => this.#undo()] : null;
-      const lost = this.#reader.lost();
+      const lost = this.#reader.lostCommitLsn();
       this.#captionBox.show(sentenceOf({ ...read, done, lost, touch: TOUCH.matches }), undo);
     }
   }
@@ -274,7 +274,7 @@ export class LandingPage {
     const { player } = this.#playing;
     const { timeUs } = player.position();
     const { scenario } = player.run();
-    player.goOnIn(() => {
+    player.keepPlayingAcross(() => {
       player.undo();
       if (player.run().scenario !== scenario) player.seek(endOfInstant(timeUs));
     });
@@ -285,7 +285,7 @@ export class LandingPage {
     if (target.action?.act) {
       // The last step's caption would not change, whatever is killed.
       const isFinished = this.#stepping()?.stepCaption(this.#now())?.isLast;
-      player.carryOut(target.action.act);
+      player.executeAct(target.action.act);
       if (isFinished) this.stopStepping();
     } else if ('lsn' in target && this.#steps) {
       const origin = this.#steps.describeRecordOrigin(target, this.#now().moment, this.#reader);

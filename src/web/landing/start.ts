@@ -1,6 +1,10 @@
-import { browserFrames } from '../../app/browser/browser.ts';
-import { ALONE, beginPlaying, type Playing } from '../../app/player/begin-playing.ts';
-import { waitsForSomebody } from '../../app/reading/standstill.ts';
+import { browserFrameScheduler } from '../../app/browser/browser.ts';
+import {
+  createPlayer,
+  DEFAULT_PLAYER_HOOKS,
+  type PlayerHandle,
+} from '../../app/player/begin-playing.ts';
+import { needsManualRecovery } from '../../app/reading/standstill.ts';
 import {
   createLandingRun,
   LANDING_SIM_US_PER_SECOND,
@@ -11,17 +15,20 @@ import { LandingPage } from './simple-stage.ts';
 
 /** What is there at once: a run that plays, and the stage that shows it. */
 export interface FirstStage {
-  readonly playing: Playing;
+  readonly playing: PlayerHandle;
   readonly stage: LandingPage;
 }
 
 /** Opens the first run at the moment that is shown first; `describeAct`: the words for what is done in it. */
-export function playFirst(reducedMotion: () => boolean, describeAct = ALONE.describeAct): Playing {
-  const playing: Playing = beginPlaying(browserFrames, createLandingRun(), {
-    ...ALONE,
+export function playFirst(
+  reducedMotion: () => boolean,
+  describeAct = DEFAULT_PLAYER_HOOKS.describeAct,
+): PlayerHandle {
+  const playing: PlayerHandle = createPlayer(browserFrameScheduler, createLandingRun(), {
+    ...DEFAULT_PLAYER_HOOKS,
     describeAct,
     reducedMotion,
-    guided: () => !waitsForSomebody(playing.player.view()),
+    skipsIdleTime: () => !needsManualRecovery(playing.player.view()),
   });
   const { player } = playing;
   player.setRate(LANDING_SIM_US_PER_SECOND);
@@ -32,7 +39,7 @@ export function playFirst(reducedMotion: () => boolean, describeAct = ALONE.desc
 /** Shows it, in a page that has nothing else yet, and lets time run. */
 export function beginSimply(
   container: HTMLElement,
-  playing: Playing,
+  playing: PlayerHandle,
   around: RestOfPage,
 ): FirstStage {
   const stage = new LandingPage(container, playing, surroundingOf(around));

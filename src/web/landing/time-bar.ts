@@ -111,7 +111,7 @@ export class TimeBar {
   }
 
   show(): void {
-    const playing = this.#player.plays();
+    const playing = this.#player.isPlaying();
     if (playing !== this.#playing) {
       this.#playing = playing;
       this.#play.ariaLabel = playing ? 'Pause' : 'Play';

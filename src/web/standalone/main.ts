@@ -2,9 +2,9 @@
 import '../../scenario/load-all-modules.ts';
 import './standalone.css';
 import { prefersReducedMotion } from '../../app/browser/browser.ts';
-import { installConsole } from '../../app/console/console-api.ts';
-import { PAGE_VERSION } from '../../app/console/version.ts';
-import { NOTHING_CHECKED } from '../../app/reading/verdict.ts';
+import { installConsoleApi } from '../../app/console/console-api.ts';
+import { APP_VERSION } from '../../app/console/version.ts';
+import { EMPTY_VERDICT } from '../../app/reading/verdict.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { createElement } from '../../graphics/host/dom.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
@@ -42,9 +42,9 @@ function show(saved: ParsedScenarioFile | null): void {
     if (rateUs !== null) player.setRate(rateUs);
     player.open(run, at ?? START_POSITION);
   } else if (!prefersReducedMotion()) player.play();
-  const linkHere = (): string => linkOf(player, page);
+  const currentLink = (): string => linkOf(player, page);
   const header = createElement('header', styles['header'], brand());
-  if (page !== null && !isConfined()) header.append(createOpenInAppLink(linkHere));
+  if (page !== null && !isConfined()) header.append(createOpenInAppLink(currentLink));
   const surrounding = {
     header,
     stage: createElement('main', undefined),
@@ -56,13 +56,13 @@ function show(saved: ParsedScenarioFile | null): void {
   new SeekProgressBanner(player).show(true);
   explainTerms(player, { appUrl: isConfined() ? null : page, opensNewTab: true });
   if (player.run().scenario.config.engine !== ENGINE_VERSION) watchOlderEngine(playing, header);
-  const console = installConsole(window, {
+  const console = installConsoleApi(window, {
     player,
-    links: { linkHere },
+    links: { currentLink },
     stats,
-    version: PAGE_VERSION,
+    version: APP_VERSION,
     loaded: player.settled(),
-    verdict: () => NOTHING_CHECKED,
+    verdict: () => EMPTY_VERDICT,
   });
   console.setDisplayList(() => stage.displayList());
   console.setReady();

@@ -1,4 +1,4 @@
-import { VIEWS } from '../../app/store/views.ts';
+import { VIEW_TABS } from '../../app/store/views.ts';
 import { escapeXml } from '../../graphics/render/escaped.ts';
 import type { SharedSvgContent } from '../../graphics/render/svg-painter.ts';
 import { MISCONCEPTIONS, type Misconception } from '../../lessons/articles/corrections.ts';
@@ -71,7 +71,7 @@ function guess({ question, choices }: PredictionQuiz): string {
 function figure(chapter: string, one: RecordedStep, { variables, shared }: Paint): string {
   const { step, view } = one;
   const tab = picturedView(one);
-  const { title = '', description = '' } = VIEWS.find(({ id }) => id === tab) ?? {};
+  const { title = '', description = '' } = VIEW_TABS.find(({ id }) => id === tab) ?? {};
   const at = formatClockTime(view.timeUs);
   const link = `<a href="${openAt(chapter, step.id)}" aria-label="Open this step: ${escapeXml(step.title)}">Open this step</a>`;
   return `<figure>

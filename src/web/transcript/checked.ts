@@ -1,9 +1,9 @@
 import type { InvariantObserverFactory } from '../../lessons/steps/walk.ts';
-import { Checker } from '../../verify/checker.ts';
+import { InvariantChecker } from '../../verify/checker.ts';
 
 /** The checker as an onlooker: it finds what a step that breaks a rule waits for. */
 export const withChecker: InvariantObserverFactory = (world) => {
-  const checker = new Checker(world);
+  const checker = new InvariantChecker(world);
   return {
     see: (event, now) => checker.observe(event, now),
     get violated() {

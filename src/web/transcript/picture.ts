@@ -1,5 +1,5 @@
 import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
-import { presentOf } from '../../app/reading/metrics-present.ts';
+import { plotContextOf } from '../../app/reading/metrics-present.ts';
 import type { ViewTab } from '../../app/store/views.ts';
 import { renderSceneSvg, type SharedSvgContent } from '../../graphics/render/svg-painter.ts';
 import type { Scene } from '../../graphics/scene/drawing/display.ts';
@@ -105,7 +105,7 @@ function chartsOf({ step, view, end, recorder }: RecordedStep, viewport: Viewpor
   const nowUs = view.timeUs;
   metrics.syncWithView(view, end.at);
   const range = computeTimeRange(metrics, { nowUs, edgeUs: nowUs }, 'auto');
-  const plots = buildMetricsPlots(metrics, range, presentOf(view, nowUs));
+  const plots = buildMetricsPlots(metrics, range, plotContextOf(view, nowUs));
   const charts = chartsFor(step);
   const shown = { plots: plots.filter(({ id }) => charts.includes(id)), range, nowUs };
   return renderChartGrid(shown, viewport).scene;

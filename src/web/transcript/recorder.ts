@@ -1,7 +1,7 @@
 import { LogHistory } from '../../analysis/history/log-history.ts';
 import { MessageHistory } from '../../analysis/history/messages/message-history.ts';
 import { MetricsHistory } from '../../analysis/history/metrics/metrics-history.ts';
-import type { Reads } from '../../app/reading/run-reader.ts';
+import type { EventConsumer } from '../../app/reading/run-reader.ts';
 import { needsChecker } from '../../lessons/conditions/condition.ts';
 import type { Chapter, StoryStep } from '../../lessons/steps/step.ts';
 import {
@@ -19,12 +19,12 @@ class Recorder {
   readonly messages = new MessageHistory();
   readonly metrics: MetricsHistory;
   readonly #checker: InvariantObserver | null;
-  readonly #reader: Reads | null;
+  readonly #reader: EventConsumer | null;
 
   constructor(world: World, step: StoryStep) {
     this.metrics = new MetricsHistory(world.network.cluster.config);
     const { log, messages: spacetime, metrics } = this;
-    const readers: Partial<Record<StoryStep['view'], Reads>> = { log, spacetime, metrics };
+    const readers: Partial<Record<StoryStep['view'], EventConsumer>> = { log, spacetime, metrics };
     this.#reader = readers[step.view] ?? null;
     this.#checker = stepNeedsChecker(step) ? withChecker(world) : null;
   }

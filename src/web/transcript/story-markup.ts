@@ -1,4 +1,4 @@
-import { segmentAvailabilityText, whatIsDown } from '../../app/reading/cluster-words.ts';
+import { downComponentNames, segmentAvailabilityText } from '../../app/reading/cluster-words.ts';
 import { escapeXml } from '../../graphics/render/escaped.ts';
 import { glossaryAnchor, isTermKey } from '../../lessons/glossary/glossary.ts';
 import { type ProseToken, parseProse } from '../../lessons/glossary/prose.ts';
@@ -32,7 +32,7 @@ export function seenIn(view: ClusterView): string {
   const thin = groups
     .filter(({ healthy, copies }) => healthy < copies)
     .map(segmentAvailabilityText);
-  const down = whatIsDown(view);
+  const down = downComponentNames(view);
   const waiting = instances.reduce((sum, { waitingCommits }) => sum + waitingCommits.length, 0);
   const { vdl, allocated } = volume;
   return [

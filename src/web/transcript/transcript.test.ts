@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, vi } from 'vitest';
-import { stepOfAddress } from '../../app/story/story-link.ts';
+import { parseStepFromUrl } from '../../app/story/story-link.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display.ts';
 import { MISCONCEPTIONS } from '../../lessons/articles/corrections.ts';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
@@ -135,7 +135,7 @@ describe('the transcript', () => {
     const others = links.filter((link) => !/^(#|https:|\.\/($|#ch=|#q=|papers\.html$))/.test(link));
     expect(others).toEqual([]);
     for (const link of outside) {
-      const place = stepOfAddress(link);
+      const place = parseStepFromUrl(link);
       expect(names).toContain(`${place?.chapter}.${place?.step}`);
     }
     const referred = all(/url\(#(\w+)\)/g).filter((id) => !ids.includes(id));

@@ -32,7 +32,7 @@ export function App() {
   const { api, store } = usePage();
   const broken = useApp((state) => state.linkProblem !== null);
   const simple = useApp((state) => state.isLanding);
-  const description = useApp((state) => state.described) && <Description />;
+  const description = useApp((state) => state.describedScenario) && <Description />;
   const reads = useApp((state) => state.story !== null);
   // A link that cannot be read has no stage to wait for.
   useEffect(() => {
@@ -84,7 +84,7 @@ export function App() {
 /** What somebody is about to do, where no other part of the page says it: the page does without if it must. */
 function Beside() {
   const isRequested = useApp(
-    ({ foreseen }) => foreseen !== null && previewPlacementOf(foreseen.asker) === 'beside',
+    ({ preview }) => preview !== null && previewPlacementOf(preview.controlId) === 'beside',
   );
   return isRequested ? <Foresight /> : null;
 }

@@ -1,4 +1,4 @@
-import type { AppParts } from '../../app/app.ts';
+import type { AppServices } from '../../app/app.ts';
 import { ClusterPicture, type FirstPicture } from './painting/cluster-picture.ts';
 import { skeleton } from './skeleton.ts';
 
@@ -8,7 +8,7 @@ const holds = (query: string): boolean => matchMedia(query).matches;
  * Puts the page's skeleton into `root` and the running cluster into it, where the page will have it.
  * A page that was opened by a link waits for what the link says instead.
  */
-export function firstPicture(root: HTMLElement, app: AppParts): FirstPicture {
+export function firstPicture(root: HTMLElement, app: AppServices): FirstPicture {
   const { page, canvasHost } = skeleton(app.store.getState().settings);
   root.replaceChildren(page);
   let picture: ClusterPicture | null = null;
@@ -28,7 +28,7 @@ export function firstPicture(root: HTMLElement, app: AppParts): FirstPicture {
 
 const opensLink = (): boolean => location.hash.length > 1;
 
-function shown(container: HTMLElement, app: AppParts): ClusterPicture {
+function shown(container: HTMLElement, app: AppServices): ClusterPicture {
   const picture = new ClusterPicture(container, app.player);
   const { focusGroup, settings } = app.store.getState();
   picture.setDisplayOptions({

@@ -1,5 +1,5 @@
-import { panelNow } from '../../app/store/settings.ts';
-import type { Settings } from '../../app/store/storage.ts';
+import { activePanel } from '../../app/store/settings.ts';
+import type { UserSettings } from '../../app/store/storage.ts';
 import headerStyles from './header/header.module.css';
 import { arrangementFor, QUERIES } from './hooks/arrangement.ts';
 import frameStyles from './layout/frame.module.css';
@@ -24,7 +24,7 @@ function box(className: string | undefined, ...children: HTMLElement[]): HTMLEle
  * The empty regions of the page, each where and as large as React will put it: the same style sheets,
  * and nothing in them yet. Nothing moves when React takes over.
  */
-export function skeleton(settings: Settings): Skeleton {
+export function skeleton(settings: UserSettings): Skeleton {
   const arrangement = arrangementFor({
     short: matchMedia(QUERIES.short).matches,
     wide: matchMedia(QUERIES.wide).matches,
@@ -42,7 +42,7 @@ export function skeleton(settings: Settings): Skeleton {
   page.dataset['arrangement'] = arrangement;
   page.dataset['tab'] = 'cluster';
   const isPhone = arrangement === 'narrow';
-  const open = panelNow({ panel: undefined, settings });
+  const open = activePanel({ panel: undefined, settings });
   if (isPhone) panels.dataset['phone'] = 'true';
   else if (open && arrangement !== 'short') page.dataset['panel'] = open;
   page.style.setProperty('--panel-share', `${settings.panel.size}vw`);

@@ -1,10 +1,14 @@
-import { type AppParts, createApp, type Platform } from '../../app/app.ts';
-import { browserFrames, browserStorage, prefersReducedMotion } from '../../app/browser/browser.ts';
-import { PAGE_VERSION } from '../../app/console/version.ts';
-import { ALONE, beginPlaying } from '../../app/player/begin-playing.ts';
-import type { Settings } from '../../app/store/storage.ts';
-import { browserAddress } from '../../app/url/browser-address.ts';
-import { opensSimply } from '../../app/url/link.ts';
+import { type AppServices, createApp, type Platform } from '../../app/app.ts';
+import {
+  browserFrameScheduler,
+  browserStorage,
+  prefersReducedMotion,
+} from '../../app/browser/browser.ts';
+import { APP_VERSION } from '../../app/console/version.ts';
+import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/begin-playing.ts';
+import type { UserSettings } from '../../app/store/storage.ts';
+import { browserUrl } from '../../app/url/browser-address.ts';
+import { opensLandingPage } from '../../app/url/link.ts';
 import { DEFAULT_RUN, findPreset } from '../../scenario/presets.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { RestOfPage } from '../landing/header.ts';
@@ -44,13 +48,13 @@ export function start(root: HTMLElement, first?: FirstStage): WorkbenchHandle {
   const page = import('./mount.tsx');
   const panels = import('./panels.tsx');
   const platform: Platform = {
-    frames: browserFrames,
-    address: browserAddress,
+    frames: browserFrameScheduler,
+    addressBar: browserUrl,
     storage: browserStorage,
     reducedMotion: prefersReducedMotion,
     focus: {
       focusRegion,
-      focused,
+      focusedEntity: focused,
       focusFilter: () => {
         app.store.getState().setLanding(false);
         app.store.getState().openPanel('events');
@@ -59,13 +63,16 @@ export function start(root: HTMLElement, first?: FirstStage): WorkbenchHandle {
     },
     page: { print: () => void printPage(app), reload: () => void reloadPage() },
     target: window,
-    version: PAGE_VERSION,
+    version: APP_VERSION,
   };
-  const app = createApp(platform, first?.playing ?? beginPlaying(browserFrames, CALM_RUN, ALONE));
-  const simple = first !== undefined || opensSimply(browserAddress.fragment());
+  const app = createApp(
+    platform,
+    first?.playing ?? createPlayer(browserFrameScheduler, CALM_RUN, DEFAULT_PLAYER_HOOKS),
+  );
+  const simple = first !== undefined || opensLandingPage(browserUrl.fragment());
   app.store.getState().setLanding(simple);
   keepTheme(app);
-  explainTerms(app.player, { appUrl: browserAddress.base(), opensNewTab: false });
+  explainTerms(app.player, { appUrl: browserUrl.base(), opensNewTab: false });
   listenForKeys(app);
   listenForLongPresses();
   // Begun first: the room of the first picture depends on which panel is open.
@@ -88,14 +95,14 @@ export function start(root: HTMLElement, first?: FirstStage): WorkbenchHandle {
 }
 
 /** The sheet listens to the browser's own printing: all it takes is to be there. */
-async function printPage({ store }: AppParts): Promise<void> {
+async function printPage({ store }: AppServices): Promise<void> {
   if (await sheetReady) print();
   else store.getState().toast(PRINT_UNAVAILABLE_TEXT, { tone: 'problem' });
 }
 
 /** Theme and palette live on the root element; `theme.js` puts them there before the first paint. */
-function keepTheme({ store }: AppParts): void {
-  const apply = ({ theme, palette }: Settings): void => {
+function keepTheme({ store }: AppServices): void {
+  const apply = ({ theme, palette }: UserSettings): void => {
     const root = document.documentElement;
     if (theme === 'system') delete root.dataset['theme'];
     else root.dataset['theme'] = theme;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { ALONE, beginPlaying } from '../../../app/player/begin-playing.ts';
-import { HandFrames } from '../../../app/player/player.testkit.ts';
+import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../../app/player/begin-playing.ts';
+import { FakeFrames } from '../../../app/player/player.testkit.ts';
 import { LifecycleTracker } from '../../../app/reading/tales.ts';
 import { createLandingRun } from '../../../scenario/first-run.ts';
 import { findPreset } from '../../../scenario/presets.ts';
@@ -29,9 +29,13 @@ function momentAt(
   showsPage = false,
 ): LandingMoment {
   const interventions = acts.map((act, i) => ({ at: { timeUs: millis(3) + i, n: 0 }, act }));
-  const { player } = beginPlaying(new HandFrames(), { ...run, interventions }, ALONE);
+  const { player } = createPlayer(
+    new FakeFrames(),
+    { ...run, interventions },
+    DEFAULT_PLAYER_HOOKS,
+  );
   player.seek({ timeUs: millis(ms), n: 0 });
-  const lifecycles = new LifecycleTracker(player).now();
+  const lifecycles = new LifecycleTracker(player).current();
   return readMoment(player.view(), lifecycles, null, {
     page: showsPage ? lifecycles.page : null,
     selectedLsn: null,

@@ -1,4 +1,4 @@
-import type { AppParts } from '../../../app/app.ts';
+import type { AppServices } from '../../../app/app.ts';
 import type { QuestionController } from '../../../app/questions/asking.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { AppStore } from '../../../app/store/app-store.ts';
@@ -29,14 +29,14 @@ export function letZoom(
 /** Lists the questions over the first stage. `goOn` opens the second one, with a transition between the pictures. */
 export function openList(
   first: Pick<LandingPage, 'root' | 'stopStepping'>,
-  { store, questions, story }: AppParts,
+  { store, questions, story }: AppServices,
   goOn: () => void,
 ): void {
   const list = new QuestionList({
     open: (name) => (name === 'write' ? goOn() : void questions.open(name)),
     stay: () => first.stopStepping(),
     read: (page) => {
-      questions.keep();
+      questions.saveState();
       openStoryList(store, story, page);
     },
   });
@@ -61,7 +61,7 @@ export function lectureOn(first: LandingPage, { player, store, goOn }: Hall): vo
     onward: () => {
       const next = player.view().hosts.find(isNodeReachable);
       if (first.goesOn() || !next) goOn();
-      else player.carryOut({ op: 'crash', target: next.id });
+      else player.executeAct({ op: 'crash', target: next.id });
     },
     back: () => player.undo(),
     leave: () => store.getState().setPresenting(false),

@@ -1,9 +1,9 @@
 import type { SqlRunner } from '../../../app/answers/sql-runner.ts';
-import type { Playing } from '../../../app/player/begin-playing.ts';
+import type { PlayerHandle } from '../../../app/player/begin-playing.ts';
 import type { QuestionController } from '../../../app/questions/asking.ts';
 import type { AppStore } from '../../../app/store/app-store.ts';
 import { openStoryList } from '../../../app/story/story-list.ts';
-import type { StoryShelf } from '../../../app/story/story-shelf.ts';
+import type { StoryLoader } from '../../../app/story/story-shelf.ts';
 import { createElement } from '../../../graphics/host/dom.ts';
 import { PictureHost } from '../../../graphics/host/picture-host.ts';
 import type { DisplayItem, Scene } from '../../../graphics/scene/drawing/display.ts';
@@ -54,11 +54,11 @@ const SIDEWAYS = { minWidthPx: 600, maxHeightPx: 480 };
 const PREPARE_MS = 1_000;
 
 interface StageParts {
-  readonly playing: Playing;
+  readonly playing: PlayerHandle;
   readonly questions: QuestionController;
   readonly store: AppStore;
   readonly sqlRunner: SqlRunner;
-  readonly story: StoryShelf;
+  readonly story: StoryLoader;
 }
 
 /** One question at a time: its picture, its sentence, what to do, and the way on. Knows no React. */
@@ -94,11 +94,11 @@ export class QuestionStage {
       choose: (slider, step) => {
         // Where a slider leads is shown at once.
         this.#lastFrame = null;
-        questions.choose(slider, step);
+        questions.setSlider(slider, step);
       },
       undo: () => playing.player.undo(),
       readOn: (chapter) => {
-        questions.keep();
+        questions.saveState();
         void story.open(parseStepRef(chapter));
       },
       list: () => this.#list.open(store.getState().question, store.getState().settings.seen),
@@ -106,13 +106,13 @@ export class QuestionStage {
     this.#list = new QuestionList({
       open: (name) => void questions.open(name),
       read: (page) => {
-        questions.keep();
+        questions.saveState();
         openStoryList(store, story, page);
       },
     });
     this.#bar = new QuestionBar(playing.player, {
       go: (by) => this.#go(by),
-      skip: () => void questions.skip(),
+      skip: () => void questions.skipToNextEvent(),
     });
     stage.setAttribute('aria-labelledby', 'says');
     const regions = { header, stage, playback: this.#bar.root };
@@ -240,7 +240,7 @@ export class QuestionStage {
     const caption = this.#currentCaption();
     this.#captionBox.show(name, caption, player.canUndo());
     this.#bar.show(name, caption);
-    if (caption.isAnswered) store.getState().keepSeen(name);
+    if (caption.isAnswered) store.getState().markQuestionSeen(name);
     this.#prepare(name);
     this.#sql.root.hidden = name !== 'own';
   }
@@ -250,7 +250,7 @@ export class QuestionStage {
     const next = adjacentQuestionScreen(name, 1);
     if (this.#prepared === name || !next) return;
     this.#prepared = name;
-    setTimeout(() => void this.#parts.questions.prepare(next), PREPARE_MS);
+    setTimeout(() => void this.#parts.questions.preload(next), PREPARE_MS);
   }
 
   /** What stands elsewhere now than a moment ago goes there. */
@@ -266,7 +266,7 @@ export class QuestionStage {
   }
 
   #press(action: QuestionAction): void {
-    void this.#parts.questions.press(action);
+    void this.#parts.questions.runAction(action);
   }
 
   #go(by: 1 | -1): void {

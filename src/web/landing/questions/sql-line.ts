@@ -1,5 +1,5 @@
 import { submitSqlDraft } from '../../../app/answers/answering.ts';
-import { type SqlRunner, TAKEN_BACK } from '../../../app/answers/sql-runner.ts';
+import { type SqlRunner, UNDONE_OUTCOME } from '../../../app/answers/sql-runner.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { AppStore, SqlOutcome } from '../../../app/store/app-store.ts';
 import { createElement } from '../../../graphics/host/dom.ts';
@@ -17,14 +17,14 @@ const EXAMPLE = "UPDATE shop.orders SET item = 'tea' WHERE id = 1000";
 /** What became of a statement, short enough to stand beside it. */
 function summarizeOutcome(outcome: SqlOutcome | undefined): string {
   // The history also holds statements from the other questions, which say nothing about this run.
-  if (outcome === TAKEN_BACK) return '';
+  if (outcome === UNDONE_OUTCOME) return '';
   switch (outcome?.kind) {
     case 'waiting':
       return 'no reply yet';
     case 'result':
-      return outcome.tables.at(-1)?.sentence ?? '';
+      return outcome.tables.at(-1)?.message ?? '';
     case 'problem':
-      return outcome.sentence;
+      return outcome.message;
     case undefined:
       return '';
   }

@@ -65,7 +65,7 @@ function playAndCheck(question: Asked, done: readonly string[]): void {
   let shown = '';
   for (let frame = 0; player.state() !== 'paused'; frame++) {
     if (frame > MAX_FRAMES) throw new Error('playback never stops');
-    frames.pass(32);
+    frames.advance(32);
     const { headline } = questions.caption() ?? fallbackCaption(questions.moment());
     if (headline !== shown) expectTrue(question, done);
     shown = headline;
@@ -75,10 +75,10 @@ function playAndCheck(question: Asked, done: readonly string[]): void {
 
 async function askedWithSeed(name: QuestionScreenName, seed: number): Promise<Asked> {
   const question = await openTestQuestion(name);
-  const { player, rest } = question;
+  const { player, playUntilPaused } = question;
   player.open({ ...player.run(), seed }, player.position());
   await player.settled();
-  rest();
+  playUntilPaused();
   expectTrue(question, []);
   return question;
 }
@@ -95,7 +95,7 @@ it.each(CASES)(
       // Repeating an action after the answer shows no new caption, and is slow.
       if (!action || (isAnswered && done.includes(action.label))) break;
       done.push(action.label);
-      await question.questions.press(action);
+      await question.questions.runAction(action);
       playAndCheck(question, done);
     }
   },
@@ -121,7 +121,7 @@ it.each(CASES)('says only what is so, whatever somebody does: %s, seed %i', asyn
     const action = roll(2) === 0 ? questions.caption()?.action : undefined;
     const act = anyAct(player.view(), roll);
     done.push(action?.label ?? JSON.stringify(act));
-    await (action ? questions.press(action) : questions.act(act));
+    await (action ? questions.runAction(action) : questions.act(act));
     playAndCheck(question, done);
   }
 });

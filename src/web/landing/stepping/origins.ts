@@ -75,10 +75,10 @@ export function describeRecordOrigin(
   reader: LifecycleTracker,
 ): OriginQuestion {
   const statement =
-    findStatementForRecord(reader.back(), lsn) ??
+    findStatementForRecord(reader.eventsNewestFirst(), lsn) ??
     'The statement that wrote it is no longer in the history.';
   if (!holder) return { lsn, headline: `Redo record ${lsn} wrote this row.`, statement };
-  const from = findRecordSource(reader.back(), holder.id, lsn)?.from ?? 'writer';
+  const from = findRecordSource(reader.eventsNewestFirst(), holder.id, lsn)?.from ?? 'writer';
   const other = group.segments.find(({ id }) => id === from)?.host ?? from;
   const by = from === 'writer' ? 'the writer' : `${other}, by gossip`;
   return { lsn, headline: `${holder.host} received redo record ${lsn} from ${by}.`, statement };

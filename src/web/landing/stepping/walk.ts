@@ -3,7 +3,7 @@ import {
   stopAtNextPageReadStage,
   stopAtNextWriteStage,
 } from '../../../analysis/history/next-station.ts';
-import { lackedRow } from '../../../app/reading/lacked-row.ts';
+import { findRowUncachedOnReplica } from '../../../app/reading/lacked-row.ts';
 import type { LifecycleTracker } from '../../../app/reading/tales.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
@@ -52,9 +52,9 @@ export class Walk {
 
   /** What the next step is called. */
   get next(): string {
-    const { write, page } = this.#reader.now();
+    const { write, page } = this.#reader.current();
     if (this.mode === 'page') return isOver(page) ? 'Resume' : 'Next step';
-    return isOver(write) && lackedRow(this.#player) ? 'Read it back' : 'Next step';
+    return isOver(write) && findRowUncachedOnReplica(this.#player) ? 'Read it back' : 'Next step';
   }
 
   /** Pauses on a write that cannot proceed, to show the step at which it is stuck. */
@@ -65,13 +65,13 @@ export class Walk {
 
   /** To the next station; who has only watched begins with the next write, unless the present one `waits`. */
   forward(waits: boolean): void {
-    const { write, page } = this.#reader.now();
+    const { write, page } = this.#reader.current();
     if (this.mode === 'play' && !waits) {
       void this.#begin();
     } else if (this.mode === 'page') {
       if (isOver(page)) this.#player.play();
       else this.#player.stepTo(stopAtNextPageReadStage(page));
-    } else if (this.mode === 'write' && isOver(write) && lackedRow(this.#player)) {
+    } else if (this.mode === 'write' && isOver(write) && findRowUncachedOnReplica(this.#player)) {
       void this.#startPageRead(write?.commitLsn ?? 0);
     } else {
       this.#turn('write');
@@ -98,15 +98,15 @@ export class Walk {
       if (!(await player.settled())) return;
       player.finishStep();
     }
-    const row = lackedRow(player);
+    const row = findRowUncachedOnReplica(player);
     if (row) player.intervene(row.readAct);
-    player.stepTo(stopAtNextPageReadStage(this.#reader.now().page));
+    player.stepTo(stopAtNextPageReadStage(this.#reader.current().page));
     // Until the request leaves, the picture would show the previous read.
     if (await player.settled()) player.finishStep();
   }
 
   back(): void {
-    const { page } = this.#reader.now();
+    const { page } = this.#reader.current();
     const inPage =
       this.mode === 'page' ? previousStagePosition(page, this.#player.position()) : null;
     const to = inPage ?? this.#reader.previousStagePosition();

@@ -1,4 +1,4 @@
-import type { Milestone } from '../../../app/reading/moment-of.ts';
+import type { WriteMilestone } from '../../../app/reading/moment-of.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ActionTargetKind } from '../../../scenario/acts/act-kind.ts';
 import { ACTION_PROVIDERS } from '../../../scenario/acts/acts.ts';
@@ -15,8 +15,8 @@ const selects = (kind: EntityRef['kind'], id: string | number, name: string): Ac
   does: { select: { kind, id: String(id) } },
 });
 
-const goes = (label: string, goTo: Milestone): Action => ({
-  id: `go to ${goTo.of}`,
+const goes = (label: string, goTo: WriteMilestone): Action => ({
+  id: `go to ${goTo.kind}`,
   group: 'Inspect',
   label,
   does: { goTo },
@@ -85,12 +85,12 @@ function actionsOf(view: ClusterView, { kind, id }: EntityRef): readonly Action[
           label: 'Follow this write',
           does: { follow: Number(id) },
         },
-        goes('Go to the client’s reply', { of: 'answer', txn: Number(id) }),
+        goes('Go to the client’s reply', { kind: 'answer', txn: Number(id) }),
       ];
     case 'record':
       return [
-        goes('Go to when it is sent', { of: 'sending', lsn: Number(id) }),
-        goes('Go to when it is durable', { of: 'durability', lsn: Number(id) }),
+        goes('Go to when it is sent', { kind: 'sending', lsn: Number(id) }),
+        goes('Go to when it is durable', { kind: 'durability', lsn: Number(id) }),
       ];
     case 'zone':
       return acts(view, id, 'zone');

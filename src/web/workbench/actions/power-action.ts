@@ -1,4 +1,4 @@
-import type { Milestone } from '../../../app/reading/moment-of.ts';
+import type { WriteMilestone } from '../../../app/reading/moment-of.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ActionProvider, Deed } from '../../../scenario/acts/act-kind.ts';
 import { ACTION_PROVIDERS } from '../../../scenario/acts/acts.ts';
@@ -31,7 +31,7 @@ export interface Action {
     | { readonly select: EntityRef }
     | { readonly focusGroup: number }
     | { readonly follow: number }
-    | { readonly goTo: Milestone };
+    | { readonly goTo: WriteMilestone };
 }
 
 /** A deed as an action; what is on already is healed by doing it again. */

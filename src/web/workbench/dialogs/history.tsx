@@ -64,7 +64,7 @@ function Branches() {
   const { player, store } = usePage();
   const branches = useSummary((summary) => summary.branches);
   const switchTo = (id: number): void => {
-    player.switchTo(id);
+    player.switchToBranch(id);
     store.getState().dismissActions();
   };
   return (
@@ -95,7 +95,7 @@ const toUndoEntries = (verb: 'Undo' | 'Redo', list: readonly string[]): readonly
 
 function UndoHistory() {
   const { player, store } = usePage();
-  const undone = toUndoEntries('Undo', player.undoList()).map(({ key, what, times }) => (
+  const undone = toUndoEntries('Undo', player.undoLabels()).map(({ key, what, times }) => (
     <Entry
       key={key}
       what={what}
@@ -106,7 +106,7 @@ function UndoHistory() {
       }}
     />
   ));
-  const redone = toUndoEntries('Redo', player.redoList()).map(({ key, what, times }) => (
+  const redone = toUndoEntries('Redo', player.redoLabels()).map(({ key, what, times }) => (
     <Entry
       key={key}
       what={what}
@@ -125,8 +125,8 @@ function UndoHistory() {
 const MAX_INCIDENTS = 100;
 
 function Moments() {
-  const { player, track: feed } = usePage();
-  const track = feed.track();
+  const { player, timelineFeed: feed } = usePage();
+  const track = feed.data();
   const moments = track ? momentsOf(track) : [];
   return (
     <Section

@@ -10,7 +10,7 @@ export function RawLinkDialog() {
   const raw = problem?.raw ?? '';
   return (
     <Dialog title="Raw link data">
-      <p>{problem?.sentence}</p>
+      <p>{problem?.message}</p>
       <CopyText label="Link" value={raw} {...copying} />
       <div>
         <Button kind="primary" autoFocus onClick={() => void copying.copy(raw)}>

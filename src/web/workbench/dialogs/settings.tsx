@@ -1,4 +1,8 @@
-import type { Motion, ThemeSetting, Verbosity } from '../../../app/store/app-store.ts';
+import type {
+  AnnouncementVerbosity,
+  MotionSetting,
+  ThemeSetting,
+} from '../../../app/store/app-store.ts';
 import {
   PALETTE_NAMES,
   type PaletteName,
@@ -27,12 +31,12 @@ const LABELS = [
   ['usual', 'As many as fit'],
   ['few', 'Only lost, slow, quorum-completing, and selected messages'],
 ] as const;
-const MOTIONS: readonly (readonly [Motion, string])[] = [
+const MOTIONS: readonly (readonly [MotionSetting, string])[] = [
   ['system', 'Match system setting'],
   ['full', 'Full'],
   ['reduced', 'Reduced: no animation, one key event at a time'],
 ];
-const VERBOSITIES: readonly (readonly [Verbosity, string])[] = [
+const VERBOSITIES: readonly (readonly [AnnouncementVerbosity, string])[] = [
   ['milestones', 'Major events only'],
   ['every step', 'Every step'],
   ['off', 'Off'],
@@ -52,56 +56,56 @@ export function SettingsDialog() {
   const { store } = usePage();
   const settings = useApp((state) => state.settings);
   const blocked = useApp((state) => state.storageBlocked);
-  const { change, resetLayout } = store.getState();
+  const { updateSettings, resetLayout } = store.getState();
   return (
     <Dialog title="Settings">
       <Choice
         name="Theme"
         options={THEMES}
         value={settings.theme}
-        onChange={(theme) => change({ theme })}
+        onChange={(theme) => updateSettings({ theme })}
       />
       <Choice
         name="Colors"
         options={PALETTE_OPTIONS}
         value={settings.palette}
-        onChange={(palette) => change({ palette })}
+        onChange={(palette) => updateSettings({ palette })}
       />
       <Choice
         name="Message labels in the Cluster and Space-time views"
         options={LABELS}
         value={settings.labels}
-        onChange={(labels) => change({ labels })}
+        onChange={(labels) => updateSettings({ labels })}
       />
       <Choice
         name="Motion"
         options={MOTIONS}
         value={settings.motion}
-        onChange={(motion) => change({ motion })}
+        onChange={(motion) => updateSettings({ motion })}
       />
       <Choice
         name="Playback pace"
         options={PACES}
         value={settings.pace}
-        onChange={(pace) => change({ pace })}
+        onChange={(pace) => updateSettings({ pace })}
       />
       <Choice
         name="Timeline scale"
         options={SCALES}
         value={settings.timeScale}
-        onChange={(timeScale) => change({ timeScale })}
+        onChange={(timeScale) => updateSettings({ timeScale })}
       />
       <Choice
         name="Screen reader announcements"
         options={VERBOSITIES}
         value={settings.verbosity}
-        onChange={(verbosity) => change({ verbosity })}
+        onChange={(verbosity) => updateSettings({ verbosity })}
       />
       <label className={styles['option']}>
         <input
           type="checkbox"
           checked={settings.singleKeys}
-          onChange={({ target }) => change({ singleKeys: target.checked })}
+          onChange={({ target }) => updateSettings({ singleKeys: target.checked })}
         />
         Single-key shortcuts
       </label>

@@ -21,7 +21,7 @@ function Offer({ id }: { readonly id: string }) {
   const command = useCommand(id);
   // What is on depends on the run.
   useSummary((summary) => summary);
-  if (command.pressed?.()) return null;
+  if (command.isPressed?.()) return null;
   return (
     <Button keys={command.keys[0]} onClick={() => void command.run()}>
       {command.title()}

@@ -1,5 +1,5 @@
 import { zipSync } from 'fflate';
-import { VIEWS, type ViewTab } from '../../../app/store/views.ts';
+import { VIEW_TABS, type ViewTab } from '../../../app/store/views.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import type { PageParts } from '../hooks/page.ts';
 import { type ExportedPicture, pictureNow } from './picture.ts';
@@ -41,20 +41,20 @@ export async function allViews(
 ): Promise<AllViews | null> {
   const { store, links } = page;
   const { isLanding, tab, asTable, setLanding, setTab, setAsTable } = store.getState();
-  const release = links.hold();
+  const release = links.suspendUrlUpdates();
   const files: Record<string, Uint8Array<ArrayBuffer>> = {};
   const missing: string[] = [];
   let last = tab;
   try {
     setLanding(false);
     setAsTable(false);
-    for (const [i, { id, title }] of VIEWS.entries()) {
+    for (const [i, { id, title }] of VIEW_TABS.entries()) {
       if (store.getState().dialog !== 'share') return null;
       onProgress(title, i + 1);
       last = id;
       setTab(id);
       await shown(page, id, options.theme);
-      const picture = pictureNow(page, { ...options, link: links.linkHere() });
+      const picture = pictureNow(page, { ...options, link: links.currentLink() });
       if (picture) files[`${i + 1}-${id}.${ending}`] = await make(picture);
       else missing.push(title);
     }

@@ -1,4 +1,4 @@
-import { billing } from '../../../app/reading/known-bill.ts';
+import { createCostEstimator } from '../../../app/reading/known-bill.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import {
   BILL_LINE_ITEMS,
@@ -24,9 +24,9 @@ export function billTable(
   typed: Readonly<Record<string, number>>,
 ): ExportedTable {
   const { scenario, seed } = player.run();
-  const { usage, bill, origin } = billing()(player, typed);
+  const { usage, bill, priceSource } = createCostEstimator()(player, typed);
   const used: Partial<Record<string, number>> = { writes: usage.writeIos, reads: usage.readIos };
-  const prices = `prices: ${origin}`;
+  const prices = `prices: ${priceSource}`;
   const stretch = `${formatClockTime(usage.fromUs)} to ${formatClockTime(player.shownUs())}`;
   return {
     name: 'costs',

@@ -1,6 +1,6 @@
 import type { AckedCommit } from '../../../analysis/history/commits/answered-commits.ts';
 import { MetricsHistory } from '../../../analysis/history/metrics/metrics-history.ts';
-import { RunReader } from '../../../app/reading/run-reader.ts';
+import { IncrementalRunReader } from '../../../app/reading/run-reader.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../text/format.ts';
@@ -30,8 +30,8 @@ const COLUMNS: ExportedTable['columns'] = [
 /** What was measured of every commit answered up to the present moment, as far back as it is kept. */
 export function commitsTable(player: RunPlayer, link: string): ExportedTable {
   const { scenario, seed } = player.run();
-  const reader = new RunReader(() => new MetricsHistory(scenario.config));
-  const { commits, fromUs } = reader.upToNow(player);
+  const reader = new IncrementalRunReader(() => new MetricsHistory(scenario.config));
+  const { commits, fromUs } = reader.readToPlayhead(player);
   const until = formatClockTime(player.position().timeUs);
   const since = fromUs > 0 ? `from ${formatClockTime(fromUs)}` : 'from the beginning';
   const evictedNote = fromUs > 0 ? ' Earlier commits are no longer in memory.' : '';

@@ -1,4 +1,4 @@
-import type { AppParts } from '../../../app/app.ts';
+import type { AppServices } from '../../../app/app.ts';
 import { buildStandalonePage } from '../../../scenario/files/file.ts';
 import { findPublicBaseUrl } from '../../../scenario/files/run-page.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
@@ -19,7 +19,7 @@ async function emptyPage(): Promise<string> {
 export async function savePage({
   player,
   store,
-}: Pick<AppParts, 'player' | 'store'>): Promise<void> {
+}: Pick<AppServices, 'player' | 'store'>): Promise<void> {
   const { toast } = store.getState();
   const run = player.run();
   const at = player.position();

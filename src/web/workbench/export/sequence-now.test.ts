@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { testApp } from '../../../app/app.testkit.ts';
+import { createPausedTestApp } from '../../../app/app.testkit.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import { sequenceNow } from './sequence-now.ts';
 
@@ -8,7 +8,7 @@ const LINK = 'https://example.test/#v1';
 const LONG_US = millis(6_000);
 
 async function desk() {
-  const { app, api } = await testApp();
+  const { app, api } = await createPausedTestApp();
   await api.seek(millis(12));
   const { player, store } = app;
   return { player, store, drawn: () => sequenceNow({ player, store, link: LINK }) };
@@ -35,7 +35,7 @@ describe('the sequence diagram at hand', () => {
     const { store, drawn } = await desk();
     store.getState().select({ kind: 'transaction', id: '9' });
     expect(drawn()).toMatchObject({ name: 'transaction 9' });
-    store.getState().follow(10);
+    store.getState().followTxn(10);
     expect(drawn().description).toBe('It shows transaction 10 up to this moment.');
     expect(drawn().text).toContain('committed transaction 10 at LSN 1006');
   });
@@ -47,7 +47,7 @@ describe('the sequence diagram at hand', () => {
     expect(drawn().description).toMatch(
       /^The diagram shows all messages from 0\.000 ms to [1-5]\.\d+ s\./,
     );
-    store.getState().follow(10);
+    store.getState().followTxn(10);
     const { description, text } = drawn();
     expect(description).toMatch(/^It shows transaction 10 up to [1-5]\.\d+ s\.$/);
     expect(text).toContain('committed transaction 10 at LSN 1006');
@@ -55,7 +55,7 @@ describe('the sequence diagram at hand', () => {
 
   it('says when nothing is kept of it', async () => {
     const { store, drawn } = await desk();
-    store.getState().follow(999_999);
+    store.getState().followTxn(999_999);
     expect(drawn().description).toMatch(
       /^Transaction 999999 has no writes .*\. The diagram shows all messages from /,
     );

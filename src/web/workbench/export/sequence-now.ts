@@ -1,7 +1,7 @@
 import { findEvent } from '../../../app/accounts/find-event.ts';
-import { beginningOf } from '../../../app/accounts/find-record.ts';
-import { finishedAtOnce } from '../../../app/clock/errand.ts';
-import { firstFrom } from '../../../app/run/first-from.ts';
+import { txnStartComparator } from '../../../app/accounts/find-record.ts';
+import { runToCompletion } from '../../../app/clock/errand.ts';
+import { findFirstEventAtOrAfter } from '../../../app/run/first-from.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { AppStore } from '../../../app/store/app-store.ts';
 import {
@@ -59,7 +59,7 @@ export function sequenceNow({ player, store, link }: SequenceSources): SequenceN
   const loop = player.loop();
   const endUs = Math.min(nowUs, loop?.toUs ?? nowUs);
   const fromUs = Math.min(endUs, loop?.fromUs ?? Math.max(0, nowUs - STRETCH_US));
-  const read = readFrom(player, firstFrom(player, { timeUs: fromUs, n: 0 }));
+  const read = readFrom(player, findFirstEventAtOrAfter(player, { timeUs: fromUs, n: 0 }));
   const toUs = Math.min(endUs, read.cutUs ?? endUs);
   const stretch = draw({ kind: 'range', fromUs, toUs }, read);
   const description = `The diagram shows all messages from ${formatClockTime(fromUs)} to ${formatClockTime(toUs)}.`;
@@ -86,7 +86,7 @@ function readFrom(player: SequenceSources['player'], first: number): Read {
 }
 
 function aroundTxn(player: SequenceSources['player'], txn: number): Read {
-  const begun = finishedAtOnce(findEvent(player, beginningOf(txn)));
+  const begun = runToCompletion(findEvent(player, txnStartComparator(txn)));
   if (typeof begun === 'string') return NOTHING;
   return readFrom(player, Math.max(1, begun.count - BEFORE_EVENTS));
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { testApp } from '../../../app/app.testkit.ts';
+import { createPausedTestApp } from '../../../app/app.testkit.ts';
 import { billTable } from './bill-table.ts';
 import { commitsTable } from './commits-table.ts';
 import { eventsTable } from './events-table.ts';
@@ -13,7 +13,7 @@ const columnOf = ({ columns, rows }: ExportedTable, key: string) => {
 };
 
 async function desk(timeUs: number) {
-  const { app, api } = await testApp();
+  const { app, api } = await createPausedTestApp();
   await api.seek(timeUs);
   return app.player;
 }

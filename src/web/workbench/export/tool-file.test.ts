@@ -1,12 +1,12 @@
 import { describe, expect, it, vi } from 'vitest';
-import { testApp } from '../../../app/app.testkit.ts';
+import { createPausedTestApp } from '../../../app/app.testkit.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { toolFile } from './tool-file.ts';
 
 const LINK = 'https://example.test/#v1';
 
 const desk = async (ms: number) => {
-  const { app, api } = await testApp();
+  const { app, api } = await createPausedTestApp();
   await api.seek(millis(ms));
   return app.player;
 };

@@ -1,4 +1,4 @@
-import { firstFrom } from '../../../app/run/first-from.ts';
+import { findFirstEventAtOrAfter } from '../../../app/run/first-from.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { toNodeEvents } from '../../../scenario/tools/machine-events.ts';
 import { TRACE_VIEWERS, type TraceViewerId } from '../../../scenario/tools/tools.ts';
@@ -39,8 +39,10 @@ export function toolFile(player: Shown, link: string, id: TraceViewerId): ToolFi
 
 function shown(player: Shown, maxEvents: number): readonly AuroraEvent[] {
   const loop = player.loop();
-  const begins = loop ? firstFrom(player, { timeUs: loop.fromUs, n: 0 }) : 1;
-  const last = loop ? firstFrom(player, { timeUs: loop.toUs + 1, n: 0 }) - 1 : player.count();
+  const begins = loop ? findFirstEventAtOrAfter(player, { timeUs: loop.fromUs, n: 0 }) : 1;
+  const last = loop
+    ? findFirstEventAtOrAfter(player, { timeUs: loop.toUs + 1, n: 0 }) - 1
+    : player.count();
   // Of a long run what is at hand, or as much as the tool takes where somebody has gone back further.
   const first = Math.max(begins, Math.min(player.cachedRange().from, last - maxEvents));
   return eventsBetween(player, first, last);

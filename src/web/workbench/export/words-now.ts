@@ -1,4 +1,4 @@
-import { VIEWS, type ViewTab } from '../../../app/store/views.ts';
+import { VIEW_TABS, type ViewTab } from '../../../app/store/views.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../text/format.ts';
 import type { PageParts } from '../hooks/page.ts';
@@ -23,7 +23,7 @@ export function currentExportCaption({
 }: Pick<PageParts, 'player' | 'store' | 'showing'>): ExportCaption {
   const state = store.getState();
   const tab = state.isLanding ? 'cluster' : state.tab;
-  const { title: view = '', description = '' } = VIEWS.find(({ id }) => id === tab) ?? {};
+  const { title: view = '', description = '' } = VIEW_TABS.find(({ id }) => id === tab) ?? {};
   const { scenario, seed, interventions } = player.run();
   const moment = formatClockTime(player.position().timeUs);
   const verdict = showing.verdict?.();

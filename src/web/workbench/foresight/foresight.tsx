@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
-import type { Prospect } from '../../../app/store/app-store.ts';
+import type { ActionPreviewState } from '../../../app/store/app-store.ts';
 import { useApp, usePage } from '../hooks/page.ts';
 import { classes } from '../kit/classes.ts';
 import popover from '../kit/popover.module.css';
@@ -11,22 +11,22 @@ import { FORESEEN_ID } from './use-foresight.ts';
 const GAP_PX = 6;
 const EDGE_PX = 8;
 
-const askerOf = ({ asker }: Pick<Prospect, 'asker'>): HTMLElement | null =>
-  document.querySelector(`[data-asks="${CSS.escape(asker)}"]`);
+const askerOf = ({ controlId }: Pick<ActionPreviewState, 'controlId'>): HTMLElement | null =>
+  document.querySelector(`[data-asks="${CSS.escape(controlId)}"]`);
 
 /** What the control pointed at would do, beside that control and above everything. */
 export function ForesightNote() {
-  const { foresight } = usePage();
+  const { actionPreview } = usePage();
   const box = useRef<HTMLSpanElement>(null);
-  const prospect = useApp((state) => state.foreseen);
-  const asker = prospect?.asker;
+  const prospect = useApp((state) => state.preview);
+  const controlId = prospect?.controlId;
   useLayoutEffect(() => {
     const control = prospect && askerOf(prospect);
     if (box.current && control) place(box.current, control);
   });
   useEffect(() => {
-    if (asker === undefined) return;
-    const dismiss = (): void => foresight.forget(asker);
+    if (controlId === undefined) return;
+    const dismiss = (): void => actionPreview.cancel(controlId);
     // Also where the control is only pointed at and has no focus.
     const onKeyDown = (event: KeyboardEvent): void => {
       if (event.key !== 'Escape') return;
@@ -36,26 +36,26 @@ export function ForesightNote() {
     addEventListener('keydown', onKeyDown, true);
     // Only where the control goes along: events scroll by themselves while a run plays.
     const onScroll = ({ target }: Event): void => {
-      if (target instanceof Node && target.contains(askerOf({ asker }))) dismiss();
+      if (target instanceof Node && target.contains(askerOf({ controlId }))) dismiss();
     };
     addEventListener('scroll', onScroll, true);
     return () => {
       removeEventListener('keydown', onKeyDown, true);
       removeEventListener('scroll', onScroll, true);
     };
-  }, [asker, foresight]);
+  }, [controlId, actionPreview]);
   if (!prospect) return null;
   // In the region of the control, so that it belongs to it; above everything all the same.
   const region = askerOf(prospect)?.closest('aside, main, section') ?? document.body;
   return createPortal(
     <span
       ref={box}
-      key={prospect.asker}
+      key={prospect.controlId}
       id={FORESEEN_ID}
       popover="manual"
       role="tooltip"
       className={classes(popover['popover'], styles['beside'])}
-      onPointerLeave={() => foresight.forget(prospect.asker)}
+      onPointerLeave={() => actionPreview.cancel(prospect.controlId)}
     >
       <Foretold result={prospect.result} />
     </span>,

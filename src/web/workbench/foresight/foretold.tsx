@@ -1,9 +1,9 @@
-import type { Prospect } from '../../../app/store/app-store.ts';
+import type { ActionPreviewState } from '../../../app/store/app-store.ts';
 import { formatDuration } from '../../../sim/aurora/narration/words.ts';
 import styles from './foretold.module.css';
 
 /** What would come of an act: sentences, and how far ahead they were seen. */
-export function Foretold({ result }: Pick<Prospect, 'result'>) {
+export function Foretold({ result }: Pick<ActionPreviewState, 'result'>) {
   const sentences = result?.sentences ?? [];
   return (
     <>
@@ -12,7 +12,7 @@ export function Foretold({ result }: Pick<Prospect, 'result'>) {
       </span>
       <span className={styles['ahead']}>
         {result?.done
-          ? `This is a preview of the next ${formatDuration(result.aheadUs)}. Your run has not changed.`
+          ? `This is a preview of the next ${formatDuration(result.simulatedUs)}. Your run has not changed.`
           : 'Previewing the outcome…'}
       </span>
     </>

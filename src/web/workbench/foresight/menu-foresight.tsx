@@ -16,18 +16,19 @@ interface MenuForesightProps {
 
 /** The foot of a menu: what the item pointed at would do, or else the first that does something. */
 export function MenuForesight({ first, all }: MenuForesightProps) {
-  const { foresight } = usePage();
-  const foreseen = useApp((state) => state.foreseen);
+  const { actionPreview } = usePage();
+  const foreseen = useApp((state) => state.preview);
   const act = first ? foreseeable(first) : null;
   const key = JSON.stringify(act);
-  const isFree = foreseen === null || foreseen.asker === FIRST;
+  const isFree = foreseen === null || foreseen.controlId === FIRST;
   // biome-ignore lint/correctness/useExhaustiveDependencies: an act that says the same is the same.
   useEffect(() => {
-    if (act && isFree) foresight.request({ asker: FIRST, act, aloud: false });
-  }, [key, isFree, foresight]);
-  useEffect(() => () => foresight.forget(FIRST), [foresight]);
+    if (act && isFree) actionPreview.request({ requesterId: FIRST, act, shouldAnnounce: false });
+  }, [key, isFree, actionPreview]);
+  useEffect(() => () => actionPreview.cancel(FIRST), [actionPreview]);
   if (!act) return null;
-  const menuPreview = foreseen && previewPlacementOf(foreseen.asker) === 'menu' ? foreseen : null;
+  const menuPreview =
+    foreseen && previewPlacementOf(foreseen.controlId) === 'menu' ? foreseen : null;
   const previewedKey = JSON.stringify(menuPreview?.act);
   const what = all.find((action) => JSON.stringify(foreseeable(action)) === previewedKey) ?? first;
   return (

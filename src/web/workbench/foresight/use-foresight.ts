@@ -28,20 +28,20 @@ interface PreviewTriggerProps {
 
 /** What a control needs so that pointing at it, or going to it, tells what it would do; null for what does nothing to the run. */
 export function useForesight(act: Act | null, place: PreviewPlacement = 'beside') {
-  const { foresight } = usePage();
+  const { actionPreview } = usePage();
   const id = useId();
-  const asker = `${place} ${id}`;
+  const requesterId = `${place} ${id}`;
   const isActive = useRef(false);
   const timer = useRef(0);
-  const described = useApp(({ foreseen }) => foreseen?.asker === asker);
-  const requestPreview = (aloud: boolean): void => {
+  const described = useApp(({ preview }) => preview?.controlId === requesterId);
+  const requestPreview = (shouldAnnounce: boolean): void => {
     clearTimeout(timer.current);
     isActive.current = true;
-    if (act) foresight.request({ asker, act, aloud });
+    if (act) actionPreview.request({ requesterId, act, shouldAnnounce });
   };
   const leave = (): void => {
     isActive.current = false;
-    foresight.forget(asker);
+    actionPreview.cancel(requesterId);
   };
   // Once it is done the control does something else, and what came of it is what is of interest.
   const key = JSON.stringify(act);
@@ -52,12 +52,12 @@ export function useForesight(act: Act | null, place: PreviewPlacement = 'beside'
   useEffect(
     () => () => {
       clearTimeout(timer.current);
-      foresight.forget(asker);
+      actionPreview.cancel(requesterId);
     },
-    [asker, foresight],
+    [requesterId, actionPreview],
   );
   const props: PreviewTriggerProps = {
-    'data-asks': asker,
+    'data-asks': requesterId,
     'aria-describedby': described ? FORESEEN_ID : undefined,
     onPointerEnter: ({ pointerType }) => {
       if (pointerType !== 'touch') requestPreview(false);

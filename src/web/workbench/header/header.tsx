@@ -1,6 +1,6 @@
 import { ChevronDown, Columns3, Search, Share2 } from 'lucide-react';
 import type { MouseEvent } from 'react';
-import { VIEWS } from '../../../app/store/views.ts';
+import { VIEW_TABS } from '../../../app/store/views.ts';
 import { useApp, useCommand, usePage, useSummary } from '../hooks/page.ts';
 import { useMedia } from '../hooks/use-media.ts';
 import { Button, IconButton } from '../kit/button.tsx';
@@ -87,7 +87,7 @@ function ViewTabs() {
   return (
     <div className={styles['views']}>
       <TabList label="Views">
-        {VIEWS.map(({ id, title }) => (
+        {VIEW_TABS.map(({ id, title }) => (
           <Tab
             key={id}
             id={id}
@@ -106,7 +106,7 @@ function ViewTabs() {
 /** All views in one, where there is no room for a row of them. */
 function ViewButton() {
   const tab = useApp((state) => state.tab);
-  const title = VIEWS.find(({ id }) => id === tab)?.title;
+  const title = VIEW_TABS.find(({ id }) => id === tab)?.title;
   return (
     <div className={styles['views']}>
       <OpensLater

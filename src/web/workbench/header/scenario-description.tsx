@@ -10,7 +10,7 @@ import styles from './scenario-description.module.css';
 /** The description of the scenario that was just opened. The picture shrinks to make room, so nothing is covered. */
 export function ScenarioDescription() {
   const { store, announce } = usePage();
-  const scenario = useApp((state) => state.described);
+  const scenario = useApp((state) => state.describedScenario);
   const simple = useApp((state) => state.isLanding);
   const strip = useRef<HTMLElement>(null);
   const height = useElementSize(strip)?.height ?? 0;
@@ -26,7 +26,7 @@ export function ScenarioDescription() {
   if (!scenario) return null;
   const close = (): void => {
     keepFocusInRegion();
-    store.getState().setDescribed(null);
+    store.getState().setDescribedScenario(null);
   };
   return (
     <section

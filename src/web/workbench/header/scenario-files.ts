@@ -1,5 +1,5 @@
-import type { AppParts } from '../../../app/app.ts';
-import { describeOpened } from '../../../app/browser/description.ts';
+import type { AppServices } from '../../../app/app.ts';
+import { showScenarioDescription } from '../../../app/browser/description.ts';
 import { notifyAdjustedSettings } from '../../../app/url/link.ts';
 import { parseScenarioFile, serializeScenarioFile } from '../../../scenario/files/file.ts';
 import { decodeFileText, MAX_FILE_BYTES } from '../../../scenario/files/file-text.ts';
@@ -7,7 +7,7 @@ import { newerEngineWarning } from '../../../scenario/links/link.ts';
 import { downloadText } from '../export/download.ts';
 import { LINK_HEAD } from '../export/table-text.ts';
 
-type Around = Pick<AppParts, 'player' | 'store' | 'sqlRunner' | 'questions'>;
+type Around = Pick<AppServices, 'player' | 'store' | 'sqlRunner' | 'questions'>;
 
 const TABLES = /\.(?:sql|csv|tsv)$/i;
 
@@ -30,12 +30,12 @@ export async function openUserFile(page: Around, file: File): Promise<void> {
   if (rateUs !== null) player.setRate(rateUs);
   // A moment that somebody saved does not run away.
   if (at) player.open(run, at);
-  else player.goOnIn(() => player.open(run));
-  describeOpened(store, run.scenario, at);
+  else player.keepPlayingAcross(() => player.open(run));
+  showScenarioDescription(store, run.scenario, at);
   // A question's words are true of its own run only.
   if (store.getState().isLanding) void page.questions.adopt('copies');
   if (lab !== '') {
-    store.getState().setLab(lab);
+    store.getState().setLabQuery(lab);
     store.getState().setTab('lab');
   }
   toast(`Opened ${file.name}`);
@@ -64,8 +64,8 @@ async function openTables(
 export function saveFile({ player, store }: Pick<Around, 'player' | 'store'>): void {
   const run = player.run();
   const name = `${run.scenario.id}-${run.seed}.json`;
-  const { tab, lab, toast } = store.getState();
-  const file = serializeScenarioFile(run, tab === 'lab' ? lab : '');
+  const { tab, labQuery, toast } = store.getState();
+  const file = serializeScenarioFile(run, tab === 'lab' ? labQuery : '');
   downloadText(name, file, 'application/json');
   const opened = parseScenarioFile(file);
   if (!opened.ok)

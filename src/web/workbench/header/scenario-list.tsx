@@ -12,7 +12,7 @@ export function ScenarioList({ close }: { close(): void }) {
   const current = useSummary((summary) => summary.scenarioId);
   const presets = player.scenarios();
   const choose = (id: string): void => {
-    player.goOnIn(() => openScenario(player, store, id));
+    player.keepPlayingAcross(() => openScenario(player, store, id));
     close();
   };
   return (

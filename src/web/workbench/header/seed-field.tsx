@@ -20,7 +20,7 @@ export function SeedField() {
       if (field.current) field.current.value = String(seed);
     } else if (next !== seed) {
       const { scenario, interventions } = player.run();
-      player.goOnIn(() => player.open({ scenario, seed: next, interventions }));
+      player.keepPlayingAcross(() => player.open({ scenario, seed: next, interventions }));
     }
   };
   return (

@@ -1,6 +1,6 @@
 import { DropdownMenu } from 'radix-ui';
 import type { ReactElement } from 'react';
-import { isViewTab, VIEWS } from '../../../app/store/views.ts';
+import { isViewTab, VIEW_TABS } from '../../../app/store/views.ts';
 import { useApp, usePage } from '../hooks/page.ts';
 import { useMedia } from '../hooks/use-media.ts';
 import styles from '../kit/menu.module.css';
@@ -18,7 +18,7 @@ export function ViewsMenu({ trigger }: { readonly trigger: ReactElement }) {
         value={tab}
         onValueChange={(view) => isViewTab(view) && setTab(view)}
       >
-        {VIEWS.map(({ id, title }, i) => (
+        {VIEW_TABS.map(({ id, title }, i) => (
           <DropdownMenu.RadioItem key={id} value={id} className={styles['item']}>
             {title}
             <span className={styles['keys']} aria-hidden="true">

@@ -1,14 +1,14 @@
 import { createContext, useContext } from 'react';
 import { useStore } from 'zustand';
-import type { AppParts } from '../../../app/app.ts';
+import type { AppServices } from '../../../app/app.ts';
 import type { Command } from '../../../app/commands/command.ts';
-import type { AppState, Summary } from '../../../app/store/app-store.ts';
+import type { AppState, PlayerSummary } from '../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { FirstPicture } from '../painting/cluster-picture.ts';
 import type { Showing } from './offer.ts';
 
 /** Everything behind the page, made once in `start.ts`, and what was drawn before there was a page. */
-export interface PageParts extends AppParts {
+export interface PageParts extends AppServices {
   readonly picture: FirstPicture;
   /** What the view on screen is drawn from, for files and paper. */
   readonly showing: Showing;
@@ -26,7 +26,7 @@ export function usePage(): PageParts {
 export const useApp = <T>(select: (state: AppState) => T): T => useStore(usePage().store, select);
 
 /** A part of the run as React shows it: at most ten times a second while playing. */
-export const useSummary = <T>(select: (summary: Summary) => T): T =>
+export const useSummary = <T>(select: (summary: PlayerSummary) => T): T =>
   useApp((state) => select(state.summary));
 
 /** The present moment; null only before the first run is open. */

@@ -6,7 +6,7 @@ import { usePage, useSummary } from './page.ts';
 
 /** Somebody who looks something up in the run, a little at a time. */
 interface Knowing<T> {
-  now(): SlicedTask<T>;
+  read(): SlicedTask<T>;
 }
 
 /** Asks the same thing of one moment after another. */
@@ -25,9 +25,9 @@ class Inquiry<T> {
   /** Goes on until the slice is used up. True when there is nothing newer to find out. */
   goOn(slice: TimeSlice, onResult: (found: T) => void): boolean {
     const task = this.#currentTask();
-    slice.begin();
+    slice.start();
     let step = task.next();
-    while (!step.done && !slice.late()) step = task.next();
+    while (!step.done && !slice.isExpired()) step = task.next();
     if (!step.done) return false;
     this.#task = null;
     onResult(step.value);
@@ -39,7 +39,7 @@ class Inquiry<T> {
   #currentTask(): SlicedTask<T> {
     const run = this.#player.run();
     if (this.#task === null || run !== this.#run) {
-      this.#task = this.#knowing.now();
+      this.#task = this.#knowing.read();
       this.#count = this.#player.count();
       this.#run = run;
     }

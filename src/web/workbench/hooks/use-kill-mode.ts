@@ -1,5 +1,5 @@
-import { killsHere } from '../../../app/store/look.ts';
+import { isClickToKillActive } from '../../../app/store/look.ts';
 import { useApp } from './page.ts';
 
 /** Whether a click on the picture in sight kills. */
-export const useKillMode = (): boolean => useApp(killsHere);
+export const useKillMode = (): boolean => useApp(isClickToKillActive);

@@ -1,9 +1,9 @@
-import { type LeafSchema, leafSchemas } from '../../../app/reading/leaf-schemas.ts';
+import { type LeafSchemaVersion, leafSchemaVersions } from '../../../app/reading/leaf-schemas.ts';
 import { usePage } from './page.ts';
 
 /** The leaves of altered tables at the present moment. */
-export function useLeafSchemas(): readonly LeafSchema[] {
+export function useLeafSchemas(): readonly LeafSchemaVersion[] {
   const { player } = usePage();
   const view = player.view();
-  return player.see((world) => leafSchemas(view, world));
+  return player.inspect((world) => leafSchemaVersions(view, world));
 }

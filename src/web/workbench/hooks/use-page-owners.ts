@@ -10,5 +10,5 @@ export type PagesOf = (group: number) => GroupPages;
 export function usePageOwners(): () => PageOwnerIndex {
   const { player } = usePage();
   const [reader] = useState(() => new PageOwnersReader());
-  return () => reader.now(player);
+  return () => reader.current(player);
 }

@@ -1,4 +1,4 @@
-import { panelNow } from '../../../app/store/settings.ts';
+import { activePanel } from '../../../app/store/settings.ts';
 import type { PanelName } from '../../../app/store/storage.ts';
 import { useApp } from './page.ts';
 import { useArrangement } from './use-arrangement.ts';
@@ -7,5 +7,5 @@ import { useArrangement } from './use-arrangement.ts';
 export function usePanel(): PanelName | null {
   const arrangement = useArrangement();
   const isPhone = arrangement === 'narrow' || arrangement === 'short';
-  return useApp((state) => (isPhone ? (state.panel ?? null) : panelNow(state)));
+  return useApp((state) => (isPhone ? (state.panel ?? null) : activePanel(state)));
 }

@@ -1,6 +1,6 @@
 import { useCallback } from 'react';
-import { perform } from '../../../app/commands/acts.ts';
-import { type Milestone, milestonePosition } from '../../../app/reading/moment-of.ts';
+import { performActWithToast } from '../../../app/commands/acts.ts';
+import { milestonePosition, type WriteMilestone } from '../../../app/reading/moment-of.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { Action } from '../actions/power-action.ts';
 import { type PageParts, usePage } from './page.ts';
@@ -8,7 +8,7 @@ import { type PageParts, usePage } from './page.ts';
 /** Applies an act to the run and says so, with a way back. */
 export function useIntervene(): (act: Act) => void {
   const { player, store } = usePage();
-  return useCallback((act) => perform(player, store, act), [player, store]);
+  return useCallback((act) => performActWithToast(player, store, act), [player, store]);
 }
 
 /** Carries out what an action says, or says why it cannot be done. */
@@ -16,19 +16,19 @@ export function usePerform(): (action: Action) => void {
   const page = usePage();
   return useCallback(
     ({ does, blocked }) => {
-      const { select, setFocusGroup, follow, toast } = page.store.getState();
+      const { select, setFocusGroup, followTxn, toast } = page.store.getState();
       if (blocked) toast(blocked, { tone: 'problem' });
       else if ('select' in does) select(does.select);
       else if ('focusGroup' in does) setFocusGroup(does.focusGroup);
-      else if ('follow' in does) follow(does.follow);
+      else if ('follow' in does) followTxn(does.follow);
       else if ('goTo' in does) goTo(page, does.goTo);
-      else if (does.act) perform(page.player, page.store, does.act);
+      else if (does.act) performActWithToast(page.player, page.store, does.act);
     },
     [page],
   );
 }
 
-function goTo({ player, store }: PageParts, milestone: Milestone): void {
+function goTo({ player, store }: PageParts, milestone: WriteMilestone): void {
   const at = milestonePosition(player, milestone);
   if (at) player.seek(at);
   else

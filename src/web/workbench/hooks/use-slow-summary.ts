@@ -1,10 +1,10 @@
 import { useRef } from 'react';
-import type { Summary } from '../../../app/store/app-store.ts';
+import type { PlayerSummary } from '../../../app/store/app-store.ts';
 import { useSummary } from './page.ts';
 
 /** The run as React shows it, at most once in `ms` while it plays; what a person does to it, at once. */
-export function useSlowSummary(ms: number): Summary {
-  const shown = useRef<{ readonly summary: Summary; readonly atMs: number }>(null);
+export function useSlowSummary(ms: number): PlayerSummary {
+  const shown = useRef<{ readonly summary: PlayerSummary; readonly atMs: number }>(null);
   return useSummary((summary) => {
     const { summary: before, atMs = 0 } = shown.current ?? {};
     const goesOn =

@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react';
 import type { Experiment } from '../../../analysis/experiments/experiment.ts';
 import { ExperimentRunner, type ExperimentState } from '../../../analysis/experiments/study.ts';
-import { browserThreads } from '../../../app/experiments/threads.ts';
+import { browserWorkerThreads } from '../../../app/experiments/threads.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { usePage } from './page.ts';
 
@@ -18,7 +18,7 @@ export function useStudy<S, B, R>(
   runnersByPlayer.set(player, studies);
   let study = studies.get(experiment.id) as ExperimentRunner<S, B, R> | undefined;
   if (study === undefined) {
-    study = new ExperimentRunner(experiment, browserThreads());
+    study = new ExperimentRunner(experiment, browserWorkerThreads());
     studies.set(experiment.id, study);
     made?.(study);
   }

@@ -7,13 +7,13 @@ export function useZoomable(picture: Zoomable): void {
   const { store } = usePage();
   const latest = useRef(picture);
   latest.current = picture;
-  const shows = picture.show !== undefined;
+  const shows = picture.zoomTo !== undefined;
   useEffect(() => {
     const offered: Zoomable = {
       zoomIn: () => latest.current.zoomIn(),
       zoomOut: () => latest.current.zoomOut(),
       fit: () => latest.current.fit(),
-      ...(shows ? { show: (selection) => latest.current.show?.(selection) ?? false } : {}),
+      ...(shows ? { zoomTo: (selection) => latest.current.zoomTo?.(selection) ?? false } : {}),
     };
     const { setZoomable } = store.getState();
     setZoomable(offered);

@@ -12,7 +12,7 @@ export function Inspector() {
   // A view puts its own figures and tools here; of its tables only the laboratory's have any.
   const isOfView = useApp(({ tab, asTable }) => tab === 'lab' || (tab !== 'cluster' && !asTable));
   const place = useApp((state) => state.setViewPanel);
-  const isLeftBehind = useApp((state) => state.leftBehind === state.selection);
+  const isLeftBehind = useApp((state) => state.selectionBeforeLab === state.selection);
   if (!view) return null;
   if (isOfView && (!selection || isLeftBehind))
     return <div ref={place} className={styles['inspector']} />;

@@ -10,7 +10,7 @@ export function PageSchema({ page }: { readonly page: PageNo }) {
   const all = useLeafSchemas();
   const leaf = all.find((each) => each.page === page);
   if (!leaf) return null;
-  const { table, version, lacks } = leaf;
+  const { table, version, missingColumns } = leaf;
   const newest = schemaVersionOf(table.schema);
   const leaves = all.filter((each) => each.table === table);
   const forward = leaves.filter((each) => each.version === newest);
@@ -18,9 +18,9 @@ export function PageSchema({ page }: { readonly page: PageNo }) {
     <>
       <div className={styles['told']}>
         <p className={styles['says']}>
-          {lacks.length === 0
+          {missingColumns.length === 0
             ? `The rows on this page have every column of ${table.name}.`
-            : `The ${table.name} rows on this page are stored without ${formatList(lacks)}. Reads fill in the missing values, and the next write upgrades the page to the latest schema.`}
+            : `The ${table.name} rows on this page are stored without ${formatList(missingColumns)}. Reads fill in the missing values, and the next write upgrades the page to the latest schema.`}
         </p>
       </div>
       <Figures

@@ -13,7 +13,7 @@ export function CommandButton({ id, icon }: CommandButtonProps) {
   // Its name, whether it can run and whether it is on depend on the run and on settings: shown anew when one changes.
   const enabled = useApp(() => command.enabled() === true);
   const title = useApp(() => command.title());
-  const pressed = useApp(() => command.pressed?.());
+  const pressed = useApp(() => command.isPressed?.());
   return (
     <IconButton
       icon={icon}

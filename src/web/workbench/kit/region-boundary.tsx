@@ -13,7 +13,7 @@ interface RegionBoundaryProps {
 /** Keeps one region's failure to itself: the rest of the page goes on. */
 export function RegionBoundary({ name, children }: RegionBoundaryProps) {
   const { player } = usePage();
-  const newer = useApp((state) => state.newer);
+  const newer = useApp((state) => state.updateAvailable);
   return (
     <ErrorBoundary
       fallbackRender={({ error, resetErrorBoundary }) =>

@@ -1,5 +1,5 @@
-import type { AppParts } from '../../../app/app.ts';
-import { holdTime } from '../../../app/run/hold-time.ts';
+import type { AppServices } from '../../../app/app.ts';
+import { pauseTemporarily } from '../../../app/run/hold-time.ts';
 import { type RestOfPage, surroundingOf, TOOLS_ID } from '../../landing/header.ts';
 import { SeekProgressBanner } from '../../landing/long-way.ts';
 import type { ShareCard } from '../../landing/share-card.ts';
@@ -16,7 +16,7 @@ const MARKS = ['redo', 'ack', 'page'];
  * and made; who came by one sees nothing else before.
  */
 export function syncLandingPage(
-  app: AppParts,
+  app: AppServices,
   showing: Showing,
   first: FirstStage | undefined,
   loaded: Promise<void>,
@@ -28,13 +28,13 @@ export function syncLandingPage(
   const holds: (() => void)[] = [];
   const openCard = async (): Promise<void> => {
     // Safari lets a page copy only during the press, and not once something has been loaded.
-    const copying = loaded.then(() => links.copyHere(questions.address()));
+    const copying = loaded.then(() => links.copyLink(questions.shortUrlHash()));
     const [made] = await Promise.all([import('../../landing/share-card.ts'), loaded]);
     card ??= new made.ShareCard({
       share: (tab) => {
         // The same moment, from one card to the other.
         app.player.pause();
-        store.getState().share(tab);
+        store.getState().openShareDialog(tab);
       },
       closed: () => {
         for (const goOn of holds.splice(0)) goOn();
@@ -46,13 +46,13 @@ export function syncLandingPage(
   const tools: RestOfPage = {
     share: () => {
       // The moment that is shared must not run away.
-      const goOn = holdTime(app.player);
-      if (links.takesAll()) {
+      const goOn = pauseTemporarily(app.player);
+      if (links.fitsInLink()) {
         holds.push(goOn);
         // A second press closes it.
         if (card && !card.root.hidden) card.close();
         else void openCard();
-      } else store.getState().share('link');
+      } else store.getState().openShareDialog('link');
     },
     openMenu: (subject) => store.getState().openMenu(subject),
     openQuestions: () => void stages.openQuestions(),

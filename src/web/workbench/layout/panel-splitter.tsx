@@ -1,4 +1,4 @@
-import { PANEL_SHARES } from '../../../app/store/storage.ts';
+import { PANEL_PERCENT_RANGE } from '../../../app/store/storage.ts';
 import { useApp, useCommand, usePage } from '../hooks/page.ts';
 import styles from './panels.module.css';
 import { Splitter } from './splitter.tsx';
@@ -8,7 +8,7 @@ export function PanelSplitter() {
   const { store } = usePage();
   const close = useCommand('panel');
   const size = useApp((state) => state.settings.panel.size);
-  const { min, max } = PANEL_SHARES;
+  const { min, max } = PANEL_PERCENT_RANGE;
   return (
     <div className={styles['edge']}>
       <Splitter

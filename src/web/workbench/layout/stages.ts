@@ -1,4 +1,4 @@
-import type { AppParts } from '../../../app/app.ts';
+import type { AppServices } from '../../../app/app.ts';
 import type { AppState } from '../../../app/store/app-store.ts';
 import type { Zoomable } from '../../../app/store/look.ts';
 import type { DisplayItem } from '../../../graphics/scene/drawing/display.ts';
@@ -32,7 +32,7 @@ const showsLandingPage = ({ isLanding, linkProblem }: AppState): boolean =>
 
 /** The first question has a stage of its own, which the story is read on, too; the others share one. */
 export class Stages {
-  readonly #app: AppParts;
+  readonly #app: AppServices;
   /** Each has a header of its own. */
   readonly #surrounding: () => Surrounding;
   readonly #turned: (stage: Stage | null) => void;
@@ -51,11 +51,11 @@ export class Stages {
   readonly #zoomable: Zoomable = {
     zoomIn: () => void this.#app.questions.zoom(1, null),
     zoomOut: () => void this.#app.questions.zoom(-1, null),
-    fit: () => void this.#app.questions.press({ label: '', resetsZoom: true }),
+    fit: () => void this.#app.questions.runAction({ label: '', resetsZoom: true }),
   };
 
   constructor(
-    app: AppParts,
+    app: AppServices,
     first: LandingPage | null,
     surrounding: () => Surrounding,
     turned: (stage: Stage | null) => void,
@@ -85,11 +85,11 @@ export class Stages {
   async follow(): Promise<void> {
     const { store, questions } = this.#app;
     // One that cannot be had is told where it was asked for.
-    await questions.coming?.catch(() => {});
+    await questions.pendingLoad?.catch(() => {});
     const state = store.getState();
     // Whoever has read on in the story comes back to the run of the question.
-    if (state.story !== null || state.puzzle !== null) this.#readsSince = questions.adopted;
-    else if (this.#readsSince === questions.adopted && showsLandingPage(state)) {
+    if (state.story !== null || state.puzzle !== null) this.#readsSince = questions.linkRequestId;
+    else if (this.#readsSince === questions.linkRequestId && showsLandingPage(state)) {
       this.#readsSince = null;
       void this.#app.questions.open(state.question);
       return;
@@ -105,7 +105,7 @@ export class Stages {
     this.#landing?.wear(display);
     this.#questions?.wear(display);
     this.#answers?.wear(display);
-    if (this.#landing?.goesOn()) now.keepSeen('copies');
+    if (this.#landing?.goesOn()) now.markQuestionSeen('copies');
   }
 
   async #stageFor({ question, story }: AppState): Promise<Stage> {
@@ -133,7 +133,7 @@ export class Stages {
     letZoom(first, questions);
     lectureOn(first, { player, store, goOn: () => void this.goOn() });
     // The next question is there before it is asked.
-    void questions.prepare('write');
+    void questions.preload('write');
   }
 
   #turn(next: Stage | null): void {

@@ -13,14 +13,14 @@ export interface FaultCardProps {
 /** The engine contradicted itself: what it says, what to send us, and two ways on. */
 export function FaultCard({ fault }: FaultCardProps) {
   const { player, links } = usePage();
-  const report = `${fault.sentence}\n${links.linkHere()}\nState hash ${player.hash()}\n${fault.details}`;
+  const report = `${fault.message}\n${links.currentLink()}\nState hash ${player.hash()}\n${fault.details}`;
   const reset = (): void => {
     const { scenario, seed } = player.run();
     player.open({ scenario, seed, interventions: [] });
   };
   return (
     <>
-      <p>{fault.sentence}</p>
+      <p>{fault.message}</p>
       <div className={styles['actions']}>
         <CopyDetails label="Copy report" text={report} />
         <Button icon={StepBack} onClick={() => player.step('event', -1)}>

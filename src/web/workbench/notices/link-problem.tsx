@@ -1,5 +1,5 @@
 import { RotateCw } from 'lucide-react';
-import { browserAddress } from '../../../app/url/browser-address.ts';
+import { browserUrl } from '../../../app/url/browser-address.ts';
 import { useApp, usePage } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import { CopyDetails } from '../kit/copy-details.tsx';
@@ -13,7 +13,7 @@ export function LinkProblem() {
   const problem = useApp((state) => state.linkProblem);
   if (!problem) return null;
   const openDefault = (): void => {
-    browserAddress.replace('', 'cluster');
+    browserUrl.replace('', 'cluster');
     // Nothing in the address stands for the default scenario.
     links.open('');
   };
@@ -21,21 +21,21 @@ export function LinkProblem() {
     <main className={styles['panel']} aria-label="Link problem">
       <Logo />
       <h1>This link could not be opened</h1>
-      <p role="alert">{problem.sentence}</p>
-      {problem.newer ? (
+      <p role="alert">{problem.message}</p>
+      {problem.needsUpdate ? (
         <p className={styles['more']}>Reload to get the latest version of Redoscope.</p>
       ) : null}
       <div className={styles['actions']}>
-        {problem.newer ? (
+        {problem.needsUpdate ? (
           <Button kind="primary" icon={RotateCw} onClick={() => void reloadPage()}>
             Reload
           </Button>
         ) : null}
-        <Button kind={problem.newer ? 'plain' : 'primary'} onClick={openDefault}>
+        <Button kind={problem.needsUpdate ? 'plain' : 'primary'} onClick={openDefault}>
           Open the default scenario
         </Button>
         <Button onClick={() => store.getState().openDialog('raw-link')}>Show the raw data</Button>
-        <CopyDetails text={`${problem.sentence}\n${problem.raw}`} />
+        <CopyDetails text={`${problem.message}\n${problem.raw}`} />
       </div>
     </main>
   );

@@ -4,7 +4,7 @@ import { loadedLater } from '../kit/later.tsx';
 import type { FaultCardProps } from './fault-card.tsx';
 import styles from './live-regions.module.css';
 
-const Sentence = ({ fault }: FaultCardProps) => <p>{fault.sentence}</p>;
+const Sentence = ({ fault }: FaultCardProps) => <p>{fault.message}</p>;
 
 /** Replacing a sentence by itself is not always heard: the region is empty for a moment between. */
 const CLEAR_MS = 120;
@@ -13,12 +13,12 @@ const FaultCard = loadedLater(async () => (await import('./fault-card.tsx')).Fau
 
 /** The two places screen readers listen to; both are there, empty, from the start. */
 export function LiveRegions() {
-  const { listen } = usePage();
+  const { onAnnouncement } = usePage();
   const [announcement, setAnnouncement] = useState('');
   const fault = useSummary((summary) => summary.fault);
   useEffect(() => {
     let timer = 0;
-    const stop = listen((sentence) => {
+    const stop = onAnnouncement((sentence) => {
       clearTimeout(timer);
       setAnnouncement('');
       timer = window.setTimeout(() => setAnnouncement(sentence), CLEAR_MS);
@@ -27,7 +27,7 @@ export function LiveRegions() {
       clearTimeout(timer);
       stop();
     };
-  }, [listen]);
+  }, [onAnnouncement]);
   return (
     <>
       <p role="status" aria-label="Simulation" className="visually-hidden">

@@ -1,6 +1,9 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
-import { REPLAY_LABEL, replayWithCurrentEngine } from '../../../app/run/current-engine.ts';
+import {
+  REPLAY_WITH_CURRENT_ENGINE_LABEL,
+  replayWithCurrentEngine,
+} from '../../../app/run/current-engine.ts';
 import { usePage } from '../hooks/page.ts';
 import { Button, IconButton } from '../kit/button.tsx';
 import styles from './toasts.module.css';
@@ -17,7 +20,7 @@ export function OlderEngine({ notice }: { readonly notice: string }) {
   return (
     <div className={`${styles['toast']} ${styles['long']}`} data-tone="problem" role="alert">
       <span>{notice}</span>
-      <Button onClick={replay}>{REPLAY_LABEL}</Button>
+      <Button onClick={replay}>{REPLAY_WITH_CURRENT_ENGINE_LABEL}</Button>
       <IconButton label="Dismiss" icon={X} onClick={() => setDismissed(true)} />
     </div>
   );

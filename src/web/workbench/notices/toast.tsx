@@ -1,7 +1,7 @@
 import { X } from 'lucide-react';
 import { type PointerEvent, useEffect, useState } from 'react';
 import type { Toast } from '../../../app/store/app-store.ts';
-import { TOAST_SECONDS } from '../../../app/store/toasts.ts';
+import { TOAST_DURATION_SECONDS } from '../../../app/store/toasts.ts';
 import { useCommand, usePage } from '../hooks/page.ts';
 import { Button, IconButton } from '../kit/button.tsx';
 import styles from './toasts.module.css';
@@ -18,7 +18,7 @@ export function useToastTime(id: number) {
   const [held, setHeld] = useState(false);
   useEffect(() => {
     if (held) return;
-    let left = TOAST_SECONDS;
+    let left = TOAST_DURATION_SECONDS;
     // Second by second: while a busy machine keeps the page from answering, nobody can press "Undo".
     const timer = setInterval(() => {
       left -= 1;

@@ -11,7 +11,7 @@ const OlderEngine = loadedLater(async () => (await import('./older-engine.tsx'))
 export function Toasts() {
   const toasts = useApp((state) => state.toasts);
   const inlineToast = useDoneBelow();
-  const newer = useApp((state) => state.newer);
+  const newer = useApp((state) => state.updateAvailable);
   const olderEngine = useSummary((summary) => summary.checker.olderEngineNotice);
   const simple = useApp((state) => state.isLanding);
   return (

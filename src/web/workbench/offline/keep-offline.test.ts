@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { type AppStore, createAppStore } from '../../../app/store/app-store.ts';
-import { settingsStorage } from '../../../app/store/storage.ts';
+import { createSettingsStorage } from '../../../app/store/storage.ts';
 import { keepOffline, reloadNewest } from './keep-offline.ts';
 import { reloadPage } from './reload-page.ts';
 
@@ -43,7 +43,7 @@ function browserWith(waiting: Waiting | null): void {
 
 beforeEach(() => {
   reload.mockClear();
-  store = createAppStore(settingsStorage(() => null));
+  store = createAppStore(createSettingsStorage(() => null));
 });
 afterEach(() => {
   vi.useRealTimers();
@@ -53,7 +53,7 @@ afterEach(() => {
 it('a version that waits is newer if it is another one than that on screen', async () => {
   browserWith(new Waiting('3'));
   await keepOffline(store);
-  expect(store.getState().newer).toBe(true);
+  expect(store.getState().updateAvailable).toBe(true);
 });
 
 it('the version on screen is not newer than itself, although it waits to be kept', async () => {
@@ -61,7 +61,7 @@ it('the version on screen is not newer than itself, although it waits to be kept
   browserWith(waiting);
   await keepOffline(store);
   expect(waiting.heard).toEqual(['which version']);
-  expect(store.getState().newer).toBe(false);
+  expect(store.getState().updateAvailable).toBe(false);
 });
 
 it('reloads at once where nothing waits', async () => {

@@ -22,7 +22,8 @@ export async function keepOffline(store: AppStore): Promise<void> {
       const { waiting } = registration;
       if (!waiting || !serviceWorker.controller) return;
       // Where there is a network the page itself is always the newest, whatever is kept.
-      if ((await versionOf(waiting)) !== versionOnScreen()) store.getState().setNewer(true);
+      if ((await versionOf(waiting)) !== versionOnScreen())
+        store.getState().setUpdateAvailable(true);
     };
     const watch = (): void =>
       registration.installing?.addEventListener('statechange', () => void checkForUpdate());
@@ -43,7 +44,8 @@ export function watchBuild(store: AppStore): () => void {
       () => '',
     );
     const [, build] = /<meta name="build" content="([^"]+)"/.exec(page) ?? [];
-    if (build !== undefined && build !== versionOnScreen()) store.getState().setNewer(true);
+    if (build !== undefined && build !== versionOnScreen())
+      store.getState().setUpdateAvailable(true);
   };
   addEventListener('vite:preloadError', checkBuild);
   return () => removeEventListener('vite:preloadError', checkBuild);

@@ -88,9 +88,9 @@ export class ClusterPicture {
    * what it undid goes from that very moment on.
    */
   #changed(): void {
-    const undid = this.#player.undid();
+    const undid = this.#player.steppedBackFrom();
     const isStepBack = undid !== null && undid !== this.#undid;
-    if (this.#player.plays() || isStepBack) this.#paint();
+    if (this.#player.isPlaying() || isStepBack) this.#paint();
     else this.#paintSoon();
   }
 
@@ -118,7 +118,7 @@ export class ClusterPicture {
 
   /** A step back snaps: what it undid goes within a moment, and flies nowhere. */
   #fadeBack(): void {
-    const undid = this.#player.undid();
+    const undid = this.#player.steppedBackFrom();
     const isNew = undid !== null && undid !== this.#undid;
     this.#undid = undid;
     const { surface } = this.host;

@@ -1,12 +1,12 @@
 import type { KeyboardEvent, PointerEvent, RefObject } from 'react';
-import type { Loop } from '../../../app/run/course.ts';
+import type { LoopRange } from '../../../app/run/course.ts';
 import { formatSpokenClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { usePage } from '../hooks/page.ts';
 import styles from './timeline.module.css';
 import type { TimeScale } from './timeline-scale.ts';
 
 interface HandlesProps {
-  readonly loop: Loop;
+  readonly loop: LoopRange;
   readonly scale: TimeScale;
   readonly edgeUs: number;
   readonly track: RefObject<HTMLElement | null>;
@@ -23,7 +23,7 @@ export function LoopHandles(props: HandlesProps) {
 }
 
 interface HandleProps extends HandlesProps {
-  readonly end: keyof Loop;
+  readonly end: keyof LoopRange;
   readonly label: string;
 }
 

@@ -1,6 +1,6 @@
 import type { AvailabilityLevel } from '../../../analysis/history/track/standing.ts';
 import type { TimelineData } from '../../../analysis/history/track/track-history.ts';
-import type { Loop } from '../../../app/run/course.ts';
+import type { LoopRange } from '../../../app/run/course.ts';
 import type { ThemeColors } from '../../../graphics/scene/theme/tokens.ts';
 import { isFault } from '../../../scenario/acts/acts.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
@@ -22,7 +22,7 @@ export interface TrackPicture {
   readonly nowUs: number;
   readonly track: TimelineData | null;
   readonly ghosts: readonly Ghost[];
-  readonly loop: Loop | null;
+  readonly loop: LoopRange | null;
   /** What people did. */
   readonly acts: readonly Intervention[];
   /** Nothing more happens by itself. */

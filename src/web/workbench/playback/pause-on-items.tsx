@@ -1,7 +1,7 @@
 import { Check } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
-import { PAUSE_LABELS } from '../../../app/commands/time.ts';
-import { PAUSE_ON } from '../../../app/store/event-filter.ts';
+import { PAUSE_REASON_LABELS } from '../../../app/commands/time.ts';
+import { PAUSE_REASONS } from '../../../app/store/event-filter.ts';
 import { capitalize } from '../../../text/format.ts';
 import { useApp, usePage } from '../hooks/page.ts';
 import styles from '../kit/menu.module.css';
@@ -17,7 +17,7 @@ export function PauseOnItems() {
   return (
     <DropdownMenu.Group ref={focusFirst}>
       <DropdownMenu.Label className={styles['label']}>Pause on</DropdownMenu.Label>
-      {PAUSE_ON.map((reason) => (
+      {PAUSE_REASONS.map((reason) => (
         <DropdownMenu.CheckboxItem
           key={reason}
           className={styles['item']}
@@ -27,7 +27,7 @@ export function PauseOnItems() {
             store.getState().togglePauseOn(reason);
           }}
         >
-          {capitalize(PAUSE_LABELS[reason])}
+          {capitalize(PAUSE_REASON_LABELS[reason])}
           <DropdownMenu.ItemIndicator className={styles['check']}>
             <Check aria-hidden="true" />
           </DropdownMenu.ItemIndicator>

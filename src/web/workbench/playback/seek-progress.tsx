@@ -21,7 +21,7 @@ export function SeekProgress() {
     return () => clearTimeout(timer);
   }, [label, announce]);
   if (!seeking) return null;
-  const { toUs, part } = seeking;
+  const { toUs, fraction } = seeking;
   const stop = (): void => {
     keepFocusInRegion();
     player.pause();
@@ -30,9 +30,9 @@ export function SeekProgress() {
     <div className={styles['seeking']}>
       <label>
         <span>{label}</span>
-        <progress value={toUs === null ? undefined : part} />
+        <progress value={toUs === null ? undefined : fraction} />
       </label>
-      {toUs === null ? null : <span className={styles['part']}>{Math.floor(100 * part)}%</span>}
+      {toUs === null ? null : <span className={styles['part']}>{Math.floor(100 * fraction)}%</span>}
       <Button keys="K" onClick={stop}>
         {STOP_SEEK_LABEL}
       </Button>

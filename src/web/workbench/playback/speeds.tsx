@@ -1,7 +1,7 @@
 import { Check } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import type { ReactElement } from 'react';
-import { RATES } from '../../../app/player/playback.ts';
+import { PLAYBACK_RATES } from '../../../app/player/playback.ts';
 import { usePage, useSummary } from '../hooks/page.ts';
 import { rateText } from '../kit/format.ts';
 import styles from '../kit/menu.module.css';
@@ -13,7 +13,7 @@ export function Speeds({ trigger }: { readonly trigger: ReactElement }) {
   const { player } = usePage();
   const rateUs = useSummary((summary) => summary.rateUs);
   const slowBy = useSummary((summary) => summary.slowBy);
-  const keys = { [RATES[0] ?? 0]: '<', [RATES.at(-1) ?? 0]: '>' };
+  const keys = { [PLAYBACK_RATES[0] ?? 0]: '<', [PLAYBACK_RATES.at(-1) ?? 0]: '>' };
   return (
     <OpenedMenu trigger={trigger} label="Speed" region="playback">
       <DropdownMenu.Label className={styles['label']}>Simulated time per second</DropdownMenu.Label>
@@ -21,7 +21,7 @@ export function Speeds({ trigger }: { readonly trigger: ReactElement }) {
         value={String(rateUs)}
         onValueChange={(rate) => player.setRate(Number(rate))}
       >
-        {RATES.map((rate) => (
+        {PLAYBACK_RATES.map((rate) => (
           <DropdownMenu.RadioItem key={rate} value={String(rate)} className={styles['item']}>
             {rateText(rate)}
             <DropdownMenu.ItemIndicator className={styles['check']}>

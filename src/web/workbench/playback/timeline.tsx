@@ -1,6 +1,6 @@
 import { type PointerEvent, useEffect, useMemo, useRef, useState } from 'react';
 import type { TimelineData } from '../../../analysis/history/track/track-history.ts';
-import { forkOf } from '../../../app/reading/track.ts';
+import { divergenceTimeUs } from '../../../app/reading/track.ts';
 import { resolveThemeColors } from '../../../graphics/scene/theme/palettes.ts';
 import {
   formatClockTime,
@@ -20,7 +20,7 @@ const LoopHandles = loadedLater(async () => (await import('./loop-handles.tsx'))
 
 /** The whole run on one line: drag it, or use the arrows. Touching it pauses. */
 export function TimelineTrack() {
-  const { track: feed } = usePage();
+  const { timelineFeed: feed } = usePage();
   const track = useRef<HTMLDivElement>(null);
   const shownUs = useSummary((summary) => summary.shownUs);
   const edgeUs = useSummary((summary) => summary.edge.timeUs);
@@ -28,7 +28,7 @@ export function TimelineTrack() {
   const acts = useSummary((summary) => summary.interventions);
   const isStuck = useSummary(({ status }) => status.awaited !== null && !status.awaits);
   const ghosts = useGhosts();
-  const timeline = feed.track();
+  const timeline = feed.data();
   const scale = useScale(timeline, edgeUs, ghosts);
   const [pointed, setPointed] = useState<number | null>(null);
   const scrub = useScrub(track, scale, edgeUs);
@@ -84,7 +84,7 @@ function useGhosts(): readonly Ghost[] {
         id,
         title,
         toUs: leftAt.timeUs,
-        fromUs: Math.min(leftAt.timeUs, forkOf(left, run)),
+        fromUs: Math.min(leftAt.timeUs, divergenceTimeUs(left, run)),
       })),
     [branches, run],
   );
@@ -106,7 +106,7 @@ function useScale(track: TimelineData | null, edgeUs: Micros, ghosts: readonly G
 
 /** Where one is: the time, what happened last, and what cannot be done. */
 function useValueText(track: TimelineData | null, shownUs: number): string {
-  const sentence = useSummary((summary) => summary.sentence);
+  const sentence = useSummary((summary) => summary.caption);
   const level = track && availabilityAt(track, shownUs);
   const bands =
     level && (level.writes !== 'yes' || level.reads !== 'yes') ? describeAvailability(level) : '';

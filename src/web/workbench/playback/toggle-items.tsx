@@ -20,7 +20,7 @@ function Item({ id }: { readonly id: string }) {
   return (
     <DropdownMenu.CheckboxItem
       className={styles['item']}
-      checked={command.pressed?.() ?? false}
+      checked={command.isPressed?.() ?? false}
       onSelect={(event) => {
         event.preventDefault();
         void command.run();

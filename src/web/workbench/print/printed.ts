@@ -47,7 +47,7 @@ export function printedNow(page: PageParts): PrintContent {
     title,
     caption,
     facts,
-    link: links.linkHere(),
+    link: links.currentLink(),
     picture: scene && renderSceneSvg(scene),
     view,
     groups: worstFirst.slice(0, MAX_GROUPS),

@@ -1,5 +1,5 @@
 import { type ReactNode, type SyntheticEvent, useRef, useState } from 'react';
-import { REPLAY_LABEL } from '../../../app/run/current-engine.ts';
+import { REPLAY_WITH_CURRENT_ENGINE_LABEL } from '../../../app/run/current-engine.ts';
 import { presetConfig, reconfigureRun } from '../../../scenario/reconfigured.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { ENGINE_VERSION } from '../../../sim/aurora/settings/engine-version.ts';
@@ -47,7 +47,7 @@ export function ScenarioSettings() {
       return;
     }
     const plays = player.state() === 'playing';
-    player.beginAnew(result.value.value);
+    player.replaceRun(result.value.value);
     if (plays) player.play();
     store.getState().openDialog(null);
     store.getState().toast('Restarted the run with the new settings', { action: 'undo' });
@@ -67,7 +67,7 @@ export function ScenarioSettings() {
               then.
             </p>
             <Button onClick={() => beginUnder({ ...draft.config, engine: ENGINE_VERSION })}>
-              {REPLAY_LABEL}
+              {REPLAY_WITH_CURRENT_ENGINE_LABEL}
             </Button>
           </div>
         )}

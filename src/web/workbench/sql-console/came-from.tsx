@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { HistoryEntry, SqlOutcome } from '../../../app/store/app-store.ts';
+import type { SqlHistoryEntry, SqlOutcome } from '../../../app/store/app-store.ts';
 import { formatShortDuration } from '../../../graphics/scene/drawing/amount-words.ts';
 import { groupOfPage } from '../../../lessons/questions/newest-page.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
@@ -19,7 +19,7 @@ export type SqlResultOutcome = Extract<SqlOutcome, { readonly kind: 'result' }>;
 const expandedResults = new WeakSet<SqlResultOutcome>();
 
 interface CameFromProps {
-  readonly endpoint: HistoryEntry['endpoint'];
+  readonly endpoint: SqlHistoryEntry['endpoint'];
   readonly result: SqlResultOutcome;
 }
 
@@ -40,12 +40,12 @@ export function CameFrom({ endpoint, result }: CameFromProps) {
       <p className={styles['by']}>
         {last && last.columns.length > 0 ? (
           <>
-            {last.sentence} in {formatShortDuration(response.afterUs)}
+            {last.message} in {formatShortDuration(response.latencyUs)}
             <TermText text={sourceText(endpoint, result)} />
           </>
         ) : (
           <>
-            {last?.sentence} <Committed result={result} />
+            {last?.message} <Committed result={result} />
           </>
         )}{' '}
         {place ? (
@@ -63,7 +63,7 @@ export function CameFrom({ endpoint, result }: CameFromProps) {
 const Committed = ({ result: { response } }: Pick<CameFromProps, 'result'>) =>
   response.txn === null ? null : (
     <>
-      Committed in {formatShortDuration(response.afterUs)}, as{' '}
+      Committed in {formatShortDuration(response.latencyUs)}, as{' '}
       <To kind="transaction" id={response.txn}>
         transaction {response.txn}
       </To>
@@ -73,12 +73,12 @@ const Committed = ({ result: { response } }: Pick<CameFromProps, 'result'>) =>
 
 function sourceText(
   endpoint: string,
-  { response: { from, fetched, waits } }: SqlResultOutcome,
+  { response: { from, fetchedPage, waits } }: SqlResultOutcome,
 ): string {
   if (from === RESTORED_INSTANCE_ID) return ', from the restored volume.';
   if (waits?.at(-1)?.type === 'forward-answered') return `, forwarded through ${from}.`;
   const who = endpoint === CLUSTER_ENDPOINT ? 'the writer' : from;
-  return fetched ? `: ${who} read the page from storage.` : `, from ${who}’s buffer cache.`;
+  return fetchedPage ? `: ${who} read the page from storage.` : `, from ${who}’s buffer cache.`;
 }
 
 /** The page of the rows, or how many such rows may be on; null where none were looked for. */

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { testApp } from '../../../app/app.testkit.ts';
+import { createPausedTestApp } from '../../../app/app.testkit.ts';
 
 it.each([
   ['a write to a replica', 'R1', 'DELETE FROM orders WHERE id = 1010', true],
   ['another error on a replica', 'R1', 'DESCRIBE parcels', false],
   ['an error on the writer', 'cluster', 'DELETE FROM parcels', false],
 ])('marks whether forwarding would help %s', async (_, endpoint, text, canForward) => {
-  const { player, store, sqlRunner } = (await testApp()).app;
+  const { player, store, sqlRunner } = (await createPausedTestApp()).app;
   const { activeSession, setEndpoint, setDraft } = store.getState();
   setEndpoint(activeSession, endpoint);
   setDraft(activeSession, text);

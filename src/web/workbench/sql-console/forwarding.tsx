@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef } from 'react';
-import type { HistoryEntry, ReplicaWait } from '../../../app/store/sql-sessions.ts';
+import type { ReplicaWait, SqlHistoryEntry } from '../../../app/store/sql-sessions.ts';
 import { formatShortDuration } from '../../../graphics/scene/drawing/amount-words.ts';
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';
 import type { ReadConsistency } from '../../../sim/database/statements/statement.ts';
@@ -13,7 +13,7 @@ const SET = /^set [^;]*aurora_replica_read_consistency[^;]*;\s*/i;
 const CHANGE = /^(insert|replace|update|delete)\b/i;
 
 /** Below an answer: what it waited for at the replica, and the way to the other levels. */
-export function Forwarding({ entry: { text, outcome } }: { readonly entry: HistoryEntry }) {
+export function Forwarding({ entry: { text, outcome } }: { readonly entry: SqlHistoryEntry }) {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // Its code may come after the history has scrolled to the newest answer.

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { testApp } from '../../../app/app.testkit.ts';
+import { createPausedTestApp } from '../../../app/app.testkit.ts';
 import { MAX_IMPORT_ROWS } from '../../../sql/import/tables.ts';
 import { importTables, tablesIn } from './import-tables.ts';
 
 /** What the page says of a file, and what a question is answered afterwards. */
 async function dropped(name: string, text: string, question: string) {
-  const { app } = await testApp();
+  const { app } = await createPausedTestApp();
   const { player, store, sqlRunner } = app;
   await importTables(app, name, text);
   const { toasts, activeSession, setDraft } = store.getState();
@@ -130,7 +130,7 @@ it.each([',', ';', '\t'])('gives the cells of a sheet back, separated by %j', as
 });
 
 it('takes schema and data from two files that use one database', async () => {
-  const { app } = await testApp();
+  const { app } = await createPausedTestApp();
   await importTables(app, 'schema.sql', 'USE `zoo`; CREATE TABLE t (id INT PRIMARY KEY);');
   await importTables(app, 'data.sql', 'USE zoo; INSERT INTO t VALUES (1); INSERT u VALUES (1);');
   expect(app.store.getState().toasts.at(-1)).toMatchObject({
@@ -149,7 +149,7 @@ it('takes another database where a table of the file is there already', async ()
 });
 
 it('takes a sheet again that was mended, and offers to look at it', async () => {
-  const { app } = await testApp();
+  const { app } = await createPausedTestApp();
   for (const text of ['id\n1', 'id\n1\n2', 'id\n1\n2\n3'])
     await importTables(app, 'my t.csv', text);
   const { toasts, sessions } = app.store.getState();

@@ -1,6 +1,6 @@
 import { greatest, sum } from 'd3-array';
 import { dsvFormat } from 'd3-dsv';
-import type { AppParts } from '../../../app/app.ts';
+import type { AppServices } from '../../../app/app.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import { printIdentifier } from '../../../sim/database/statements/print-words.ts';
 import { isSameName } from '../../../sim/database/statements/table.ts';
@@ -9,7 +9,7 @@ import { importSqlDump } from '../../../sql/import/dump.ts';
 import type { ImportPlan } from '../../../sql/import/tables.ts';
 import { formatCount } from '../../../text/format.ts';
 
-type Around = Pick<AppParts, 'player' | 'store' | 'sqlRunner'>;
+type Around = Pick<AppServices, 'player' | 'store' | 'sqlRunner'>;
 
 const STEP_US = 20_000;
 /** A script that is not answered in so many steps waits for somebody. */
@@ -63,7 +63,7 @@ async function run(page: Around, id: number, script: string): Promise<Failure | 
   }
   const came = lastOutcome(page, id);
   if (came?.kind === 'result') return null;
-  return came?.kind === 'problem' ? { message: came.sentence, isFatal: false } : SILENT;
+  return came?.kind === 'problem' ? { message: came.message, isFatal: false } : SILENT;
 }
 
 async function runAll(page: Around, id: number, scripts: readonly string[]) {

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
-import { seeksWriter } from '../../../app/answers/hindrance.ts';
-import type { HistoryEntry, ResultTable, SqlSession } from '../../../app/store/app-store.ts';
+import { isLookingForWriter } from '../../../app/answers/hindrance.ts';
+import type { ResultTable, SqlHistoryEntry, SqlSession } from '../../../app/store/app-store.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../../sim/aurora/volume/topology.ts';
 import { useApp, useCommand, usePage, useSummary } from '../hooks/page.ts';
@@ -28,7 +28,7 @@ export function SessionHistory({ session }: { readonly session: SqlSession }) {
   const box = useRef<HTMLDivElement>(null);
   const { history } = session;
   const waits = useSummary(({ view }) =>
-    view && seeksWriter(session, view) ? 'looking for the writer' : 'waiting for a response',
+    view && isLookingForWriter(session, view) ? 'looking for the writer' : 'waiting for a response',
   );
   const lastWaiting = history.findLast(isWaiting);
   const width = useElementSize(box)?.width;
@@ -52,10 +52,11 @@ export function SessionHistory({ session }: { readonly session: SqlSession }) {
   );
 }
 
-const isWaiting = (entry: HistoryEntry | undefined): boolean => entry?.outcome.kind === 'waiting';
+const isWaiting = (entry: SqlHistoryEntry | undefined): boolean =>
+  entry?.outcome.kind === 'waiting';
 
 /** True if the statement was forwarded or held, or was refused by a replica that could forward it. */
-const isOfForwarding = ({ outcome }: HistoryEntry): boolean =>
+const isOfForwarding = ({ outcome }: SqlHistoryEntry): boolean =>
   outcome.kind === 'result'
     ? 'waits' in outcome.response
     : outcome.kind === 'problem' && outcome.canForward === true;
@@ -94,7 +95,7 @@ const ENDPOINT_NAMES: Readonly<Record<string, string>> = {
 };
 
 interface EntryProps {
-  readonly entry: HistoryEntry;
+  readonly entry: SqlHistoryEntry;
   /** What it does while there is no answer. */
   readonly waits: string;
   readonly offersSkip: boolean;
@@ -116,7 +117,7 @@ function Entry({ entry, waits, offersSkip }: EntryProps) {
           <span className={styles['waits']}>{waits}</span> {offersSkip ? <Skip /> : null}
         </p>
       ) : outcome.kind === 'problem' ? (
-        <p className={styles['problem']}>{outcome.sentence}</p>
+        <p className={styles['problem']}>{outcome.message}</p>
       ) : (
         <QueryResponse endpoint={endpoint} result={outcome} />
       )}
@@ -142,15 +143,15 @@ function Skip() {
 }
 
 interface QueryResponseProps {
-  readonly endpoint: HistoryEntry['endpoint'];
+  readonly endpoint: SqlHistoryEntry['endpoint'];
   readonly result: SqlResultOutcome;
 }
 
 function QueryResponse({ endpoint, result }: QueryResponseProps) {
   const { tables } = result;
   // What stores the restored volume is not on the stage.
-  const showsPagePath = ({ explains }: ResultTable): boolean =>
-    explains && endpoint !== RESTORED_INSTANCE_ID;
+  const showsPagePath = ({ isExplain }: ResultTable): boolean =>
+    isExplain && endpoint !== RESTORED_INSTANCE_ID;
   return (
     <>
       {tables.map((table, index) =>
@@ -162,7 +163,7 @@ function QueryResponse({ endpoint, result }: QueryResponseProps) {
           <Result key={index} table={table} isLast={index === tables.length - 1} />
         ),
       )}
-      {tables.at(-1)?.explains ? null : <CameFrom endpoint={endpoint} result={result} />}
+      {tables.at(-1)?.isExplain ? null : <CameFrom endpoint={endpoint} result={result} />}
     </>
   );
 }
@@ -179,7 +180,7 @@ const MAX_LARGE_TYPE_CHARS = 24;
 const isWide = (columns: ResultTable['columns'], rows: ResultTable['rows']): boolean =>
   columns.length > 2 || rows.some((row) => row.join('').length > MAX_LARGE_TYPE_CHARS);
 
-function Result({ table: { columns, rows, sentence }, isLast }: ResultProps) {
+function Result({ table: { columns, rows, message }, isLast }: ResultProps) {
   return (
     <>
       {columns.length > 0 ? (
@@ -211,7 +212,7 @@ function Result({ table: { columns, rows, sentence }, isLast }: ResultProps) {
           </table>
         </div>
       ) : null}
-      {isLast ? null : <p className={styles['by']}>{sentence}</p>}
+      {isLast ? null : <p className={styles['by']}>{message}</p>}
     </>
   );
 }

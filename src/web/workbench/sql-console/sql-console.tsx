@@ -1,5 +1,5 @@
 import { X } from 'lucide-react';
-import { leaveSession } from '../../../app/commands/acts.ts';
+import { closeSqlSession } from '../../../app/commands/acts.ts';
 import { sessionNumber } from '../../../app/store/sql-sessions.ts';
 import { useApp, usePage } from '../hooks/page.ts';
 import { IconButton } from '../kit/button.tsx';
@@ -53,7 +53,7 @@ function Sessions() {
       <IconButton
         label="Close this session"
         icon={X}
-        onClick={() => leaveSession(player, store, active)}
+        onClick={() => closeSqlSession(player, store, active)}
       />
     </div>
   );

@@ -1,7 +1,7 @@
 import { Check } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import type { ReactElement } from 'react';
-import { workloadOf } from '../../../app/run/workload.ts';
+import { currentWorkload } from '../../../app/run/workload.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import { formatNumber } from '../../../text/format.ts';
 import { useApp, useCommand, usePage, useSummary } from '../hooks/page.ts';
@@ -63,7 +63,7 @@ function Rates() {
   const { player } = usePage();
   const intervene = useIntervene();
   useSummary((summary) => summary.interventions);
-  const workload = workloadOf(player);
+  const workload = currentWorkload(player);
   const { perSecond } = workload;
   const offered = RATES.includes(perSecond) ? RATES : [perSecond, ...RATES];
   return (

@@ -1,5 +1,5 @@
 import { Ellipsis } from 'lucide-react';
-import { workloadOf } from '../../../app/run/workload.ts';
+import { currentWorkload } from '../../../app/run/workload.ts';
 import { useCommand, usePage, useSummary } from '../hooks/page.ts';
 import { Button, IconButton } from '../kit/button.tsx';
 import { OpensLater, openedLater } from '../kit/opens-later.tsx';
@@ -33,7 +33,7 @@ export function Steady() {
     <Button
       keys={command.keys[0]}
       title={command.title()}
-      aria-pressed={workloadOf(player).on}
+      aria-pressed={currentWorkload(player).on}
       onClick={() => void command.run()}
     >
       Steady load

@@ -138,7 +138,7 @@ function useZoom(
     },
     zoomOut: () => camera.current?.zoomOut(),
     fit: () => camera.current?.fit(),
-    show: ({ id }) => {
+    zoomTo: ({ id }) => {
       const target = findHitTarget(id);
       if (!target) return false;
       if (transform.k > 1) camera.current?.fit();

@@ -1,5 +1,9 @@
 import { Check, X } from 'lucide-react';
-import { type FollowStage, type StageKind, TITLES } from '../../../app/accounts/following.ts';
+import {
+  TRACE_STAGE_TITLES,
+  type TraceStage,
+  type TraceStageKind,
+} from '../../../app/accounts/following.ts';
 import { formatShortDuration } from '../../../graphics/scene/drawing/amount-words.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { TxnId } from '../../../sim/database/ids.ts';
@@ -9,7 +13,7 @@ import { IconButton } from '../kit/button.tsx';
 import styles from './follow-write.module.css';
 
 /** As long as a column is wide; the whole title is read aloud and shown when pointed at. */
-const SHORT: Readonly<Record<StageKind, string>> = {
+const SHORT: Readonly<Record<TraceStageKind, string>> = {
   statement: 'Statement',
   records: 'Redo',
   sent: 'Sent',
@@ -22,17 +26,23 @@ const SHORT: Readonly<Record<StageKind, string>> = {
 };
 
 const NOTHING_YET = {
-  stages: (Object.keys(TITLES) as readonly StageKind[]).map(
-    (kind): FollowStage => ({ kind, title: TITLES[kind], done: false, doneAt: null, points: [] }),
+  stages: (Object.keys(TRACE_STAGE_TITLES) as readonly TraceStageKind[]).map(
+    (kind): TraceStage => ({
+      kind,
+      title: TRACE_STAGE_TITLES[kind],
+      done: false,
+      doneAt: null,
+      points: [],
+    }),
   ),
-  present: null,
+  currentStage: null,
 };
 
 /** One write on its way: the stages it goes through, each with its own clock. */
 export function FollowWrite({ txn }: { readonly txn: TxnId }) {
   const { store } = usePage();
   const lookup = useTransaction(txn);
-  const { stages, present } = lookup?.kind === 'told' ? lookup.following : NOTHING_YET;
+  const { stages, currentStage } = lookup?.kind === 'told' ? lookup.trace : NOTHING_YET;
   const startUs = stages.find(({ doneAt }) => doneAt !== null)?.doneAt?.timeUs ?? null;
   return (
     <section className={styles['strip']} aria-label={`Following transaction ${txn}`}>
@@ -50,18 +60,22 @@ export function FollowWrite({ txn }: { readonly txn: TxnId }) {
           <Stage
             key={stage.kind}
             stage={stage}
-            present={stage.kind === present}
+            present={stage.kind === currentStage}
             startUs={startUs}
           />
         ))}
       </ol>
-      <IconButton label="Stop following" icon={X} onClick={() => store.getState().follow(null)} />
+      <IconButton
+        label="Stop following"
+        icon={X}
+        onClick={() => store.getState().followTxn(null)}
+      />
     </section>
   );
 }
 
 interface StageProps {
-  readonly stage: FollowStage;
+  readonly stage: TraceStage;
   readonly present: boolean;
   readonly startUs: number | null;
 }
@@ -70,7 +84,7 @@ function Stage({ stage: { kind, title, done, doneAt, points }, present, startUs 
   const { player } = usePage();
   const last = points.at(-1);
   const clock = doneAt ? sinceText(doneAt.timeUs, startUs) : present ? 'now' : '';
-  const detail = last ? `${title}. ${last.where}: ${last.text}` : title;
+  const detail = last ? `${title}. ${last.actor}: ${last.text}` : title;
   return (
     <li
       className={styles['stage']}

@@ -93,7 +93,9 @@ interface GroupAtHandProps {
 /** Points out the group that the hexagon shows: what can be pressed there leads to another one, if to any. */
 function GroupAtHand({ view, hexagon: { x, y, r } }: GroupAtHandProps) {
   const group = useApp(({ focusGroup }) => focusedGroup(view, focusGroup));
-  const pointed = useApp((state) => state.pointed.some((at) => isMeant(at, `group:${group?.id}`)));
+  const pointed = useApp((state) =>
+    state.highlighted.some((at) => isMeant(at, `group:${group?.id}`)),
+  );
   if (!pointed) return null;
   const box = { x: x - r, y: y - r, w: 2 * r, h: 2 * r };
   return <span aria-hidden="true" className={styles['at-hand']} style={placeOf(box)} />;
@@ -138,7 +140,7 @@ const Cell = memo(function Cell({ hitTarget, name, tabStop, place }: CellProps) 
     ({ selection }) => selection !== null && names.includes(`${selection.kind}:${selection.id}`),
   );
   const pointed = useApp((state) =>
-    state.pointed.some((at) => names.some((name) => isMeant(at, name))),
+    state.highlighted.some((at) => names.some((name) => isMeant(at, name))),
   );
   const killMode = useApp((state) => state.killMode);
   const subject = hitTarget.entity;
@@ -178,7 +180,7 @@ const Cell = memo(function Cell({ hitTarget, name, tabStop, place }: CellProps) 
           openMenu(subject);
         }}
         onDoubleClick={() => {
-          if (!killMode) store.getState().zoomable?.show?.(subject);
+          if (!killMode) store.getState().zoomable?.zoomTo?.(subject);
         }}
         {...previewHandlers}
         onPointerEnter={(event) => {

@@ -1,5 +1,5 @@
 import { useDeferredValue } from 'react';
-import { drawsCluster } from '../../../app/store/look.ts';
+import { isClusterDiagramVisible } from '../../../app/store/look.ts';
 import { useApp } from '../hooks/page.ts';
 import { loadedLater } from '../kit/later.tsx';
 import { ActionMenu } from './action-menu-loader.tsx';
@@ -28,7 +28,7 @@ export function ClusterStage() {
       aria-labelledby={`views-${tab}-tab`}
       aria-busy={tab !== pressed}
     >
-      {drawsCluster({ tab, asTable }) ? <ClusterView /> : <View tab={tab} />}
+      {isClusterDiagramVisible({ tab, asTable }) ? <ClusterView /> : <View tab={tab} />}
       <Following />
       {legend ? <Legend /> : null}
       <ActionMenu />

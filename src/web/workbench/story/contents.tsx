@@ -1,5 +1,5 @@
 import { Check, Play } from 'lucide-react';
-import { puzzleName } from '../../../app/story/puzzling.ts';
+import { puzzleProgressKey } from '../../../app/story/puzzling.ts';
 import { chapterNumberOf } from '../../../lessons/chapters/chapter-number.ts';
 import {
   chaptersWithPuzzles,
@@ -80,7 +80,7 @@ function ChapterLine({
 
 function PuzzlesLine({ done }: { readonly done: readonly string[] }) {
   const { store } = usePage();
-  const solved = PUZZLES.filter((puzzle) => done.includes(puzzleName(puzzle))).length;
+  const solved = PUZZLES.filter((puzzle) => done.includes(puzzleProgressKey(puzzle))).length;
   return (
     <li>
       <button

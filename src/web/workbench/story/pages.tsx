@@ -1,6 +1,6 @@
 import { ArrowLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { StoryPage } from '../../../app/store/story.ts';
+import type { StoryIndexTab } from '../../../app/store/story.ts';
 import { APPENDIX_TITLES, PUZZLES_CHAPTER } from '../../../lessons/contents.ts';
 import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
 import type { Chapter } from '../../../lessons/steps/step.ts';
@@ -13,7 +13,7 @@ import { Puzzles } from './puzzles.tsx';
 import styles from './story.module.css';
 import { useArrival } from './use-arrival.ts';
 
-type ListName = Exclude<StoryPage, 'questions'>;
+type ListName = Exclude<StoryIndexTab, 'questions'>;
 
 const TITLES: Readonly<Record<ListName, string>> = {
   read: APPENDIX_TITLES.read,
@@ -33,7 +33,7 @@ export function Pages({ page, chapters }: PagesProps) {
   if (page === 'puzzles' && puzzle && now) {
     return (
       <List key={puzzle.id} title={puzzle.title}>
-        <PuzzlePanel puzzle={puzzle} hints={now.hints} />
+        <PuzzlePanel puzzle={puzzle} hints={now.hintsShown} />
       </List>
     );
   }

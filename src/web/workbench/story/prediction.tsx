@@ -1,5 +1,5 @@
 import { Check, X } from 'lucide-react';
-import type { Storyteller } from '../../../app/story/storyteller.ts';
+import type { StoryController } from '../../../app/story/storyteller.ts';
 import type { PredictionQuiz } from '../../../lessons/steps/step.ts';
 import { useApp } from '../hooks/page.ts';
 import { Prose } from './prose.tsx';
@@ -7,7 +7,7 @@ import styles from './story.module.css';
 
 interface PredictionFormProps {
   readonly prediction: PredictionQuiz;
-  readonly controller: Storyteller;
+  readonly controller: StoryController;
   /** The step's text, shown above the prediction. */
   readonly after: string;
 }
@@ -29,7 +29,7 @@ export function PredictionForm({ prediction, controller, after }: PredictionForm
               className={styles['choice']}
               aria-pressed={choice === i}
               data-right={(choice !== null && correct) || undefined}
-              onClick={() => controller.choose(i)}
+              onClick={() => controller.choosePrediction(i)}
             >
               <span>{text}</span>
               {choice !== null && correct ? (

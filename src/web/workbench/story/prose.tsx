@@ -49,14 +49,14 @@ function HighlightingTerm({ term, text }: { readonly term: TermKey; readonly tex
   /** What the step itself points out. */
   const before = useRef<readonly string[]>([]);
   const show = (): void => {
-    const { pointed, point } = store.getState();
-    if (kinds.length === 0 || pointed === kinds) return;
-    before.current = pointed;
-    point(kinds);
+    const { highlighted, setHighlighted } = store.getState();
+    if (kinds.length === 0 || highlighted === kinds) return;
+    before.current = highlighted;
+    setHighlighted(kinds);
   };
   const hide = (): void => {
-    const { pointed, point } = store.getState();
-    if (pointed === kinds) point(before.current);
+    const { highlighted, setHighlighted } = store.getState();
+    if (highlighted === kinds) setHighlighted(before.current);
   };
   return (
     <span onPointerEnter={show} onPointerLeave={hide} onFocus={show} onBlur={hide}>

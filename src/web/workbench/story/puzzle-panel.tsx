@@ -1,5 +1,5 @@
 import { Check, Lightbulb, Link, List, RotateCcw, Target, X } from 'lucide-react';
-import { beginPuzzle } from '../../../app/story/puzzling.ts';
+import { restartPuzzle } from '../../../app/story/puzzling.ts';
 import type { PuzzleVerdict } from '../../../lessons/puzzles/judge.ts';
 import type { Puzzle } from '../../../lessons/puzzles/puzzle.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
@@ -43,7 +43,7 @@ export function PuzzlePanel({ puzzle, hints }: PuzzlePanelProps) {
         <Button kind="primary" icon={Check} onClick={check}>
           Check
         </Button>
-        <Button icon={RotateCcw} onClick={() => beginPuzzle(page, puzzle)}>
+        <Button icon={RotateCcw} onClick={() => restartPuzzle(page, puzzle)}>
           Start over
         </Button>
         <Button icon={List} onClick={() => setPuzzle(null)}>
@@ -102,7 +102,7 @@ function Hints({ puzzle, hints }: PuzzlePanelProps) {
       <Button
         icon={Lightbulb}
         aria-disabled={left === 0}
-        onClick={() => left > 0 && setPuzzle({ id: puzzle.id, hints: hints + 1 })}
+        onClick={() => left > 0 && setPuzzle({ id: puzzle.id, hintsShown: hints + 1 })}
       >
         {left === 0 ? 'No more hints' : `Show a hint (${left} left)`}
       </Button>

@@ -1,5 +1,5 @@
 import { Check } from 'lucide-react';
-import { openPuzzle, puzzleName } from '../../../app/story/puzzling.ts';
+import { openPuzzle, puzzleProgressKey } from '../../../app/story/puzzling.ts';
 import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
 import { useApp, usePage } from '../hooks/page.ts';
 import styles from './pages.module.css';
@@ -28,7 +28,7 @@ export function Puzzles() {
                 <span className={story['title']}>{puzzle.title}</span>
                 <span className={story['subtitle']}>{puzzle.goal}</span>
               </span>
-              {done.includes(puzzleName(puzzle)) ? (
+              {done.includes(puzzleProgressKey(puzzle)) ? (
                 <Check className={story['icon']} data-good aria-label="solved" />
               ) : null}
             </button>

@@ -1,5 +1,5 @@
 import { Check } from 'lucide-react';
-import type { StoryPage } from '../../../app/store/story.ts';
+import type { StoryIndexTab } from '../../../app/store/story.ts';
 import { chapterNumberOf } from '../../../lessons/chapters/chapter-number.ts';
 import { APPENDIX_TITLES, PUZZLES_CHAPTER } from '../../../lessons/contents.ts';
 import type { QuestionName } from '../../../lessons/questions/names.ts';
@@ -10,7 +10,7 @@ import { useApp, usePage } from '../hooks/page.ts';
 import styles from './questions.module.css';
 import { useArrival } from './use-arrival.ts';
 
-const LISTS: readonly (readonly [page: StoryPage, title: string])[] = [
+const LISTS: readonly (readonly [page: StoryIndexTab, title: string])[] = [
   ['chapters', 'Chapters'],
   ['puzzles', PUZZLES_CHAPTER.title],
   ['read', 'Misconceptions'],

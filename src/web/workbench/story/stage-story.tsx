@@ -1,7 +1,7 @@
 import { ArrowLeft, ArrowRight, Play, RotateCcw, X } from 'lucide-react';
 import { useState } from 'react';
 import { createPortal } from 'react-dom';
-import type { Storyteller } from '../../../app/story/storyteller.ts';
+import type { StoryController } from '../../../app/story/storyteller.ts';
 import { formatStepRef } from '../../../lessons/steps/place.ts';
 import { STORY_ID } from '../../landing/simple-stage.ts';
 import { usePage } from '../hooks/page.ts';
@@ -23,7 +23,7 @@ export function StageStory() {
 
 interface StepProps {
   readonly reading: ReadingPlace;
-  readonly controller: Storyteller;
+  readonly controller: StoryController;
 }
 
 function Step({ reading, controller }: StepProps) {
@@ -95,9 +95,9 @@ function Text({ reading: { now, step }, controller }: StepProps) {
 
 /** What to do, or what to do instead where somebody has gone elsewhere. */
 function StepActionPrompt({ reading: { now, step }, controller }: StepProps) {
-  if (now.away) {
+  if (now.hasLeftRun) {
     return (
-      <Button icon={RotateCcw} onClick={() => controller.comeBack()}>
+      <Button icon={RotateCcw} onClick={() => controller.restartStep()}>
         Return to the story
       </Button>
     );

@@ -9,7 +9,7 @@ import {
   RotateCcw,
 } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useRef } from 'react';
-import { AT_ONCE, type Storyteller } from '../../../app/story/storyteller.ts';
+import { ANIMATION_SKIPPED_MESSAGE, type StoryController } from '../../../app/story/storyteller.ts';
 import { chapterNumberOf } from '../../../lessons/chapters/chapter-number.ts';
 import { formatStepRef } from '../../../lessons/steps/place.ts';
 import type { Chapter } from '../../../lessons/steps/step.ts';
@@ -25,7 +25,7 @@ import type { ReadingPlace } from './use-story.ts';
 
 interface StepPanelProps {
   readonly reading: ReadingPlace;
-  readonly controller: Storyteller;
+  readonly controller: StoryController;
 }
 
 /** One step: what it says, what to do, what came of it. */
@@ -42,7 +42,7 @@ export function StepPanel({ reading, controller }: StepPanelProps) {
     // On a phone it is the whole panel that scrolls.
     box.current?.parentElement?.scrollIntoView({ block: 'start' });
   }, [name]);
-  const heading = useArrival(`${name} ${now.away}`);
+  const heading = useArrival(`${name} ${now.hasLeftRun}`);
   return (
     <article
       className={styles['step']}
@@ -86,7 +86,7 @@ export function StepPanel({ reading, controller }: StepPanelProps) {
 
 function Head({ reading, last }: { readonly reading: ReadingPlace; readonly last: Chapter }) {
   const { story, store } = usePage();
-  const watching = useApp((state) => state.watching);
+  const watching = useApp((state) => state.autoplay);
   const { chapter, chapterNumber, stepNumber } = reading;
   const leave = (): void => {
     store.getState().setStoryPage('chapters');
@@ -103,7 +103,7 @@ function Head({ reading, last }: { readonly reading: ReadingPlace; readonly last
         label={watching ? 'Stop autoplay' : 'Autoplay the story'}
         icon={watching ? Pause : Clapperboard}
         aria-pressed={watching}
-        onClick={() => store.getState().setWatching(!watching)}
+        onClick={() => store.getState().setAutoplay(!watching)}
       />
       <progress
         className={styles['progress']}
@@ -118,12 +118,12 @@ function Head({ reading, last }: { readonly reading: ReadingPlace; readonly last
 /** What to do, and whoever rather watches has it done. */
 function StepActionPrompt({ reading, controller }: StepPanelProps) {
   const { now, step } = reading;
-  if (now.away) {
+  if (now.hasLeftRun) {
     return (
       // Another button than "Show me": whoever pressed this one does not stand on that one unawares.
       <div key="away" className={styles['away']} role="status">
         <p className={styles['todo']}>The simulation no longer matches this step.</p>
-        <Button kind="primary" icon={RotateCcw} onClick={() => controller.comeBack()}>
+        <Button kind="primary" icon={RotateCcw} onClick={() => controller.restartStep()}>
           Return to the story
         </Button>
       </div>
@@ -138,7 +138,7 @@ function StepActionPrompt({ reading, controller }: StepPanelProps) {
       <Button kind="primary" icon={Play} onClick={() => controller.show()}>
         Show me
       </Button>
-      {now.hinted ? (
+      {now.showsHint ? (
         <p className={styles['hint']}>
           <Prose text={step.hint} after={step.intro} />
         </p>
@@ -159,7 +159,7 @@ function Outcome({ reading: { now, step } }: Pick<StepPanelProps, 'reading'>) {
       <h3 ref={heading} tabIndex={-1} className="visually-hidden">
         Result
       </h3>
-      {now.atOnce ? <p className={styles['hint']}>{AT_ONCE}</p> : null}
+      {now.skippedAnimation ? <p className={styles['hint']}>{ANIMATION_SKIPPED_MESSAGE}</p> : null}
       <p ref={text} className={styles['out']}>
         <Prose text={step.outcome} figures={now.figures} after={step.intro} />
       </p>
@@ -168,7 +168,7 @@ function Outcome({ reading: { now, step } }: Pick<StepPanelProps, 'reading'>) {
 }
 
 /** A presenter's remote sends these. */
-function turnByKey(event: KeyboardEvent, controller: Storyteller): void {
+function turnByKey(event: KeyboardEvent, controller: StoryController): void {
   if (event.key !== 'PageDown' && event.key !== 'PageUp') return;
   event.preventDefault();
   if (event.key === 'PageDown') controller.next();

@@ -1,5 +1,5 @@
 import { RotateCcw } from 'lucide-react';
-import { UNREADABLE } from '../../../app/story/story-shelf.ts';
+import { STORY_LOAD_ERROR } from '../../../app/story/story-shelf.ts';
 import { useApp } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import { loadedLater } from '../kit/later.tsx';
@@ -32,7 +32,7 @@ function Shown() {
   if (!failed) return <div aria-busy="true" />;
   return (
     <div className={styles['page']}>
-      <p>{UNREADABLE}</p>
+      <p>{STORY_LOAD_ERROR}</p>
       <Button icon={RotateCcw} onClick={tryAgain}>
         Try again
       </Button>

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { judgeNow } from '../../../app/story/puzzling.ts';
+import { startPuzzleCheck } from '../../../app/story/puzzling.ts';
 import type { PuzzleVerdict } from '../../../lessons/puzzles/judge.ts';
 import type { Puzzle } from '../../../lessons/puzzles/puzzle.ts';
 import { usePage, useSummary } from '../hooks/page.ts';
@@ -24,7 +24,7 @@ export function useJudgement(puzzle: Puzzle): Judged {
     stop.current?.();
     const { interventions } = player.run();
     judged.current = interventions;
-    stop.current = judgeNow({ player, store, frames }, puzzle, (found) => {
+    stop.current = startPuzzleCheck({ player, store, frames }, puzzle, (found) => {
       solvedBy.current = found.solvedAt ? interventions : null;
       setJudgement(found);
     });

@@ -1,13 +1,13 @@
 import { useCallback, useEffect, useState } from 'react';
-import type { StoryNow } from '../../../app/store/story.ts';
-import type { Storyteller } from '../../../app/story/storyteller.ts';
+import type { ActiveStoryStep } from '../../../app/store/story.ts';
+import type { StoryController } from '../../../app/story/storyteller.ts';
 import { chapterNumberOf } from '../../../lessons/chapters/chapter-number.ts';
 import type { Chapter, StoryStep } from '../../../lessons/steps/step.ts';
 import { useApp, usePage } from '../hooks/page.ts';
 
 interface Loading {
   /** Null until its chapters are there. */
-  readonly controller: Storyteller | null;
+  readonly controller: StoryController | null;
   /** They could not be had. */
   readonly failed: boolean;
   tryAgain(): void;
@@ -16,11 +16,11 @@ interface Loading {
 /** The storyteller, as soon as somebody has its chapters loaded. */
 export function useStoryteller(): Loading {
   const { story } = usePage();
-  const [controller, setController] = useState<Storyteller | null>(null);
+  const [controller, setController] = useState<StoryController | null>(null);
   const [failed, setFailed] = useState(false);
   const tryAgain = useCallback(() => {
     setFailed(false);
-    void story.take().then((found) => {
+    void story.load().then((found) => {
       setController(found);
       setFailed(found === null);
     });
@@ -34,7 +34,7 @@ export function useStoryteller(): Loading {
 
 /** The step somebody is at, its number from 0, and its chapter with the number readers know it by. */
 export interface ReadingPlace {
-  readonly now: StoryNow;
+  readonly now: ActiveStoryStep;
   readonly chapter: Chapter;
   readonly chapterNumber: number;
   readonly step: StoryStep;
@@ -42,7 +42,7 @@ export interface ReadingPlace {
 }
 
 /** Null while nobody reads. */
-export function useReading(controller: Storyteller | null): ReadingPlace | null {
+export function useReading(controller: StoryController | null): ReadingPlace | null {
   const now = useApp((state) => state.story);
   if (!now || !controller) return null;
   const chapter = controller.chapters.find(({ id }) => id === now.chapter);

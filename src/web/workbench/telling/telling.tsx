@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import type { Prospect, Toast } from '../../../app/store/app-store.ts';
-import { VIEWS } from '../../../app/store/views.ts';
+import type { ActionPreviewState, Toast } from '../../../app/store/app-store.ts';
+import { VIEW_TABS } from '../../../app/store/views.ts';
 import { FORESEEN_ID, previewPlacementOf } from '../foresight/use-foresight.ts';
 import { useApp, useCommand, usePage, useSummary } from '../hooks/page.ts';
 import { useDoneBelow } from '../hooks/use-done-below.ts';
@@ -14,9 +14,9 @@ import styles from './telling.module.css';
 
 /** One sentence below the picture, with the button that helps; what the thing pointed at would do takes its place. */
 export function CaptionBar() {
-  const foreseen = useApp((state) => state.foreseen);
+  const foreseen = useApp((state) => state.preview);
   const answer =
-    foreseen && previewPlacementOf(foreseen.asker) === 'stage' ? foreseen.result : null;
+    foreseen && previewPlacementOf(foreseen.controlId) === 'stage' ? foreseen.result : null;
   return (
     <div className={styles['telling']}>
       {answer ? <Foreseen preview={answer} /> : <StatusCaption />}
@@ -25,7 +25,7 @@ export function CaptionBar() {
   );
 }
 
-function Foreseen({ preview }: { readonly preview: NonNullable<Prospect['result']> }) {
+function Foreseen({ preview }: { readonly preview: NonNullable<ActionPreviewState['result']> }) {
   const [first, ...more] = preview.sentences;
   return (
     <div id={FORESEEN_ID} className={styles['words']}>
@@ -56,7 +56,7 @@ function useCaption() {
     };
   if (tab === 'cluster' || isAmiss)
     return { text: headline, action: help, isSmall: headline.length > LONG, more: null };
-  const howToRead = VIEWS.find(({ id }) => id === tab)?.description ?? '';
+  const howToRead = VIEW_TABS.find(({ id }) => id === tab)?.description ?? '';
   return { text: howToRead, action: null, isSmall: true, more: null };
 }
 
@@ -141,9 +141,9 @@ const UNDID_MS = 2_500;
 /** Why that is so, else what happened last. Read aloud by the status region, not from here. */
 function Last({ headline }: { readonly headline: string }) {
   const tab = useApp((state) => state.tab);
-  const why = useSummary((summary) => summary.status.why);
-  const last = useSummary((summary) => summary.sentence);
-  const undid = useSummary((summary) => summary.undid);
+  const why = useSummary((summary) => summary.status.detail);
+  const last = useSummary((summary) => summary.caption);
+  const undid = useSummary((summary) => summary.undoCaption);
   const count = useSummary((summary) => summary.count);
   const hasStepped = useHasStepped();
   const [over, setOver] = useState(-1);

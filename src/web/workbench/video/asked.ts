@@ -1,5 +1,5 @@
-import { typedMomentUs } from '../../../app/clock/destination.ts';
-import type { Loop } from '../../../app/run/course.ts';
+import { parseTimeUs } from '../../../app/clock/destination.ts';
+import type { LoopRange } from '../../../app/run/course.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
@@ -34,8 +34,8 @@ export const writtenMoment = (timeUs: Micros): string =>
   timeUs < 1_000_000 ? formatClockTime(timeUs) : `${timeUs / 1_000_000} s`;
 
 /** The stretch that is meant, or what is wrong with it. */
-export function stretchIn({ from, to, rateUs }: WrittenStretch): Result<Loop> {
-  const [fromUs, toUs] = [typedMomentUs(from), typedMomentUs(to)];
+export function stretchIn({ from, to, rateUs }: WrittenStretch): Result<LoopRange> {
+  const [fromUs, toUs] = [parseTimeUs(from), parseTimeUs(to)];
   if (fromUs === null || toUs === null)
     return err(
       `“${fromUs === null ? from : to}” is not a valid time. Enter a time such as 12.85 ms or 1.2 s.`,

@@ -28,6 +28,6 @@ export function createLatestCaptionReader(player: RunPlayer): () => string {
       break;
     }
     read = count;
-    return caption || (narrator.lastBeat(player)?.sentence ?? '');
+    return caption || (narrator.lastKeyEventRow(player)?.sentence ?? '');
   };
 }

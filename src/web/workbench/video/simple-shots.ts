@@ -21,13 +21,13 @@ export function createLandingFrameBuilder(
   let read: Read | null = null;
   return (shownUs) => {
     const view = player.view();
-    const lifecycles = reader.now();
+    const lifecycles = reader.current();
     if (read?.view !== view || read.lifecycles !== lifecycles)
       read = readMoment(view, lifecycles, group, { page: null, selectedLsn: null });
     const display = { theme, shownUs, rateUs, reducedMotion: false };
     const now = player.position();
     const done = interventionsUpTo(player.run(), now);
-    const { headline } = sentenceOf({ ...read, done, lost: reader.lost() });
+    const { headline } = sentenceOf({ ...read, done, lost: reader.lostCommitLsn() });
     return {
       ...frame(read.moment, layout, display),
       sentence: headline,

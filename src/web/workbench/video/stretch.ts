@@ -1,6 +1,6 @@
 import type { WriteLifecycle } from '../../../analysis/history/write-tale.ts';
 import { LifecycleTracker } from '../../../app/reading/tales.ts';
-import type { Loop } from '../../../app/run/course.ts';
+import type { LoopRange } from '../../../app/run/course.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { comparePositions, type Micros } from '../../../sim/engine/time.ts';
 import { isOver } from '../../landing/steps.ts';
@@ -19,7 +19,7 @@ const [BEFORE_S, AFTER_S] = [0.4, 1];
  * from beginning to end, or the next one; where time runs too fast for that, the last seconds. What was done
  * shortly before belongs to it. `second` plays the same run, and is sent ahead to see how it goes on.
  */
-export async function worthWatching(player: RunPlayer, second: RunPlayer): Promise<Loop> {
+export async function worthWatching(player: RunPlayer, second: RunPlayer): Promise<LoopRange> {
   const loop = player.loop();
   if (loop) return loop;
   const rateUs = player.rateUs();
@@ -27,7 +27,7 @@ export async function worthWatching(player: RunPlayer, second: RunPlayer): Promi
   const isFast = rateUs > FASTEST_US;
   const earliestUs = now.timeUs - MEMORY_S * rateUs;
   const act = player.run().interventions.findLast(({ at }) => comparePositions(at, now) <= 0);
-  const write = isFast ? null : new LifecycleTracker(player).now().write;
+  const write = isFast ? null : new LifecycleTracker(player).current().write;
   const isRecent = write !== null && !isPast(write, now.timeUs - rateUs);
   const begunUs = isFast ? earliestUs : isRecent ? write.sinceUs : now.timeUs;
   const actUs = act && act.at.timeUs > earliestUs ? act.at.timeUs : begunUs;

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { RecordReader } from '../../../app/accounts/find-record.ts';
+import { LogRecordReader } from '../../../app/accounts/find-record.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { describeDelta } from '../../../sim/database/pages/describe-delta.ts';
 import { capitalize } from '../../../text/format.ts';
@@ -10,7 +10,7 @@ import { StepList, StepListItem, To } from './way.tsx';
 /** What a record changes, and for whom; nothing of one that came with the volume. */
 export function RedoRecordOrigin({ lsn }: { readonly lsn: Lsn }) {
   const { player } = usePage();
-  const [reader] = useState(() => new RecordReader(player, lsn));
+  const [reader] = useState(() => new LogRecordReader(player, lsn));
   const record = useTimeSlicedTask(reader);
   if (!record) return null;
   return (

@@ -1,11 +1,11 @@
 import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
 import {
-  type Following,
   type SegmentAck,
-  type StageKind,
-  TITLES,
+  TRACE_STAGE_TITLES,
+  type TraceStageKind,
   type TransactionFailure,
+  type TransactionTrace,
 } from '../../../app/accounts/following.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import { parseSegmentId } from '../../../sim/aurora/volume/topology.ts';
@@ -37,7 +37,7 @@ export function TransactionTimeline({ txn }: { readonly txn: TxnId }) {
         </p>
       );
     case 'told':
-      return <TimelineStages following={lookup.following} />;
+      return <TimelineStages following={lookup.trace} />;
   }
 }
 
@@ -47,7 +47,7 @@ const FAILURE_LABELS: Readonly<Record<TransactionFailure, string>> = {
   unheard: 'The writer failed before it could reply to the client',
 };
 
-function TimelineStages({ following }: { readonly following: Following }) {
+function TimelineStages({ following }: { readonly following: TransactionTrace }) {
   const { txn, session, records, acks, stages, failure } = following;
   const groups = [...new Set(records.map(({ group }) => group))];
   const startUs = stages[0]?.doneAt?.timeUs ?? null;
@@ -83,8 +83,8 @@ function TimelineStages({ following }: { readonly following: Following }) {
 }
 
 interface StageProps {
-  readonly kind: StageKind;
-  readonly of: Following;
+  readonly kind: TraceStageKind;
+  readonly of: TransactionTrace;
   readonly children?: ReactNode;
 }
 
@@ -95,7 +95,7 @@ function Stage({ kind, of: { stages, failure }, children }: StageProps) {
   const sinceUs = kind === 'statement' ? null : (stages[0]?.doneAt?.timeUs ?? null);
   return (
     <StepListItem
-      title={TITLES[kind]}
+      title={TRACE_STAGE_TITLES[kind]}
       passed={at !== null}
       time={at ? <Time at={at} sinceUs={sinceUs} /> : null}
     >
@@ -117,13 +117,13 @@ const GroupAcks = ({ group, acks, startUs }: GroupAcksProps) => (
       PG {group}
     </To>
     <ol className={styles['answers']}>
-      {acks.map(({ segment, host, at, seals }) => (
-        <li key={segment} data-seals={seals || undefined}>
+      {acks.map(({ segment, host, at, completesQuorum }) => (
+        <li key={segment} data-seals={completesQuorum || undefined}>
           <To kind="node" id={host} mark>
             {host}
           </To>
           <Time at={at} sinceUs={startUs} />
-          {seals ? <Check role="img" aria-label="completes the write quorum" /> : null}
+          {completesQuorum ? <Check role="img" aria-label="completes the write quorum" /> : null}
         </li>
       ))}
     </ol>

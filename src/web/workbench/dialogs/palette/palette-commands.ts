@@ -14,7 +14,7 @@ function commandLine(command: Command): PaletteLine {
     item: commandItem(command),
     name: command.title(),
     is: kindOf(command),
-    others: [...(command.others ?? []), ...(COMMAND_KEYWORDS[command.id] ?? [])],
+    others: [...(command.keywords ?? []), ...(COMMAND_KEYWORDS[command.id] ?? [])],
     keys: command.keys[0],
     why: enabled === true ? undefined : enabled,
     acts: ACTING.has(command.group),

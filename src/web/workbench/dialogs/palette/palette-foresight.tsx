@@ -19,20 +19,20 @@ interface PaletteForesightProps {
 /** The foot of the palette: what the highlighted line would do to the run, why that cannot be, or what it is about. */
 export function PaletteForesight({ lines, actions }: PaletteForesightProps) {
   const item = useCommandState(({ value }) => value);
-  const { foresight } = usePage();
+  const { actionPreview } = usePage();
   const act = usePromised(item, actions);
   const line = lines.find((each) => each.item === item);
   const hint = line?.why ?? line?.description;
-  const foreseen = useApp((state) => state.foreseen);
+  const foreseen = useApp((state) => state.preview);
   const key = JSON.stringify(act);
   // biome-ignore lint/correctness/useExhaustiveDependencies: an act that says the same is the same.
   useEffect(() => {
     // The page outside of a dialog is not heard: what is found out is said in here.
-    if (act) foresight.request({ asker: ASKER, act, aloud: false });
-    else foresight.forget(ASKER);
-  }, [key, foresight]);
-  useEffect(() => () => foresight.forget(ASKER), [foresight]);
-  const result = foreseen?.asker === ASKER ? foreseen.result : null;
+    if (act) actionPreview.request({ requesterId: ASKER, act, shouldAnnounce: false });
+    else actionPreview.cancel(ASKER);
+  }, [key, actionPreview]);
+  useEffect(() => () => actionPreview.cancel(ASKER), [actionPreview]);
+  const result = foreseen?.controlId === ASKER ? foreseen.result : null;
   return (
     <>
       {act ? (

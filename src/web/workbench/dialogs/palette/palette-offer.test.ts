@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { testApp } from '../../../../app/app.testkit.ts';
-import { NOTHING_CHECKED } from '../../../../app/reading/verdict.ts';
+import { createPausedTestApp } from '../../../../app/app.testkit.ts';
+import { EMPTY_VERDICT } from '../../../../app/reading/verdict.ts';
 import { findPaletteActions } from './palette-deeds.ts';
 import { type PaletteLine, rankEntries } from './palette-lines.ts';
 import { offerOf } from './palette-offer.ts';
 import { CHAPTER_KEYWORDS, COMMAND_KEYWORDS } from './palette-words.ts';
 
-const { app } = await testApp();
+const { app } = await createPausedTestApp();
 
 beforeAll(() => {
   vi.stubGlobal('document', { fullscreenElement: null, fullscreenEnabled: true });
@@ -18,7 +18,7 @@ afterAll(() => {
 function offer(text: string): readonly PaletteLine[] {
   const view = app.player.view();
   const actions = findPaletteActions(view, text, { selection: null, commands: app.commands });
-  const summary = { view, branches: [], checker: { ...NOTHING_CHECKED, invariantCount: 17 } };
+  const summary = { view, branches: [], checker: { ...EMPTY_VERDICT, invariantCount: 17 } };
   return offerOf(app, { actions, summary, perform: () => {} });
 }
 

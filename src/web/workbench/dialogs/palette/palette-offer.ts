@@ -1,7 +1,7 @@
 import { openScenario } from '../../../../app/browser/open-scenario.ts';
-import { lsnIn, numberedIn, typedMomentUs } from '../../../../app/clock/destination.ts';
+import { parseLsn, parseTimeUs, parseTxnOrPageRef } from '../../../../app/clock/destination.ts';
 import type { CheckerVerdict } from '../../../../app/reading/verdict.ts';
-import type { EntityRef, EventListRow, Summary } from '../../../../app/store/app-store.ts';
+import type { EntityRef, EventListRow, PlayerSummary } from '../../../../app/store/app-store.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { formatCount } from '../../../../text/format.ts';
@@ -29,8 +29,8 @@ type Around = Pick<
 function useDestinations(text: string): readonly PaletteLine[] {
   const { player, store } = usePage();
   const allocated = useSummary((summary) => summary.view?.volume.allocated ?? 0);
-  const timeUs = typedMomentUs(text);
-  const lsn = lsnIn(text);
+  const timeUs = parseTimeUs(text);
+  const lsn = parseLsn(text);
   const lines: PaletteLine[] = [];
   if (timeUs !== null) {
     lines.push({
@@ -49,7 +49,7 @@ function useDestinations(text: string): readonly PaletteLine[] {
   });
   if (lsn !== null && lsn <= allocated)
     lines.push(inspectEntry({ kind: 'record', id: String(lsn) }));
-  const numbered = numberedIn(text);
+  const numbered = parseTxnOrPageRef(text);
   if (numbered !== null) lines.push(inspectEntry(numbered));
   return lines;
 }
@@ -78,7 +78,7 @@ export function useFound(text: string, actions: readonly PaletteAction[]): reado
 
 interface EntrySources {
   readonly actions: readonly PaletteAction[];
-  readonly summary: Pick<Summary, 'view' | 'branches' | 'checker'>;
+  readonly summary: Pick<PlayerSummary, 'view' | 'branches' | 'checker'>;
   perform(action: Action): void;
 }
 
@@ -118,14 +118,14 @@ export function offerOf(
       name: title,
       is: 'scenario',
       description,
-      choose: () => player.goOnIn(() => openScenario(player, store, id)),
+      choose: () => player.keepPlayingAcross(() => openScenario(player, store, id)),
     })),
     // Runs that were left when their past was changed.
     ...branches.map(({ id, title, leftAt }) => ({
       item: `branch ${id}`,
       name: `${title}, left at ${formatClockTime(leftAt.timeUs)}`,
       is: 'branch',
-      choose: () => player.switchTo(id),
+      choose: () => player.switchToBranch(id),
     })),
   ];
 }

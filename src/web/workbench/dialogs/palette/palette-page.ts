@@ -1,5 +1,5 @@
 import { nextTask } from '../../../../app/clock/next-task.ts';
-import { turnTo } from '../../../../app/experiments/turn-to.ts';
+import { switchExperiment } from '../../../../app/experiments/turn-to.ts';
 import { sessionNumber } from '../../../../app/store/sql-sessions.ts';
 import { findPresetRun } from '../../../../scenario/openings.ts';
 import { CLUSTER_ENDPOINT } from '../../../../sim/aurora/volume/topology.ts';
@@ -49,28 +49,28 @@ export const pageLines = (
     name,
     is: 'setting',
     others,
-    choose: () => page.store.getState().change({ theme }),
+    choose: () => page.store.getState().updateSettings({ theme }),
   })),
   {
     item: 'page picture',
     name: 'Save an image',
     is: 'share',
     others: ['screenshot', 'image', 'picture', 'png', 'svg'],
-    choose: () => page.store.getState().share('image'),
+    choose: () => page.store.getState().openShareDialog('image'),
   },
   {
     item: 'page data',
     name: 'Export data for a spreadsheet',
     is: 'share',
     others: ['csv', 'excel', 'data'],
-    choose: () => page.store.getState().share('data'),
+    choose: () => page.store.getState().openShareDialog('data'),
   },
   {
     item: 'page video',
     name: 'Record a video',
     is: 'share',
     others: ['video', 'film', 'movie', 'record', 'mp4', 'gif'],
-    choose: () => page.store.getState().share('video'),
+    choose: () => page.store.getState().openShareDialog('video'),
   },
   {
     item: 'page web',
@@ -84,7 +84,7 @@ export const pageLines = (
     name: 'Embed this run in a page',
     is: 'share',
     others: ['embed', 'iframe', 'article', 'blog', 'slide'],
-    choose: () => page.store.getState().share('embed'),
+    choose: () => page.store.getState().openShareDialog('embed'),
   },
   {
     item: 'page open',
@@ -288,7 +288,7 @@ const QUESTIONS = [
 ] as const;
 
 function openExperiment({ store }: Pick<PageParts, 'store'>, question: string): void {
-  turnTo(store, question);
+  switchExperiment(store, question);
   store.getState().setTab('lab');
 }
 
@@ -298,7 +298,7 @@ function beginAnew({ player, store }: Pick<PageParts, 'player' | 'store'>): void
   const opening = findPresetRun(scenario.id);
   const interventions = opening?.run.interventions ?? [];
   // Another object is another world: the run is shown from there on, and not at the present moment.
-  player.beginAnew(
+  player.replaceRun(
     { scenario: { ...scenario }, seed, interventions },
     opening?.at ?? START_POSITION,
   );

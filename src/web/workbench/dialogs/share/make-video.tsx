@@ -145,7 +145,7 @@ async function makeVideo(
   const { toast } = store.getState();
   const name = nameOf(page, plan, format.ending);
   const stretch = `${formatClockTime(plan.fromUs)} to ${formatClockTime(plan.toUs)}, simulated`;
-  const about = { title: `${run.scenario.title}, ${stretch}`, comment: links.linkHere() };
+  const about = { title: `${run.scenario.title}, ${stretch}`, comment: links.currentLink() };
   try {
     const video = await studio.make(run, plan, format, about);
     if (!video) return;
@@ -158,7 +158,7 @@ async function makeVideo(
 
 async function saveSubtitles(page: PageParts, studio: Studio, plan: FilmPlan): Promise<void> {
   const { toast } = page.store.getState();
-  const [name, link] = [nameOf(page, plan, 'vtt'), page.links.linkHere()];
+  const [name, link] = [nameOf(page, plan, 'vtt'), page.links.currentLink()];
   try {
     const cues = await studio.cues(page.player.run(), plan);
     downloadText(name, vttText(cues, link), 'text/vtt');

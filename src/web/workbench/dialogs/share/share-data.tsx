@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import type { RunPlayer } from '../../../../app/run/run-player.ts';
-import type { Settings } from '../../../../app/store/storage.ts';
+import type { UserSettings } from '../../../../app/store/storage.ts';
 import { encodeLink } from '../../../../scenario/links/link.ts';
 import type { TraceViewerId } from '../../../../scenario/tools/tools.ts';
 import { billTable } from '../../export/bill-table.ts';
@@ -14,7 +14,7 @@ import type { OfferedRows } from '../../hooks/offer.ts';
 import { usePage, useSummary } from '../../hooks/page.ts';
 import styles from './share.module.css';
 
-type Make = (player: RunPlayer, link: string, typedPrices: Settings['prices']) => ExportedTable;
+type Make = (player: RunPlayer, link: string, typedPrices: UserSettings['prices']) => ExportedTable;
 
 const TABLES: readonly (readonly [title: string, says: string, make: Make])[] = [
   [
@@ -56,13 +56,13 @@ export function ShareData() {
     ({ count }) => count > player.cachedRange().to - player.cachedRange().from + 1,
   );
   const labRows = page.showing.answer?.() ?? null;
-  const tables = labRows ? [laboratory(labRows, store.getState().lab), ...TABLES] : TABLES;
+  const tables = labRows ? [laboratory(labRows, store.getState().labQuery), ...TABLES] : TABLES;
   const save = (
     title: string,
     make: Make,
     [format, print, type]: (typeof FORMATS)[number],
   ): void => {
-    const table = make(player, links.linkHere(), store.getState().settings.prices);
+    const table = make(player, links.currentLink(), store.getState().settings.prices);
     const name = fileName(player.run().scenario.id, table.seed, table.name);
     downloadText(`${name}.${format.toLowerCase()}`, print(table), type);
     store.getState().toast(`${title} saved. ${table.range}`);
@@ -131,7 +131,7 @@ function Sequence() {
   const { player, links, store } = usePage();
   // Of the moment at which the card was opened: what is copied is what is said here.
   const [{ description, name, text }] = useState(() =>
-    sequenceNow({ player, store, link: links.linkHere() }),
+    sequenceNow({ player, store, link: links.currentLink() }),
   );
   const { toast } = store.getState();
   const save = (): void => {
@@ -162,7 +162,7 @@ function TraceExport() {
   const { player, links, store } = usePage();
   const save = async (tool: TraceViewerId): Promise<void> => {
     const { toolFile } = await import('../../export/tool-file.ts');
-    const file = toolFile(player, links.linkHere(), tool);
+    const file = toolFile(player, links.currentLink(), tool);
     const { scenario, seed } = player.run();
     if (file !== null)
       download(`${fileName(scenario.id, seed, tool)}.${file.ending}`, new Blob([file.content]));

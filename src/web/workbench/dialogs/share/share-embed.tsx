@@ -36,7 +36,7 @@ export function ShareEmbed() {
   const [wishes, setWishes] = useState<Wishes>({ show: 'controls', theme: 'system', plays: false });
   const [kind, setKind] = useState<keyof typeof CODES>('element');
   const copying = useCopying();
-  const link = links.linkHere({ include: { look: false, rate: true, theme: false } });
+  const link = links.currentLink({ include: { look: false, rate: true, theme: false } });
   if (isPartialLink(link)) return <TooLarge />;
   const address = frameAddress(link, wishes);
   const copy = (snippetKind: keyof typeof CODES): void => {

@@ -1,6 +1,6 @@
 import { Share2 } from 'lucide-react';
 import { useState } from 'react';
-import type { LinkIncludes } from '../../../../app/url/link.ts';
+import type { LinkIncludeFlags } from '../../../../app/url/link.ts';
 import { isPartialLink } from '../../../../scenario/links/link.ts';
 import { saveFile } from '../../header/scenario-files.ts';
 import { useApp, usePage, useSummary } from '../../hooks/page.ts';
@@ -21,13 +21,13 @@ const STARTS: readonly (readonly [Start, string])[] = [
   ['beginning', 'from the beginning'],
 ];
 
-const INCLUDES: readonly (readonly [keyof LinkIncludes, string])[] = [
+const INCLUDES: readonly (readonly [keyof LinkIncludeFlags, string])[] = [
   ['look', 'view and selection'],
   ['rate', 'speed'],
   ['theme', 'theme'],
 ];
 
-interface LinkExtras extends LinkIncludes {
+interface LinkExtras extends LinkIncludeFlags {
   readonly title: string;
 }
 
@@ -36,7 +36,7 @@ const LONGEST_TITLE = 60;
 /** The run as a link: everything is in it, nothing is kept anywhere else. */
 export function ShareLink() {
   const { questions, links } = usePage();
-  const [question] = useState(() => questions.address());
+  const [question] = useState(() => questions.shortUrlHash());
   const [start, setStart] = useState<Start>(question ? 'question' : 'paused');
   const [extras, setExtras] = useState<LinkExtras>({
     title: '',
@@ -49,7 +49,7 @@ export function ShareLink() {
   const turn = (): void => setCode(!isCode);
   useCodeKey(turn);
   const { title, ...include } = extras;
-  const here = links.linkHere({
+  const here = links.currentLink({
     title: title.trim(),
     start: start === 'question' ? 'paused' : start,
     include,

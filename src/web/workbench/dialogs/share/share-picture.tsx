@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { VIEWS } from '../../../../app/store/views.ts';
+import { VIEW_TABS } from '../../../../app/store/views.ts';
 import {
   composeTheme,
   isDarkTheme,
@@ -18,7 +18,7 @@ import styles from './share.module.css';
 
 const SHOWN = [
   [false, 'this view'],
-  [true, `all ${VIEWS.length} views`],
+  [true, `all ${VIEW_TABS.length} views`],
 ] as const;
 
 const SCALES = [1, 2, 3] as const;
@@ -37,7 +37,7 @@ export function SharePicture() {
   const [background, setBackground] = useState({ light: false, transparent: false });
   const theme = background.light ? composeTheme('light', palette) : shown;
   const options = { theme, transparent: background.transparent };
-  const picture = all ? null : pictureNow(page, { ...options, link: page.links.linkHere() });
+  const picture = all ? null : pictureNow(page, { ...options, link: page.links.currentLink() });
   const sizes = SCALES.map((each) => [each, sizeText(picture, each)] as const);
   return (
     <>
@@ -150,14 +150,14 @@ function ShareAll({
         ending,
         make: async (picture) => new Uint8Array(await (await make(picture)).arrayBuffer()),
         onProgress: (title, n) =>
-          setProgressText(`Rendering the ${title} view (${n} of ${VIEWS.length})…`),
+          setProgressText(`Rendering the ${title} view (${n} of ${VIEW_TABS.length})…`),
       });
       if (!made) return;
       const { zip, missing } = made;
       download(nameOf(page, `all-views-${what}`, 'zip'), zip);
       const left = missing.length > 0 ? ` Empty views were skipped: ${formatList(missing)}.` : '';
       toast(
-        `${formatCount(VIEWS.length - missing.length, 'picture')} saved in one ZIP file.${left}`,
+        `${formatCount(VIEW_TABS.length - missing.length, 'picture')} saved in one ZIP file.${left}`,
       );
     } catch (error) {
       toast(`The pictures could not be saved. ${whyOf(error)}`, { tone: 'problem' });

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { RATES } from '../../../../app/player/playback.ts';
+import { PLAYBACK_RATES } from '../../../../app/player/playback.ts';
 import { composeTheme, isDarkTheme } from '../../../../graphics/scene/theme/palettes.ts';
 import { type PageParts, useApp, usePage } from '../../hooks/page.ts';
 import { useTheme } from '../../hooks/use-theme.ts';
@@ -96,7 +96,10 @@ function Choices({ page, studio, first }: ChoicesProps) {
       <Written label="To" value={rangeInput.to} write={(to) => set({ to })} />
       <Choice
         label="Simulated time per second"
-        options={[...new Set([...RATES, first.rateUs])].map((rate) => [rate, rateText(rate)])}
+        options={[...new Set([...PLAYBACK_RATES, first.rateUs])].map((rate) => [
+          rate,
+          rateText(rate),
+        ])}
         selected={rangeInput.rateUs}
         choose={(rateUs) => set({ rateUs })}
       />

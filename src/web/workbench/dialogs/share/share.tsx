@@ -1,5 +1,5 @@
 import { Activity, type ComponentType, useEffect, useState } from 'react';
-import { holdTime } from '../../../../app/run/hold-time.ts';
+import { pauseTemporarily } from '../../../../app/run/hold-time.ts';
 import type { ShareTab } from '../../../../app/store/look.ts';
 import { usePage } from '../../hooks/page.ts';
 import { DialogClose, DialogFrame, DialogTitle } from '../../kit/dialog.tsx';
@@ -27,7 +27,7 @@ export function ShareDialog() {
   const [tab, setTab] = useState<ShareTab>(store.getState().shareTab);
   const [seen, setSeen] = useState<ReadonlySet<ShareTab>>(new Set([tab]));
   // "This moment" must not run away while the card is open; then time goes on.
-  useEffect(() => holdTime(player), [player]);
+  useEffect(() => pauseTemporarily(player), [player]);
   const select = (name: ShareTab): void => {
     setTab(name);
     setSeen(new Set([...seen, name]));

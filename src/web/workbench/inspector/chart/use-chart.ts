@@ -12,6 +12,6 @@ interface ChartNow {
 /** The chart of what is selected, where it stands at the present moment, and what came to it last. */
 export function useChart({ id }: EntityRef): ChartNow {
   const { player } = usePage();
-  const chart = chartView(player.see((world) => machineStateOf(world, id)));
+  const chart = chartView(player.inspect((world) => machineStateOf(world, id)));
   return { chart, last: lastOf(player, id, chart) };
 }

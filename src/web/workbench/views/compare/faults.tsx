@@ -1,4 +1,4 @@
-import { perform } from '../../../../app/commands/acts.ts';
+import { performActWithToast } from '../../../../app/commands/acts.ts';
 import type { Deed } from '../../../../scenario/acts/act-kind.ts';
 import { describeActWithTime, whyNoMysqlCounterpart } from '../../../../scenario/acts/acts.ts';
 import {
@@ -32,7 +32,7 @@ export function Faults() {
   const first = findInstanceView(view, INITIAL_WRITER_ID);
   const database = first && isDownOrDestroyed(first) ? first : currentWriter(view);
   const press = ({ act, reason }: Deed): void => {
-    if (act) perform(player, store, act);
+    if (act) performActWithToast(player, store, act);
     else if (reason) store.getState().toast(reason, { tone: 'problem' });
   };
   const fault = (title: string, to: string, action: Deed) => (

@@ -63,7 +63,7 @@ export function Published({ both }: { both(): CommitHistories }) {
       <Note>{OFFERED_LOAD_CAVEAT}</Note>
       <Buttons name="Other loads">
         {shows ? (
-          <Button onClick={() => player.beginAnew(shows.run, shows.at)}>
+          <Button onClick={() => player.replaceRun(shows.run, shows.at)}>
             {isLoaded ? 'Run a load with many pages' : 'Run the paper’s load'}
           </Button>
         ) : null}

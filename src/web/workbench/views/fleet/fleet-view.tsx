@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type RefObject, useRef, useState } from 'react';
 import type { StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
 import { extrapolationProblem } from '../../../../analysis/history/fleet/fleet-at-scale.ts';
-import type { EntityRef, FleetForm, FleetScale } from '../../../../app/store/app-store.ts';
+import type { EntityRef, FleetLayoutMode, FleetScale } from '../../../../app/store/app-store.ts';
 import type { Camera } from '../../../../graphics/render/camera.ts';
 import { cellOfGroup } from '../../../../graphics/scene/fleet/comb.ts';
 import {
@@ -129,13 +129,13 @@ function hostsAt(fleet: StorageFleet, at: FleetCursor | null): ReadonlySet<strin
 function useCloser(
   camera: RefObject<Camera | null>,
   drawn: RefObject<FleetPicture | null>,
-  form: FleetForm,
+  form: FleetLayoutMode,
 ): void {
   useZoomable({
     zoomIn: () => camera.current?.zoomIn(),
     zoomOut: () => camera.current?.zoomOut(),
     fit: () => camera.current?.fit(),
-    show: ({ kind, id }) => {
+    zoomTo: ({ kind, id }) => {
       const group = groupOf(kind, id);
       if (group === null || !drawn.current || form !== 'comb') return false;
       if (isZoomedIn(camera.current)) camera.current?.fit();

@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import { parseExperimentQuery } from '../../../../analysis/experiments/asked.ts';
 import { validateExperimentQuery } from '../../../../analysis/experiments/asked-problems.ts';
-import { turnTo } from '../../../../app/experiments/turn-to.ts';
+import { switchExperiment } from '../../../../app/experiments/turn-to.ts';
 import { useApp, usePage } from '../../hooks/page.ts';
 import { Tab, TabList } from '../../kit/tabs.tsx';
 import { ViewPanel } from '../frame/panel.tsx';
@@ -43,7 +43,7 @@ export const LabTable = () => <SelectedExperiment as="table" />;
 
 function SelectedExperiment({ as }: { readonly as: 'picture' | 'table' }) {
   const { store } = usePage();
-  const text = useApp((state) => state.lab);
+  const text = useApp((state) => state.labQuery);
   const selectedId = parseExperimentQuery(text).experiment;
   const [problem] = text === '' ? [] : validateExperimentQuery(text);
   const question = QUESTIONS.find(({ id }) => id === selectedId) ?? QUESTIONS[0];
@@ -58,7 +58,7 @@ function SelectedExperiment({ as }: { readonly as: 'picture' | 'table' }) {
                 id={id}
                 group="question"
                 selected={id === question.id}
-                onSelect={() => turnTo(store, id)}
+                onSelect={() => switchExperiment(store, id)}
               >
                 {title}
               </Tab>

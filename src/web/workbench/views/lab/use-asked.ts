@@ -14,7 +14,7 @@ interface UsedSettings {
 /** The settings of a question; none while another is asked. */
 export function useExperimentSettings(experiment: string): UsedSettings {
   const { store } = usePage();
-  const query = parseExperimentQuery(useApp((state) => state.lab));
+  const query = parseExperimentQuery(useApp((state) => state.labQuery));
   const settings = query.experiment === experiment ? query.settings : new Map<string, string>();
   return {
     settings,
@@ -23,7 +23,7 @@ export function useExperimentSettings(experiment: string): UsedSettings {
       for (const [name, value] of Object.entries(changes))
         if (value === null) next.delete(name);
         else next.set(name, value);
-      store.getState().setLab(formatExperimentQuery({ experiment, settings: next }));
+      store.getState().setLabQuery(formatExperimentQuery({ experiment, settings: next }));
     },
   };
 }

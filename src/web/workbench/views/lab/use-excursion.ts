@@ -22,7 +22,7 @@ export function useExcursion(): Excursion {
       opened.add(run);
       player.pause();
       if (player.run() === run) player.seek(at);
-      else player.beginAnew(run, at);
+      else player.replaceRun(run, at);
       store.getState().setTab(tab);
       store.getState().toast(toastText, { action: 'undo' });
     },

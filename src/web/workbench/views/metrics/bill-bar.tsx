@@ -14,12 +14,12 @@ import { PriceFields } from './price-fields.tsx';
 /** Which configuration is cheaper for what the run does; opened, the whole bill and its prices. */
 export function BillBar({ estimate }: { readonly estimate: CostEstimate }) {
   const { store } = usePage();
-  const open = useApp((state) => state.bill);
+  const open = useApp((state) => state.billOpen);
   return (
     <details
       className={styles['bill']}
       open={open}
-      onToggle={({ currentTarget }) => store.getState().setBill(currentTarget.open)}
+      onToggle={({ currentTarget }) => store.getState().setBillOpen(currentTarget.open)}
     >
       <summary>{describeCostComparison(estimate.bill.total)}</summary>
       {open ? (
@@ -40,14 +40,14 @@ const amountText = (amount: number): string =>
     ? formatNumber(Math.round(amount))
     : `${formatNumber(Number((amount / MILLION).toPrecision(3)))}\u00a0million`;
 
-function BillTable({ usage, countedUs, bill }: CostEstimate) {
+function BillTable({ usage, measuredUs, bill }: CostEstimate) {
   const { writeIos, readIos, fromUs } = usage;
   const sofar: Partial<Record<string, number>> = { writes: writeIos, reads: readIos };
   const since = fromUs > 0 ? ` since ${formatClockTime(fromUs)}` : '';
   return (
     <table>
       <caption>
-        Usage in {formatShortDuration(countedUs)} of simulated time{since}, counted as AWS bills it
+        Usage in {formatShortDuration(measuredUs)} of simulated time{since}, counted as AWS bills it
         and projected to a 730-hour month.
       </caption>
       <thead>

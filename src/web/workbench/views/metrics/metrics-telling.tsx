@@ -40,8 +40,8 @@ export function MetricsPanel(props: MetricsPanelProps) {
   const help = useHelp();
   const isHalted = useSummary(({ status }) => status.awaited !== null);
   const seeds = useSeedRunsAction(range);
-  const isBillOpen = useApp((state) => state.bill);
-  const setBill = useApp((state) => state.setBill);
+  const isBillOpen = useApp((state) => state.billOpen);
+  const setBill = useApp((state) => state.setBillOpen);
   const found = (plots.find(({ id }) => id === open) ?? plots[0])?.seedSummary;
   const { standard, optimized } = estimate.bill.total;
   return (

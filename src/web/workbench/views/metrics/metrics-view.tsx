@@ -30,7 +30,7 @@ const HINT = 'Arrow keys move between points; Enter jumps to that time.';
 export function MetricsView() {
   const [span, setSpan] = useState<TimeRangeLength>('auto');
   const [expanded, setOpen] = useState<MetricsDisplayOptions['expanded']>('answers');
-  const isBillOpen = useApp((state) => state.bill);
+  const isBillOpen = useApp((state) => state.billOpen);
   const selected = useApp(({ hover, selection }) => {
     const meant = [hover, selection].find((entity) => entity?.kind === 'transaction');
     return meant ? Number(meant.id) : null;
@@ -42,7 +42,7 @@ export function MetricsView() {
   const { reading: readout, setReading, onKey, go } = useReading(plot, nowUs);
   const bill = {
     finding: describeCostComparison(estimate.bill.total),
-    origin: `Prices: ${estimate.origin}`,
+    origin: `Prices: ${estimate.priceSource}`,
   };
   if (isEmpty)
     return (

@@ -25,7 +25,7 @@ export function PriceFields() {
           <PriceField key={name} name={name} />
         ))}
         {hasOverrides ? (
-          <Button onClick={() => store.getState().change({ prices: {} })}>
+          <Button onClick={() => store.getState().updateSettings({ prices: {} })}>
             Reset to published prices
           </Button>
         ) : null}
@@ -45,7 +45,7 @@ function PriceField({ name }: { readonly name: PriceName }) {
     if ('problem' in parsed) return;
     const { [name]: _, ...others } = typed;
     const prices = parsed.value === value ? others : { ...others, [name]: parsed.value };
-    store.getState().change({ prices });
+    store.getState().updateSettings({ prices });
   });
   const shown = read(typing.value);
   const problem = 'problem' in shown ? shown.problem : null;

@@ -3,8 +3,8 @@ import {
   MetricsHistory,
   type RunMetrics,
 } from '../../../../analysis/history/metrics/metrics-history.ts';
-import { presentOf } from '../../../../app/reading/metrics-present.ts';
-import { RunReader } from '../../../../app/reading/run-reader.ts';
+import { plotContextOf } from '../../../../app/reading/metrics-present.ts';
+import { IncrementalRunReader } from '../../../../app/reading/run-reader.ts';
 import type { PlotContext } from '../../../../graphics/scene/metrics/plots.ts';
 import {
   computeTimeRange,
@@ -31,9 +31,9 @@ export function useMetrics(span: TimeRangeLength): Measured {
   const { player } = usePage();
   const { shownUs: nowUs, edge, view, count } = useSlowSummary(CHARTED_EVERY_MS);
   const [reader] = useState(
-    () => new RunReader(({ scenario }) => new MetricsHistory(scenario.config)),
+    () => new IncrementalRunReader(({ scenario }) => new MetricsHistory(scenario.config)),
   );
-  const metrics = reader.upToEdge(player);
+  const metrics = reader.readToEdge(player);
   if (comparePositions(player.position(), player.edge()) >= 0)
     metrics.syncWithView(player.view(), player.position());
   const times = { nowUs, edgeUs: Math.max(edge.timeUs, nowUs) };
@@ -41,6 +41,6 @@ export function useMetrics(span: TimeRangeLength): Measured {
     count,
     metrics,
     range: computeTimeRange(metrics, times, span),
-    present: presentOf(view, nowUs),
+    present: plotContextOf(view, nowUs),
   };
 }

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { MessageHistory } from '../../../../analysis/history/messages/message-history.ts';
-import { RunReader } from '../../../../app/reading/run-reader.ts';
+import { IncrementalRunReader } from '../../../../app/reading/run-reader.ts';
 import { usePage } from '../../hooks/page.ts';
 
 /** So many events have more messages than are kept. */
@@ -9,6 +9,6 @@ const BACK = 10_000;
 /** What was said and done up to now, read on as the run goes on. */
 export function useMessages(): () => MessageHistory {
   const { player } = usePage();
-  const [reader] = useState(() => new RunReader(() => new MessageHistory(), BACK));
-  return () => reader.upToNow(player);
+  const [reader] = useState(() => new IncrementalRunReader(() => new MessageHistory(), BACK));
+  return () => reader.readToPlayhead(player);
 }

@@ -13,7 +13,7 @@ import {
   type ShrinkFailuresSetup,
 } from '../../../../../analysis/experiments/broken/shorten-broken.ts';
 import type { ExperimentState } from '../../../../../analysis/experiments/study.ts';
-import { RATES } from '../../../../../app/player/playback.ts';
+import { PLAYBACK_RATES } from '../../../../../app/player/playback.ts';
 import type { ProtocolMutation } from '../../../../../sim/aurora/settings/mutation-list.ts';
 import { type Position, START_POSITION } from '../../../../../sim/engine/time.ts';
 import { usePage } from '../../../hooks/page.ts';
@@ -88,11 +88,11 @@ export function useBroken(): UsedBroken {
       open('broken', from);
       // Some show only after seconds in which little happens.
       const minRateUs = Math.max(SLOWEST_US, (at.timeUs - from.timeUs) / PLAYED_S);
-      player.setRate(RATES.findLast((rateUs) => rateUs <= 2 * minRateUs) ?? minRateUs);
-      player.playFor({
-        comes: (event) => event.count >= count,
-        untilUs: () => at.timeUs,
-        missed: () => undefined,
+      player.setRate(PLAYBACK_RATES.findLast((rateUs) => rateUs <= 2 * minRateUs) ?? minRateUs);
+      player.playUntil({
+        matches: (event) => event.count >= count,
+        deadlineUs: () => at.timeUs,
+        onTimeout: () => undefined,
       });
     },
     open: (run, { at }) => open(run, at),

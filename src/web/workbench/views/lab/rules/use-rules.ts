@@ -96,7 +96,7 @@ export function useAutoStartExperiment({
   change,
   begin,
 }: UsedRules): void {
-  const isUnasked = useApp(({ lab }) => lab === '');
+  const isUnasked = useApp(({ labQuery }) => labQuery === '');
   const isNew = setup === null || !isSameExceptRunCount(setup.asked, params);
   const text = JSON.stringify({ ...params, runs: 0 });
   // biome-ignore lint/correctness/useExhaustiveDependencies: the others are new with every run.

@@ -12,8 +12,8 @@ import { onDroppedFile } from './app/browser/dropped-files.ts';
 import type { ConsoleApi } from './app/console/console-api.ts';
 import type { PlayerHandle } from './app/player/begin-playing.ts';
 import { readRawSettings } from './app/store/stored.ts';
-import type { RestOfPage } from './web/landing/header.ts';
-import { beginSimply, type FirstStage, playFirst } from './web/landing/start.ts';
+import type { HeaderActions } from './web/landing/header.ts';
+import { createLandingPlayer, type LandingApp, mountLandingPage } from './web/landing/start.ts';
 import { showLoadFailure } from './web/workbench/notices/incomplete.ts';
 import type { WorkbenchHandle } from './web/workbench/start.ts';
 
@@ -33,14 +33,14 @@ const ready = new Promise<void>((resolve) => {
 window.redoscope = { ready } as ConsoleApi;
 
 /** Brings everything that the first picture does without. */
-async function begin(first?: FirstStage): Promise<WorkbenchHandle> {
+async function begin(first?: LandingApp): Promise<WorkbenchHandle> {
   // Where the whole page comes at once, its parts travel together: whoever needs them says what is missing.
   if (!first)
     for (const part of [import('./web/workbench/mount.tsx'), import('./web/workbench/panels.tsx')])
       part.catch(() => {});
   try {
-    const { start } = await import('./web/workbench/start.ts');
-    const around = start(root, first);
+    const { startWorkbench } = await import('./web/workbench/start.ts');
+    const around = startWorkbench(root, first);
     if (window.redoscope) resolveReady(window.redoscope.ready);
     return around;
   } catch (error) {
@@ -71,13 +71,13 @@ function openSimply(playing: PlayerHandle): void {
     void ensureWorkbench().then(() =>
       event.target?.dispatchEvent(new KeyboardEvent(event.type, event)),
     );
-  const around: RestOfPage = {
+  const around: HeaderActions = {
     share: () => void ensureWorkbench().then(({ share }) => share()),
     openMenu: (subject) => void ensureWorkbench().then(({ openMenu }) => openMenu(subject)),
     openQuestions: () => void ensureWorkbench().then(({ openQuestions }) => openQuestions()),
     openTools: () => void ensureWorkbench().then(({ openTools }) => openTools()),
   };
-  const first = beginSimply(document.body, playing, around);
+  const first = mountLandingPage(document.body, playing, around);
   addEventListener('keydown', pressed);
   takeFiles(ensureWorkbench);
   whenIdle(() => void ensureWorkbench());
@@ -85,14 +85,14 @@ function openSimply(playing: PlayerHandle): void {
 
 /** A task for each part: what is pressed meanwhile waits for no more than one of them. */
 function beginInParts(): void {
-  const playing = playFirst(reducedMotion);
+  const playing = createLandingPlayer(reducedMotion);
   setTimeout(openSimply, 0, playing);
 }
 
 /** A run in somebody else's page needs the first picture's script and little more. */
 async function beginEmbedded(): Promise<void> {
-  const { embed } = await import('./web/embed/embed.ts');
-  embed(root, reducedMotion);
+  const { mountEmbed } = await import('./web/embed/embed.ts');
+  mountEmbed(root, reducedMotion);
 }
 
 if (/([#&;]|%26)embed/i.test(location.hash)) {

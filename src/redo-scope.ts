@@ -1,4 +1,4 @@
-import type { EmbedNews, EmbedRequests, EmbedResponse } from './web/embed/messages.ts';
+import type { EmbedEvents, EmbedRequests, EmbedResponse } from './web/embed/messages.ts';
 
 /**
  * `<redo-scope src="link">` for other people's pages: a frame with the run in it, and what the two say to each other.
@@ -176,14 +176,14 @@ class RedoScope extends HTMLElement {
       this.#onResponse(detail);
       return;
     }
-    if (type === ('ready' satisfies keyof EmbedNews)) {
+    if (type === ('ready' satisfies keyof EmbedEvents)) {
       this.#origin = origin === 'null' ? '*' : origin;
       this.#silence = '';
       for (const post of this.#early ?? []) post();
       this.#early = null;
     }
     // As if it were pressed here, which is where slide decks listen.
-    if (type === ('key' satisfies keyof EmbedNews))
+    if (type === ('key' satisfies keyof EmbedEvents))
       this.dispatchEvent(
         new KeyboardEvent('keydown', { ...detail, bubbles: true, composed: true }),
       );

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import type { Position } from '../../src/sim/engine/time.ts';
-import { trackEnd } from '../../src/web/workbench/playback/timeline-scale.ts';
+import { timelineEndUs } from '../../src/web/workbench/playback/timeline-scale.ts';
 import { expect, test } from '../fixtures.ts';
 import { letPass, momentOf, openPage, openRun, pressInTurn, seek, stateOf } from '../in-page.ts';
 
@@ -139,8 +139,8 @@ test('dragging the timeline pauses and lands exactly where it says', async ({ pa
 
   const { state, edge, position } = await stateOf(page);
   expect(state).toBe('paused');
-  const usPerPx = trackEnd(edge.timeUs) / box.width;
-  const aimedUs = trackEnd(edge.timeUs) * 0.3;
+  const usPerPx = timelineEndUs(edge.timeUs) / box.width;
+  const aimedUs = timelineEndUs(edge.timeUs) * 0.3;
   expect(Math.abs(position.timeUs - aimedUs)).toBeLessThanOrEqual(2 * usPerPx);
   await expect(slider(page)).toHaveAttribute('aria-valuenow', `${position.timeUs}`);
   const landed = await momentOf(page);

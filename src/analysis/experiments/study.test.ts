@@ -56,12 +56,17 @@ describe('a study', () => {
     const { parts, made, answer } = threads(count);
     const study = new ExperimentRunner(list, parts);
     const told: number[] = [];
-    study.subscribe(() => told.push(study.state().done));
+    study.subscribe(() => told.push(study.state().framesDone));
     study.start('all');
     // The last thread is the quickest.
     for (let i = 0; study.state().isRunning; i++)
       answer(made[i % 3 === 0 ? (i / 3) % count : count - 1]!);
-    expect(study.state()).toMatchObject({ result: ALL, done: SIZE, setup: 'all', leftMs: null });
+    expect(study.state()).toMatchObject({
+      result: ALL,
+      framesDone: SIZE,
+      setup: 'all',
+      remainingMs: null,
+    });
     expect(told).toEqual(told.toSorted((a, b) => a - b));
     expect(made.every(({ ended }) => ended)).toBe(true);
   });
@@ -71,9 +76,14 @@ describe('a study', () => {
     const study = new ExperimentRunner(first(3), parts);
     study.start('first');
     answer(made[1]!);
-    expect(study.state()).toMatchObject({ isRunning: true, done: 0, result: null, leftMs: null });
+    expect(study.state()).toMatchObject({
+      isRunning: true,
+      framesDone: 0,
+      result: null,
+      remainingMs: null,
+    });
     answer(made[0]!);
-    expect(study.state()).toMatchObject({ isRunning: false, done: 4, result: [1, 2, 3, 4] });
+    expect(study.state()).toMatchObject({ isRunning: false, framesDone: 4, result: [1, 2, 3, 4] });
   });
 
   it('goes on from what is known where that counts as well', () => {
@@ -86,13 +96,18 @@ describe('a study', () => {
     answer(made[0]!);
     study.stop();
     study.start('all');
-    expect(study.state()).toMatchObject({ isRunning: true, done: 4, result: [1, 2, 3, 4] });
+    expect(study.state()).toMatchObject({ isRunning: true, framesDone: 4, result: [1, 2, 3, 4] });
     while (study.state().isRunning) answer(made[1]!);
     expect(study.state().result).toEqual(ALL);
     study.start('all');
     expect(study.state()).toMatchObject({ isRunning: false, result: ALL });
     study.start('others');
-    expect(study.state()).toMatchObject({ isRunning: true, done: 0, result: null, leftMs: null });
+    expect(study.state()).toMatchObject({
+      isRunning: true,
+      framesDone: 0,
+      result: null,
+      remainingMs: null,
+    });
   });
 
   it('begins no thread that has nothing to do', () => {
@@ -106,9 +121,9 @@ describe('a study', () => {
     const study = new ExperimentRunner(list, parts);
     study.start('all');
     answer(made[0]!, 40);
-    const { done, leftMs, elapsedMs } = study.state();
+    const { framesDone, remainingMs, elapsedMs } = study.state();
     expect(elapsedMs).toBe(40);
-    expect(leftMs).toBe(((SIZE - done) * 40) / done);
+    expect(remainingMs).toBe(((SIZE - framesDone) * 40) / framesDone);
   });
 
   it('keeps what has come when it is stopped, and forgets it when it is told to', () => {

@@ -21,11 +21,11 @@ export interface ExperimentState<Setup, Result> {
   /** Null before the first parts have come. */
   readonly result: Result | null;
   /** Parts that the result is made of: from the first on, without a gap. */
-  readonly done: number;
-  readonly size: number;
+  readonly framesDone: number;
+  readonly frameCount: number;
   /** Wall time so far, and what is left of it as far as can be told. */
   readonly elapsedMs: number;
-  readonly leftMs: number | null;
+  readonly remainingMs: number | null;
   /** Why it could not be done; null when it could. */
   readonly error: string | null;
   /** Set when the problem is a run that stopped making progress. */
@@ -36,10 +36,10 @@ const INITIAL_STATE: ExperimentState<never, never> = {
   isRunning: false,
   setup: null,
   result: null,
-  done: 0,
-  size: 0,
+  framesDone: 0,
+  frameCount: 0,
   elapsedMs: 0,
-  leftMs: null,
+  remainingMs: null,
   error: null,
 };
 
@@ -86,49 +86,51 @@ export class ExperimentRunner<Setup, Batch, Result> {
     this.#terminateWorkers();
     const { now, maxThreads } = this.#threads;
     const experiment = this.#experiment;
-    const size = experiment.jobCount(setup);
+    const frameCount = experiment.jobCount(setup);
     const startMs = now();
     /** Batches that came before those with smaller numbers, by their first part. */
     const outOfOrder = new Map<number, { readonly batch: Batch; readonly to: number }>();
     const resumed = this.#resumePoint(setup);
     let result = resumed.result ?? experiment.initialResult(setup);
-    let { done } = resumed;
-    let next = done + 1;
+    let { framesDone } = resumed;
+    let next = framesDone + 1;
     const onBatch = (from: number, to: number, batch: Batch): void => {
       outOfOrder.set(from, { batch, to });
       let isFinished = false;
       for (
-        let ready = outOfOrder.get(done + 1);
+        let ready = outOfOrder.get(framesDone + 1);
         ready && !isFinished;
-        ready = outOfOrder.get(done + 1)
+        ready = outOfOrder.get(framesDone + 1)
       ) {
-        outOfOrder.delete(done + 1);
+        outOfOrder.delete(framesDone + 1);
         result = experiment.merge(result, ready.batch);
-        done = ready.to;
-        isFinished = done === size || (experiment.canStopEarly?.(result) ?? false);
+        framesDone = ready.to;
+        isFinished = framesDone === frameCount || (experiment.canStopEarly?.(result) ?? false);
       }
       publishProgress(!isFinished);
     };
     const publishProgress = (isRunning: boolean): void => {
       if (!isRunning) this.#terminateWorkers();
       const elapsedMs = now() - startMs;
-      const doneSinceStart = done - resumed.done;
+      const doneSinceStart = framesDone - resumed.framesDone;
       this.#setState({
         isRunning,
         setup,
-        result: done === 0 ? null : result,
-        done,
-        size,
+        result: framesDone === 0 ? null : result,
+        framesDone,
+        frameCount,
         elapsedMs,
-        leftMs:
-          isRunning && doneSinceStart > 0 ? ((size - done) * elapsedMs) / doneSinceStart : null,
+        remainingMs:
+          isRunning && doneSinceStart > 0
+            ? ((frameCount - framesDone) * elapsedMs) / doneSinceStart
+            : null,
         error: null,
       });
     };
     const dispatchBatch = (thread: WorkerThread, batchSize: number): void => {
-      if (next > size) return;
+      if (next > frameCount) return;
       const from = next;
-      const to = Math.min(size, from + batchSize - 1);
+      const to = Math.min(frameCount, from + batchSize - 1);
       next = to + 1;
       const dispatchedMs = now();
       thread.onmessage = ({ data }) => {
@@ -142,18 +144,18 @@ export class ExperimentRunner<Setup, Batch, Result> {
       };
       thread.postMessage({ experiment: experiment.id, setup, from, to } satisfies BatchRequest);
     };
-    if (done >= size) {
+    if (framesDone >= frameCount) {
       publishProgress(false);
       return;
     }
-    this.#setState({ ...INITIAL_STATE, isRunning: true, setup, size, ...resumed });
+    this.#setState({ ...INITIAL_STATE, isRunning: true, setup, frameCount, ...resumed });
     try {
       // Where there are few parts, each thread gets some.
       const firstBatchSize = Math.min(
         INITIAL_BATCH_SIZE,
-        Math.ceil(size / (INITIAL_BATCH_SIZE * maxThreads)),
+        Math.ceil(frameCount / (INITIAL_BATCH_SIZE * maxThreads)),
       );
-      for (let i = 0; i < maxThreads && next <= size; i++)
+      for (let i = 0; i < maxThreads && next <= frameCount; i++)
         dispatchBatch(this.#spawnWorker(), firstBatchSize);
     } catch {
       this.#fail();
@@ -161,16 +163,16 @@ export class ExperimentRunner<Setup, Batch, Result> {
   }
 
   /** What is known of it from before. */
-  #resumePoint(setup: Setup): { readonly result: Result | null; readonly done: number } {
-    const { setup: previous, result, done } = this.#state;
+  #resumePoint(setup: Setup): { readonly result: Result | null; readonly framesDone: number } {
+    const { setup: previous, result, framesDone } = this.#state;
     const canResume = previous !== null && (this.#experiment.canResume?.(previous, setup) ?? false);
-    return canResume ? { result, done } : { result: null, done: 0 };
+    return canResume ? { result, framesDone } : { result: null, framesDone: 0 };
   }
 
   /** Ends it where it is: what has come stays. */
   stop(): void {
     this.#terminateWorkers();
-    this.#setState({ ...this.#state, isRunning: false, leftMs: null });
+    this.#setState({ ...this.#state, isRunning: false, remainingMs: null });
   }
 
   /** Ends it, and forgets what has come. */

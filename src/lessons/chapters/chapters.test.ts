@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { clusterTopologyOf, layoutCluster } from '../../graphics/scene/layout/layout.ts';
 import { DEFAULT_LINK, decodeLink, encodeLink } from '../../scenario/links/link.ts';
-import { withChecker } from '../../web/transcript/checked.ts';
-import { namesOf } from '../../web/workbench/stage/spot-names.ts';
+import { createCheckerObserver } from '../../web/transcript/checked.ts';
+import { highlightKeysOf } from '../../web/workbench/stage/spot-names.ts';
 import { evaluateCondition } from '../conditions/watch.ts';
 import { GLOSSARY } from '../glossary/glossary.ts';
 import { parseProse, proseToPlainText, wordCount } from '../glossary/prose.ts';
@@ -23,7 +23,7 @@ it('gives every chapter and every step of it a name of its own', () => {
 
 const WALKED = CHAPTERS.map((chapter) => ({
   chapter,
-  walked: simulateChapter(chapter, withChecker),
+  walked: simulateChapter(chapter, createCheckerObserver),
 }));
 
 it('when each step comes true is written down', async () => {
@@ -80,7 +80,7 @@ describe.each(WALKED.map((each) => [each.chapter.id, each] as const))(
         const options = { coarsePointer: false, focusGroup: 'all' } as const;
         const { hitTargets } = layoutCluster(clusterTopologyOf(view), room, options);
         // The hexagon shows the group at hand, which is no spot where it is the only one.
-        const there = [...hitTargets.flatMap(namesOf), 'group:0'];
+        const there = [...hitTargets.flatMap(highlightKeysOf), 'group:0'];
         expect(step.focus.filter((place) => !there.includes(place))).toEqual([]);
       },
     );

@@ -48,8 +48,8 @@ import { nodeThreads } from './shards/workers.ts';
 
 type LabCommand = Extract<CliCommand, { readonly name: 'lab' }>;
 
-const printProgress = ({ done, size }: ExperimentState<unknown, unknown>): void =>
-  console.error(`${done} of ${size} done`);
+const printProgress = ({ framesDone, frameCount }: ExperimentState<unknown, unknown>): void =>
+  console.error(`${framesDone} of ${frameCount} done`);
 
 /** What is asked about a run, and how many processes may answer. */
 interface LabRequest {

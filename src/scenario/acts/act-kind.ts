@@ -22,7 +22,7 @@ export type ActFieldSpec =
   | 'workload';
 
 /** What can be done to something now: its name, and the act, or a sentence saying why not. */
-export interface Deed {
+export interface Action {
   readonly title: string;
   /** The same in two words, where the thing itself is named beside it. */
   readonly shortTitle?: string;
@@ -51,13 +51,13 @@ interface ProviderWithShortcut {
   readonly keys: string;
   /** What people call it who do not know its name. */
   readonly synonyms: readonly string[];
-  action(view: ClusterView, id: string | null): Deed;
+  action(view: ClusterView, id: string | null): Action;
 }
 
 interface ProviderWithoutShortcut {
   readonly keys?: undefined;
   /** Null where there is nothing that it could be done to. */
-  action(view: ClusterView, id: string): Deed | null;
+  action(view: ClusterView, id: string): Action | null;
 }
 
 /** A kind of act, told once: links, checks, menus, keys, the palette, flags and sentences read this. */
@@ -84,14 +84,14 @@ export type ActDefinitions = {
 export const notRunningReason = (view: ClusterView, node: NodeOrInstanceView): string =>
   `${currentDisplayName(view, node.id)} is ${nodeStatus(node).label}.`;
 
-export const enabledAction = (title: string, act: Act, on = false): Deed => ({
+export const enabledAction = (title: string, act: Act, on = false): Action => ({
   title,
   act,
   on,
   reason: null,
 });
 
-export const disabledAction = (title: string, reason: string, on = false): Deed => ({
+export const disabledAction = (title: string, reason: string, on = false): Action => ({
   title,
   reason,
   on,
@@ -99,7 +99,7 @@ export const disabledAction = (title: string, reason: string, on = false): Deed 
 });
 
 /** A deed that may have to wait for something: then it says so. */
-export const disableIfBlocked = (reason: string | null, action: Deed): Deed =>
+export const disableIfBlocked = (reason: string | null, action: Action): Action =>
   reason === null ? action : { ...action, reason, act: null };
 
 /** Whatever the control plane decides waits for it. */

@@ -5,8 +5,8 @@ import { findInstanceView, isUp, runningReplicas } from '../../status/components
 import { capitalize, formatCount, spellCount } from '../../text/format.ts';
 import {
   type ActDefinitions,
+  type Action,
   type ActTargetType,
-  type Deed,
   disabledAction,
   enabledAction,
   notRunningReason,
@@ -17,7 +17,7 @@ const ENDPOINT_TARGETS: readonly ActTargetType[] = ['instance', 'endpoint'];
 const BURST_SIZE = 20;
 
 /** One read: at the instance selected, else at a replica, else at the writer. */
-function readAction(view: ClusterView, selected: ActorId | null): Deed {
+function readAction(view: ClusterView, selected: ActorId | null): Action {
   const title = 'Read a row';
   const selectedInstance = findInstanceView(view, selected);
   if (selectedInstance && !isUp(selectedInstance))
@@ -31,7 +31,7 @@ function readAction(view: ClusterView, selected: ActorId | null): Deed {
   };
 }
 
-function writeAction(view: ClusterView, count: number): Deed {
+function writeAction(view: ClusterView, count: number): Action {
   const title = `Write ${spellCount(count, 'transaction')}`;
   const up = view.instances.some((each) => each.role === 'writer' && isUp(each));
   const action = up

@@ -8,7 +8,7 @@ import { formatList } from '../../text/format.ts';
 import {
   type ActDefinitions,
   type ActFieldSpec,
-  type Deed,
+  type Action,
   disabledAction,
   enabledAction,
   NO_SELECTION_MESSAGE,
@@ -19,7 +19,7 @@ import {
 import { currentDisplayName } from './name-now.ts';
 
 /** Any machine can be kept from hearing the next message; of a node it is known whether it will be. */
-function dropNextAction(view: ClusterView, target: ActorId | null): Deed {
+function dropNextAction(view: ClusterView, target: ActorId | null): Action {
   const title = 'Drop the next message';
   if (target === null) return disabledAction(title, NO_SELECTION_MESSAGE);
   const name = currentDisplayName(view, target);
@@ -40,7 +40,7 @@ function dropNextAction(view: ClusterView, target: ActorId | null): Deed {
     : { ...enabledAction(fullTitle, { op: 'drop-next', target }), shortTitle };
 }
 
-export function togglePartitionAction(view: ClusterView, target: ActorId | null): Deed {
+export function togglePartitionAction(view: ClusterView, target: ActorId | null): Action {
   const node = findNodeOrInstance(view, target);
   if (!node) return disabledAction('Partition', NO_SELECTION_MESSAGE);
   const { id, isolated } = node;
@@ -59,7 +59,7 @@ export function togglePartitionAction(view: ClusterView, target: ActorId | null)
   };
 }
 
-export function toggleZonePartitionAction(view: ClusterView, id: string | null): Deed {
+export function toggleZonePartitionAction(view: ClusterView, id: string | null): Action {
   const az = findZoneView(view, id)?.az;
   if (!az) return disabledAction('Partition an Availability Zone', NO_ZONE_SELECTED_MESSAGE);
   const isPartitioned = hostsInZone(view, az).every(({ isolated }) => isolated);
@@ -77,7 +77,7 @@ export function toggleZonePartitionAction(view: ClusterView, id: string | null):
 }
 
 /** Heartbeats go one way, so that way is all that has to be cut. */
-function toggleControlPartitionAction({ instances }: ClusterView, id: ActorId): Deed | null {
+function toggleControlPartitionAction({ instances }: ClusterView, id: ActorId): Action | null {
   const instance = instances.find((each) => each.id === id);
   if (!instance) return null;
   const isPartitioned = instance.cutFrom.includes(CONTROL_PLANE_ID);

@@ -12,8 +12,8 @@ import { isControlPlaneUp } from '../../status/components/services.ts';
 import { findZoneView } from '../../status/components/zones.ts';
 import {
   type ActDefinitions,
+  type Action,
   controlPlaneDownReason,
-  type Deed,
   disabledAction,
   disableIfBlocked,
   enabledAction,
@@ -26,7 +26,7 @@ import { whyCannotAddInstance } from './already.ts';
 import { currentDisplayName } from './name-now.ts';
 import { togglePower, toggleZonePower } from './press.ts';
 
-export function killOrRestartAction(view: ClusterView, target: ActorId | null): Deed {
+export function killOrRestartAction(view: ClusterView, target: ActorId | null): Action {
   const node = findNodeOrInstance(view, target);
   if (!node) return disabledAction('Kill', NO_SELECTION_MESSAGE);
   const name = currentDisplayName(view, node.id);
@@ -40,7 +40,7 @@ export function killOrRestartAction(view: ClusterView, target: ActorId | null): 
   };
 }
 
-export function killOrRestartZoneAction(view: ClusterView, id: string | null): Deed {
+export function killOrRestartZoneAction(view: ClusterView, id: string | null): Action {
   const zone = findZoneView(view, id);
   if (!zone) return disabledAction('Kill an Availability Zone', NO_ZONE_SELECTED_MESSAGE);
   const toggle = toggleZonePower(view, zone);
@@ -48,7 +48,7 @@ export function killOrRestartZoneAction(view: ClusterView, id: string | null): D
   return { title: `${shortTitle} Availability Zone ${zone.az}`, shortTitle, ...toggle };
 }
 
-export function toggleSlowAction(view: ClusterView, target: ActorId | null): Deed {
+export function toggleSlowAction(view: ClusterView, target: ActorId | null): Action {
   const title = 'Slow down';
   const host = findHostView(view, target);
   if (!host) return disabledAction(title, 'Select a storage node first.');
@@ -60,7 +60,7 @@ export function toggleSlowAction(view: ClusterView, target: ActorId | null): Dee
   return { ...enabledAction(name, { op: 'slow', target: id, on: !slow }, slow), shortTitle };
 }
 
-function killOrRestartControlAction(view: ClusterView): Deed {
+function killOrRestartControlAction(view: ClusterView): Action {
   const up = isControlPlaneUp(view);
   return {
     ...enabledAction(
@@ -75,7 +75,7 @@ function killOrRestartControlAction(view: ClusterView): Deed {
   };
 }
 
-const promoteAction = (view: ClusterView, id: ActorId): Deed => ({
+const promoteAction = (view: ClusterView, id: ActorId): Action => ({
   ...disableIfBlocked(
     runningReplicas(view).some((each) => each.id === id)
       ? controlPlaneDownReason(view)
@@ -94,7 +94,7 @@ const whyCannotFailOver = (view: ClusterView): string | null =>
     ? 'No instance is available. Restart or reconnect the Availability Zone, or create an instance in another one.'
     : null;
 
-const failoverAction = (view: ClusterView): Deed => ({
+const failoverAction = (view: ClusterView): Action => ({
   ...disableIfBlocked(
     controlPlaneDownReason(view) ?? whyCannotFailOver(view),
     enabledAction('Fail over', { op: 'promote', target: null }),
@@ -106,7 +106,7 @@ const failoverAction = (view: ClusterView): Deed => ({
       : 'With no replica to promote, the control plane creates a new instance, which takes longer.',
 });
 
-function addInstanceAction(view: ClusterView, id: string): Deed | null {
+function addInstanceAction(view: ClusterView, id: string): Action | null {
   const zone = findZoneView(view, id);
   if (!zone) return null;
   const { az } = zone;

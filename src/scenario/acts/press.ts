@@ -8,11 +8,11 @@ import {
   nodeStatus,
 } from '../../status/components/machines.ts';
 import { findOutageZone, findZoneView, zoneStatus } from '../../status/components/zones.ts';
-import type { Deed } from './act-kind.ts';
+import type { Action } from './act-kind.ts';
 import { currentDisplayName } from './name-now.ts';
 
 /** What a press does, or why it does nothing now; `on`: it mends. */
-export type ClickAction = Pick<Deed, 'act' | 'reason' | 'on'>;
+export type ClickAction = Pick<Action, 'act' | 'reason' | 'on'>;
 
 const faultAction = (act: Act): ClickAction => ({ act, reason: null, on: false });
 const repairAction = (act: Act): ClickAction => ({ act, reason: null, on: true });

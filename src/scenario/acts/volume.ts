@@ -3,8 +3,8 @@ import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
 import { nodeStatus } from '../../status/components/machines.ts';
 import {
   type ActDefinitions,
+  type Action,
   controlPlaneDownReason,
-  type Deed,
   disabledAction,
   disableIfBlocked,
   enabledAction,
@@ -15,7 +15,7 @@ import { whyCannotGrow, whyCannotPatchInstance } from './already.ts';
 const findSegment = ({ groups }: ClusterView, id: string): SegmentView | undefined =>
   groups.flatMap(({ segments }) => segments).find((each) => each.id === id || each.host === id);
 
-function corruptPageAction(view: ClusterView, targetId: string): Deed | null {
+function corruptPageAction(view: ClusterView, targetId: string): Action | null {
   const segment = findSegment(view, targetId);
   if (!segment) return null;
   const { id, group, host, pages } = segment;
@@ -40,7 +40,7 @@ const noSegmentsReason = ({ hosts }: ClusterView, id: string): string | null =>
     ? `${id} holds no segments.`
     : null;
 
-function replaceAction(view: ClusterView, id: string): Deed {
+function replaceAction(view: ClusterView, id: string): Action {
   const segment = view.groups.flatMap(({ segments }) => segments).find((each) => each.id === id);
   const title = segment ? `Replace this segment of PG ${segment.group}` : `Replace ${id} (repair)`;
   return {
@@ -55,7 +55,7 @@ function replaceAction(view: ClusterView, id: string): Deed {
   };
 }
 
-const moveOffHotDiskAction = (view: ClusterView, id: string): Deed => ({
+const moveOffHotDiskAction = (view: ClusterView, id: string): Action => ({
   ...disableIfBlocked(
     controlPlaneDownReason(view) ?? noSegmentsReason(view, id),
     enabledAction(`Move segments off ${id} (hot disk)`, {
@@ -68,7 +68,7 @@ const moveOffHotDiskAction = (view: ClusterView, id: string): Deed => ({
   description: 'Relieves a busy disk, using the same reversible membership change as a repair.',
 });
 
-function toggleZoneExclusionAction(view: ClusterView, id: string): Deed | null {
+function toggleZoneExclusionAction(view: ClusterView, id: string): Action | null {
   const az = view.zones.find((zone) => zone.az === id)?.az;
   if (!az) return null;
   const { withoutZone } = view.control;
@@ -96,7 +96,7 @@ function toggleZoneExclusionAction(view: ClusterView, id: string): Deed | null {
   };
 }
 
-function patchNodeAction(view: ClusterView, id: string): Deed | null {
+function patchNodeAction(view: ClusterView, id: string): Action | null {
   const host = view.hosts.find((each) => each.id === id);
   if (!host) return null;
   return {
@@ -110,7 +110,7 @@ function patchNodeAction(view: ClusterView, id: string): Deed | null {
   };
 }
 
-const patchZoneAction = (view: ClusterView, id: string): Deed => ({
+const patchZoneAction = (view: ClusterView, id: string): Action => ({
   ...disableIfBlocked(
     view.control.patching.length > 0
       ? 'A patch is already in progress.'
@@ -121,7 +121,7 @@ const patchZoneAction = (view: ClusterView, id: string): Deed => ({
   description: 'Its storage nodes restart with new software, one at a time.',
 });
 
-const patchWriterAction = (view: ClusterView, id: string): Deed => ({
+const patchWriterAction = (view: ClusterView, id: string): Action => ({
   ...disableIfBlocked(
     whyCannotPatchInstance(view, id) ?? controlPlaneDownReason(view),
     enabledAction('Patch the writer (zero downtime)', { op: 'patch', target: id }),
@@ -131,7 +131,7 @@ const patchWriterAction = (view: ClusterView, id: string): Deed => ({
     'The writer restarts when no transaction is open. Its sessions stay connected, but writes forwarded by replicas fail meanwhile.',
 });
 
-function destroyNodeAction({ hosts }: ClusterView, id: string): Deed | null {
+function destroyNodeAction({ hosts }: ClusterView, id: string): Action | null {
   const host = hosts.find((each) => each.id === id);
   if (!host) return null;
   return {
@@ -145,7 +145,7 @@ function destroyNodeAction({ hosts }: ClusterView, id: string): Deed | null {
   };
 }
 
-const growVolumeAction = (view: ClusterView): Deed => ({
+const growVolumeAction = (view: ClusterView): Action => ({
   ...disableIfBlocked(
     controlPlaneDownReason(view) ?? whyCannotGrow(view),
     enabledAction('Grow the volume by one PG', { op: 'grow' }),
@@ -155,7 +155,7 @@ const growVolumeAction = (view: ClusterView): Deed => ({
     'Adds a 10 GB protection group on six storage nodes, two in each AZ, and raises the geometry epoch.',
 });
 
-const restoreVolumeAction = ({ store }: ClusterView): Deed | null =>
+const restoreVolumeAction = ({ store }: ClusterView): Action | null =>
   store && {
     ...enabledAction('Restore to the latest restorable time', {
       op: 'restore-volume',

@@ -7,10 +7,10 @@ import { groupStatusText } from '../../status/components/groups.ts';
 import { findNodeOrInstance, isNodeReachable } from '../../status/components/machines.ts';
 import { serviceStatus } from '../../status/components/services.ts';
 import { findZoneView, zoneStatus } from '../../status/components/zones.ts';
-import { FACES, type Face, type Subject } from './faces.testkit.ts';
-import { meantBy } from './meaning.testkit.ts';
-import { CASES } from './moments.testkit.ts';
-import { type Pressed, SWITCHES } from './switches.testkit.ts';
+import { type EntityInView, STATUS_DISPLAYS, type StatusDisplay } from './faces.testkit.ts';
+import { statusNamesInText } from './meaning.testkit.ts';
+import { STATUS_CASES } from './moments.testkit.ts';
+import { type ClickOutcome, POWER_CONTROLS } from './switches.testkit.ts';
 
 const copiesIn = ({ groups }: ClusterView) => groups.flatMap(({ segments }) => segments);
 
@@ -19,7 +19,7 @@ function truthOf({
   kind,
   id,
   view,
-}: Subject): Pick<ComponentStatus, 'name'> & Partial<ComponentStatus> {
+}: EntityInView): Pick<ComponentStatus, 'name'> & Partial<ComponentStatus> {
   const machine = findNodeOrInstance(view, id);
   if (machine) return nodeStatusWithSegments(view, machine);
   const zone = findZoneView(view, id);
@@ -38,14 +38,14 @@ function truthOf({
 const TRIFLES = new Set(['catching up', 'damaged', 'suspected', 'partly down', 'well']);
 
 /** Whether a thing does its work: a face need not tell of what does not keep it from that. */
-function works({ id, view }: Subject, name: string): boolean {
+function works({ id, view }: EntityInView, name: string): boolean {
   const machine = findNodeOrInstance(view, id);
   return machine ? isNodeReachable(machine) : TRIFLES.has(name);
 }
 
-function isTrue(says: string, { omits, usesLabel }: Face, subject: Subject): boolean {
+function isTrue(says: string, { omits, usesLabel }: StatusDisplay, subject: EntityInView): boolean {
   const { name, icon, label } = truthOf(subject);
-  const meant = meantBy(says);
+  const meant = statusNamesInText(says);
   if (omits === 'the living') return meant.length > 0 === ['down', 'lost'].includes(name);
   if (meant.length === 0) return omits !== 'trifles' || works(subject, name);
   const isInVoice = !usesLabel || name === 'well' || says.includes(label ?? name);
@@ -55,8 +55,8 @@ function isTrue(says: string, { omits, usesLabel }: Face, subject: Subject): boo
 }
 
 /** Faces that say something else of a thing than the source. */
-const liars = (subject: Subject): readonly string[] =>
-  FACES.filter(({ of }) => of.includes(subject.kind)).flatMap((face) => {
+const liars = (subject: EntityInView): readonly string[] =>
+  STATUS_DISPLAYS.filter(({ kinds }) => kinds.includes(subject.kind)).flatMap((face) => {
     const says = face.textFor(subject);
     return says === null || isTrue(says, face, subject)
       ? []
@@ -64,21 +64,24 @@ const liars = (subject: Subject): readonly string[] =>
   });
 
 /** Switches by which a press does something else than the source says. */
-function strays(subject: Subject): readonly string[] {
+function strays(subject: EntityInView): readonly string[] {
   const { kind, id, view } = subject;
   if (!['node', 'instance', 'zone', 'segment'].includes(kind)) return [];
   const wanted = clickActionFor(view, copiesIn(view).find((copy) => copy.id === id)?.host ?? id);
-  const isWanted = ({ act, reason }: Pressed): boolean =>
+  const isWanted = ({ act, reason }: ClickOutcome): boolean =>
     JSON.stringify([act, reason]) === JSON.stringify([wanted.act, wanted.reason]);
-  return SWITCHES.flatMap(({ name, offers }) => {
-    const all = offers(subject);
+  return POWER_CONTROLS.flatMap(({ name, outcomesFor }) => {
+    const all = outcomesFor(subject);
     return all.length === 0 || all.some(isWanted)
       ? []
       : [`${name} does ${JSON.stringify(all[0])}, and not: ${JSON.stringify(wanted)}`];
   });
 }
 
-it.each(CASES)('of $kind $id, $is, all faces say and do the same', ({ kind, id, reach }) => {
-  const subject = { kind, id, view: reach() };
-  expect([...liars(subject), ...strays(subject)]).toEqual([]);
-});
+it.each(STATUS_CASES)(
+  'of $kind $id, $is, all faces say and do the same',
+  ({ kind, id, buildView }) => {
+    const subject = { kind, id, view: buildView() };
+    expect([...liars(subject), ...strays(subject)]).toEqual([]);
+  },
+);

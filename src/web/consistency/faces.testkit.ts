@@ -14,49 +14,53 @@ import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { renderClusterScene } from '../../graphics/scene/stage/cluster-scene.ts';
 import { LIGHT_WORKLOAD } from '../../scenario/demonstrations/base-config.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
-import { readMoment } from '../landing/read-moment.ts';
-import { sentenceOf } from '../landing/sentence.ts';
-import { deadOf } from '../landing/share-card.ts';
-import { factsOf } from '../workbench/inspector/facts/facts.ts';
+import { deriveLandingState } from '../landing/read-moment.ts';
+import { landingCaption } from '../landing/sentence.ts';
+import { formatDownNodes } from '../landing/share-card.ts';
+import { entityDetails } from '../workbench/inspector/facts/facts.ts';
 import { entityAccessibleName } from '../workbench/stage/spot-names.ts';
-import { clusterRows } from '../workbench/views/cluster-rows.ts';
-import { describeLossTarget, hostTarget, zoneTarget } from '../workbench/views/fleet/targets.ts';
+import { clusterTableRows } from '../workbench/views/cluster-rows.ts';
+import {
+  describeLossTarget,
+  hostLossTarget,
+  zoneLossTarget,
+} from '../workbench/views/fleet/targets.ts';
 
 /** A thing at a moment. */
-export interface Subject extends EntityRef {
+export interface EntityInView extends EntityRef {
   readonly view: ClusterView;
 }
 
 /** A place on the page that says how a thing stands. */
-export interface Face {
+export interface StatusDisplay {
   readonly name: string;
-  readonly of: readonly EntityKind[];
+  readonly kinds: readonly EntityKind[];
   /** What it leaves unsaid: what does not keep a thing from its work, whatever it likes, or all but the dead. */
   readonly omits: 'trifles' | 'anything' | 'the living';
   /** True if it shows the condition's own label rather than a paraphrase. */
   readonly usesLabel?: true;
   /** Null where it does not show this very thing. */
-  textFor(subject: Subject): string | null;
+  textFor(subject: EntityInView): string | null;
 }
 
 const VIEWPORT = { widthPx: 1_200, heightPx: 860 } as const;
 
-const textsOf = ({ ground, actors, front }: Scene, isMeant: (item: DisplayItem) => boolean) =>
+const joinTextItems = ({ ground, actors, front }: Scene, matches: (item: DisplayItem) => boolean) =>
   [...ground, ...actors, ...front]
-    .flatMap((item) => (item.kind === 'text' && isMeant(item) ? [item.text] : []))
+    .flatMap((item) => (item.kind === 'text' && matches(item) ? [item.text] : []))
     .join(' ');
 
 /** The words of a thing's badge, or the name of its sign where there is no room for words. */
-function badgeIn(scene: Scene, id: string): string {
-  const text = textsOf(scene, (item) => [`${id}.badge`, `${id}.state`].includes(item.id));
-  const signs = scene.actors.flatMap((item) => item.id.split(`${id}.icon-`)[1] ?? []);
-  const iconNames = signs.filter((sign) => sign !== 'power').map((sign) => `(${sign})`);
+function badgeText(scene: Scene, id: string): string {
+  const text = joinTextItems(scene, (item) => [`${id}.badge`, `${id}.state`].includes(item.id));
+  const icons = scene.actors.flatMap((item) => item.id.split(`${id}.icon-`)[1] ?? []);
+  const iconNames = icons.filter((icon) => icon !== 'power').map((icon) => `(${icon})`);
   // What has no power is hatched, and needs no words.
   const isHatched = [...scene.ground, ...scene.actors].some((item) => item.id === `${id}.down`);
   return text || iconNames.join(' ') || (isHatched ? 'down' : '');
 }
 
-function stageScene(view: ClusterView): Scene {
+function workbenchScene(view: ClusterView): Scene {
   const layout = layoutCluster(clusterTopologyOf(view), VIEWPORT, {
     coarsePointer: false,
     focusGroup: 0,
@@ -67,7 +71,7 @@ function stageScene(view: ClusterView): Scene {
 export const LANDING_LAYOUT = layoutLanding(1_280, 720);
 
 const readLandingMoment = (view: ClusterView, group = 0) =>
-  readMoment(view, { write: null, page: null }, group, { page: null, selectedLsn: null });
+  deriveLandingState(view, { write: null, page: null }, group, { page: null, selectedLsn: null });
 
 export const landingMomentOf = (view: ClusterView, group = 0): LandingMoment =>
   readLandingMoment(view, group).moment;
@@ -87,114 +91,120 @@ function landingScene(view: ClusterView, group = 0): Scene {
 }
 
 /** The group that a node has no copy of: there it stands among the others. */
-export const groupWithout = ({ groups }: ClusterView, host: string): GroupView =>
+export const findGroupNotOnHost = ({ groups }: ClusterView, host: string): GroupView =>
   groups.find(({ segments }) => segments.every((each) => each.host !== host))!;
 
-export const FACES: readonly Face[] = [
+export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
   {
     name: 'simple stage: plate',
-    of: ['node'],
+    kinds: ['node'],
     omits: 'trifles',
     usesLabel: true,
-    textFor: ({ id, view }) => badgeIn(landingScene(view), id),
+    textFor: ({ id, view }) => badgeText(landingScene(view), id),
   },
   {
     name: 'simple stage: small plate',
-    of: ['node'],
+    kinds: ['node'],
     omits: 'the living',
     textFor: ({ id, view }) => {
-      const { actors } = landingScene(view, groupWithout(view, id).id);
+      const { actors } = landingScene(view, findGroupNotOnHost(view, id).id);
       return actors.some((item) => item.id === `${id}.down`) ? 'dead' : '';
     },
   },
   {
     name: 'simple stage: writer',
-    of: ['instance'],
+    kinds: ['instance'],
     omits: 'trifles',
     usesLabel: true,
     textFor: ({ id, view }) =>
       layoutInstanceCard(landingMomentOf(view), LANDING_LAYOUT, estimateTextWidth)?.id === id
-        ? textsOf(landingScene(view), (item) => ['writer-name', 'writer-detail'].includes(item.id))
+        ? joinTextItems(landingScene(view), (item) =>
+            ['writer-name', 'writer-detail'].includes(item.id),
+          )
         : null,
   },
   {
     name: 'simple stage: sentence',
-    of: ['node', 'instance', 'zone', 'group'],
+    kinds: ['node', 'instance', 'zone', 'group'],
     omits: 'anything',
     textFor: ({ kind, id, view }) => {
-      const { headline } = sentenceOf({ ...readLandingMoment(view), done: [], lost: null });
-      const isMeant = id === 'W' ? /writer|database/i : new RegExp(`\\b${id}\\b`);
-      return kind === 'group' || isMeant.test(headline) ? headline : '';
+      const { headline } = landingCaption({
+        ...readLandingMoment(view),
+        interventions: [],
+        lostCommitLsn: null,
+      });
+      const namePattern = id === 'W' ? /writer|database/i : new RegExp(`\\b${id}\\b`);
+      return kind === 'group' || namePattern.test(headline) ? headline : '';
     },
   },
   {
     name: 'Share: what is dead',
-    of: ['node', 'instance'],
+    kinds: ['node', 'instance'],
     omits: 'the living',
     textFor: ({ id, view }) => {
       const name = id === 'W' ? /writer/ : new RegExp(`\\b${id}\\b`);
-      return name.test(deadOf(view)) ? 'dead' : '';
+      return name.test(formatDownNodes(view)) ? 'dead' : '';
     },
   },
   {
     name: 'stage: badge',
-    of: ['node', 'instance', 'zone'],
+    kinds: ['node', 'instance', 'zone'],
     omits: 'trifles',
     usesLabel: true,
-    textFor: ({ id, view }) => badgeIn(stageScene(view), id),
+    textFor: ({ id, view }) => badgeText(workbenchScene(view), id),
   },
   {
     name: 'stage: mark of a service',
-    of: ['service'],
+    kinds: ['service'],
     omits: 'trifles',
-    textFor: ({ id, view }) => badgeIn(stageScene(view), id),
+    textFor: ({ id, view }) => badgeText(workbenchScene(view), id),
   },
   {
     name: 'stage: badge of a copy, in its node',
-    of: ['segment'],
+    kinds: ['segment'],
     omits: 'anything',
-    textFor: ({ id, view }) => badgeIn(stageScene(view), id),
+    textFor: ({ id, view }) => badgeText(workbenchScene(view), id),
   },
   {
     name: 'stage: name that is read out',
-    of: ['node', 'instance', 'zone', 'segment', 'service'],
+    kinds: ['node', 'instance', 'zone', 'segment', 'service'],
     omits: 'trifles',
     usesLabel: true,
     textFor: ({ kind, id, view }) => entityAccessibleName(view, { kind, id }),
   },
   {
     name: 'inspector',
-    of: ['node', 'instance', 'zone', 'segment', 'group', 'service'],
+    kinds: ['node', 'instance', 'zone', 'segment', 'group', 'service'],
     omits: 'trifles',
     usesLabel: true,
     textFor: ({ kind, id, view }) => {
-      const facts = factsOf(view, { kind, id });
+      const facts = entityDetails(view, { kind, id });
       return facts?.status?.label ?? facts?.description ?? '';
     },
   },
   {
     name: 'table of the cluster',
-    of: ['node'],
+    kinds: ['node'],
     omits: 'trifles',
     usesLabel: true,
-    textFor: ({ id, view }) => String(clusterRows(view).find(([name]) => name === id)?.[2]),
+    textFor: ({ id, view }) => String(clusterTableRows(view).find(([name]) => name === id)?.[2]),
   },
   {
     name: 'Fleet: list of nodes',
-    of: ['node', 'zone'],
+    kinds: ['node', 'zone'],
     omits: 'trifles',
     usesLabel: true,
     textFor: ({ kind, id, view }) => {
       const fleet = fleetFromView(view);
       return describeLossTarget(
         fleet,
-        kind === 'zone' ? zoneTarget(fleet, id as 'A') : hostTarget({ id }),
+        kind === 'zone' ? zoneLossTarget(fleet, id as 'A') : hostLossTarget({ id }),
       ).split(' with')[0]!;
     },
   },
   {
     name: 'Fleet: copy, and its table',
-    of: ['segment'],
+    kinds: ['segment'],
     omits: 'trifles',
     usesLabel: true,
     textFor: ({ view }) => {
@@ -204,20 +214,20 @@ export const FACES: readonly Face[] = [
   },
   {
     name: 'Fleet: group',
-    of: ['group'],
+    kinds: ['group'],
     omits: 'trifles',
     textFor: ({ id, view }) => describeGroup(fleetFromView(view), Number(id)),
   },
   {
     name: 'status that is read out: group',
-    of: ['group'],
+    kinds: ['group'],
     omits: 'trifles',
     textFor: ({ view }) =>
       statusAnnouncement(view, { shownUs: 0, state: 'paused', workload: LIGHT_WORKLOAD }),
   },
   {
     name: 'status that is read out',
-    of: ['node', 'instance', 'zone'],
+    kinds: ['node', 'instance', 'zone'],
     omits: 'the living',
     textFor: ({ id, view }) => {
       const names = { W: 'the writer', A: 'Availability Zone A' } as Readonly<

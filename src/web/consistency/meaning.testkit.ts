@@ -1,5 +1,5 @@
 /** Words and signs of faces, and the names of what they can stand for. */
-const MEANINGS: readonly (readonly [pattern: RegExp, ...names: string[]])[] = [
+const STATUS_PATTERNS: readonly (readonly [pattern: RegExp, ...names: string[]])[] = [
   [/drops next|next message|\(drop\)/, 'drops next'],
   [/partly partitioned/, 'partly cut off'],
   [/(?<!partly )partitioned|unreachable|cannot be reached/i, 'isolated'],
@@ -31,8 +31,8 @@ const MEANINGS: readonly (readonly [pattern: RegExp, ...names: string[]])[] = [
 ];
 
 /** What a text says of a thing: where it says several things, the first of them. Empty when it says nothing of it. */
-export function meantBy(text: string): readonly string[] {
-  const found = MEANINGS.flatMap(([pattern, ...names]) => {
+export function statusNamesInText(text: string): readonly string[] {
+  const found = STATUS_PATTERNS.flatMap(([pattern, ...names]) => {
     const at = text.search(pattern);
     return at < 0 ? [] : [{ at, names }];
   });

@@ -4,8 +4,8 @@ import { performActWithToast } from '../../app/commands/acts.ts';
 import { open } from '../../node/package/redoscope.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { commandsFor, handleEmbedRequest } from '../embed/commands.ts';
-import { MESSAGES_VERSION } from '../embed/messages.ts';
+import { createEmbedCommands, handleEmbedRequest } from '../embed/commands.ts';
+import { EMBED_PROTOCOL_VERSION } from '../embed/messages.ts';
 
 /** A way to do something to a run, and the run as it is then. */
 interface Way {
@@ -20,9 +20,9 @@ const WAYS: Readonly<Record<string, () => Promise<Way>>> = {
   },
   'a message to an embedded run': async () => {
     const { app } = await createPausedTestApp();
-    const unheard = { begun: Promise.resolve(), begin() {}, flush() {}, caption: () => '' };
-    const commands = commandsFor(app.player, unheard);
-    const asked = { redoscope: MESSAGES_VERSION, type: 'intervene' };
+    const unheard = { ready: Promise.resolve(), announceReady() {}, flush() {}, caption: () => '' };
+    const commands = createEmbedCommands(app.player, unheard);
+    const asked = { redoscope: EMBED_PROTOCOL_VERSION, type: 'intervene' };
     const doing = (act: Act) => handleEmbedRequest({ ...asked, act }, commands);
     return { doing, run: () => app.player.run() };
   },

@@ -1,28 +1,36 @@
 import { hostsInSlotOrder } from '../../graphics/scene/landing/simple-scene.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
-import type { Deed } from '../../scenario/acts/act-kind.ts';
+import type { Action } from '../../scenario/acts/act-kind.ts';
 import type { GroupView } from '../../sim/aurora/view/view.ts';
 import { powerToggleTargets } from '../landing/machines.ts';
-import { actionsFor } from '../workbench/actions/actions.ts';
-import { type Action, powerAction } from '../workbench/actions/power-action.ts';
+import { menuActionsFor } from '../workbench/actions/actions.ts';
+import { type MenuAction, powerMenuAction } from '../workbench/actions/power-action.ts';
 import { findPaletteActions } from '../workbench/dialogs/palette/palette-deeds.ts';
-import { groupWithout, LANDING_LAYOUT, landingMomentOf, type Subject } from './faces.testkit.ts';
+import {
+  type EntityInView,
+  findGroupNotOnHost,
+  LANDING_LAYOUT,
+  landingMomentOf,
+} from './faces.testkit.ts';
 
 /** What a press does, or why it does nothing. */
-export type Pressed = Pick<Deed, 'act' | 'reason'>;
+export type ClickOutcome = Pick<Action, 'act' | 'reason'>;
 
-const pressed = ({ does, blocked }: Action): Pressed => ({
-  act: 'act' in does ? does.act : null,
-  reason: blocked ?? null,
+const clickOutcomeOf = ({ effect, disabledReason }: MenuAction): ClickOutcome => ({
+  act: 'act' in effect ? effect.act : null,
+  reason: disabledReason ?? null,
 });
 
 /** A place on the page where things can be switched off and on; empty where this one has no switch. */
-export interface Switch {
+export interface PowerControl {
   readonly name: string;
-  offers(subject: Subject): readonly Pressed[];
+  outcomesFor(subject: EntityInView): readonly ClickOutcome[];
 }
 
-function landingClickOutcomes({ id, view }: Subject, group: GroupView): readonly Pressed[] {
+function landingClickOutcomes(
+  { id, view }: EntityInView,
+  group: GroupView,
+): readonly ClickOutcome[] {
   const targets = powerToggleTargets(
     { ...landingMomentOf(view), group },
     hostsInSlotOrder({ group }),
@@ -32,31 +40,32 @@ function landingClickOutcomes({ id, view }: Subject, group: GroupView): readonly
   return targets.flatMap(({ id: name, action }) => (name === id && action ? [action] : []));
 }
 
-export const SWITCHES: readonly Switch[] = [
+export const POWER_CONTROLS: readonly PowerControl[] = [
   {
     name: 'simple stage',
-    offers: (subject) => landingClickOutcomes(subject, subject.view.groups[0]!),
+    outcomesFor: (subject) => landingClickOutcomes(subject, subject.view.groups[0]!),
   },
   {
     name: 'simple stage: small plate',
-    offers: (subject) =>
+    outcomesFor: (subject) =>
       subject.kind === 'node'
-        ? landingClickOutcomes(subject, groupWithout(subject.view, subject.id))
+        ? landingClickOutcomes(subject, findGroupNotOnHost(subject.view, subject.id))
         : [],
   },
   {
     name: 'power switch of the workbench',
-    offers: ({ kind, id, view }) => (kind === 'segment' ? [] : [pressed(powerAction(view, id))]),
+    outcomesFor: ({ kind, id, view }) =>
+      kind === 'segment' ? [] : [clickOutcomeOf(powerMenuAction(view, id))],
   },
   {
     name: 'menu and inspector',
-    offers: ({ kind, id, view }) => actionsFor(view, { kind, id }).map(pressed),
+    outcomesFor: ({ kind, id, view }) => menuActionsFor(view, { kind, id }).map(clickOutcomeOf),
   },
   {
     name: 'palette',
-    offers: ({ kind, id, view }) =>
+    outcomesFor: ({ kind, id, view }) =>
       findPaletteActions(view, '', { selection: { kind, id }, commands: [] }).map(({ action }) =>
-        pressed(action),
+        clickOutcomeOf(action),
       ),
   },
 ];

@@ -5,23 +5,23 @@ import { interventionLimitMessage } from '../../app/run/run-history.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { quoteValue } from '../../scenario/quoted.ts';
 import { formatList } from '../../text/format.ts';
-import { type EmbedRequests, MESSAGES_VERSION } from './messages.ts';
+import { EMBED_PROTOCOL_VERSION, type EmbedRequests } from './messages.ts';
 
 /** Each comes true with a sentence. */
-export type Commands = {
+export type EmbedCommands = {
   readonly [Type in keyof EmbedRequests]: (request: EmbedRequests[Type]) => Promise<string>;
 };
 
 /** Who tells the page around the run what happens in it. */
 interface Notifier {
-  readonly begun: Promise<void>;
-  begin(): void;
+  readonly ready: Promise<void>;
+  announceReady(): void;
   flush(): void;
   caption(): string;
 }
 
 /** What can be asked of a run. Each begins at once, so that they are done in the order in which they come. */
-export function commandsFor(player: RunPlayer, notifier: Notifier): Commands {
+export function createEmbedCommands(player: RunPlayer, notifier: Notifier): EmbedCommands {
   const { seek, play, pause } = createConsoleCommands({ player });
   /** What came of a request is told before its answer. */
   const flushAndGetCaption = (): string => {
@@ -39,19 +39,19 @@ export function commandsFor(player: RunPlayer, notifier: Notifier): Commands {
       notifier.flush();
       return message;
     },
-    ready: () => notifier.begun.then(() => notifier.begin()).then(flushAndGetCaption),
+    ready: () => notifier.ready.then(() => notifier.announceReady()).then(flushAndGetCaption),
   };
 }
 
 /** Does what a message asks for; commands that are a text say why there are none. */
 export async function handleEmbedRequest(
   request: { readonly [key: string]: unknown },
-  commands: Commands | string,
+  commands: EmbedCommands | string,
 ): Promise<string> {
   const { redoscope, type } = request;
   if (typeof commands === 'string') throw new Error(commands);
-  if (redoscope !== MESSAGES_VERSION)
-    throw new Error(`Unsupported message version. Set "redoscope" to ${MESSAGES_VERSION}.`);
+  if (redoscope !== EMBED_PROTOCOL_VERSION)
+    throw new Error(`Unsupported message version. Set "redoscope" to ${EMBED_PROTOCOL_VERSION}.`);
   if (typeof type !== 'string' || !Object.hasOwn(commands, type)) {
     const validTypes = formatList(Object.keys(commands), 'disjunction');
     throw new Error(`Unknown request type ${quoteValue(type)}. Use ${validTypes}.`);

@@ -20,22 +20,22 @@ import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import type { Result } from '../../sim/engine/result.ts';
 import { SeekProgressBanner } from '../landing/long-way.ts';
 import { LandingPage } from '../landing/simple-stage.ts';
-import { explainTerms } from '../landing/terms/term-popover.ts';
-import { commandsFor } from './commands.ts';
+import { installTermPopover } from '../landing/terms/term-popover.ts';
+import { createEmbedCommands } from './commands.ts';
 import styles from './embed.module.css';
-import { type Embedding, readEmbedding } from './embedding.ts';
+import { type EmbedParams, parseEmbedParams } from './embedding.ts';
 import { onceVisible, pauseWhenOffscreen } from './in-sight.ts';
-import { embedCaptionHeight, embeddedHeader } from './surrounding.ts';
-import { emitEmbedEvent, listen, passKeysOn } from './talk.ts';
+import { createEmbedHeader, embedCaptionHeight } from './surrounding.ts';
+import { emitEmbedEvent, forwardKeysToParent, listenForEmbedRequests } from './talk.ts';
 import { EmbedNotifier } from './teller.ts';
 
-interface Read {
+interface ParsedEmbedLink {
   readonly link: LinkContent;
   readonly problems: readonly string[];
 }
 
 /** The run of an address; what a first visit sees where it names none. */
-function readLink({ run, from, problems }: Embedding): Result<Read> {
+function parseEmbedLink({ run, from, problems }: EmbedParams): Result<ParsedEmbedLink> {
   if (run === '') {
     const link = {
       run: createLandingRun(),
@@ -57,9 +57,9 @@ function readLink({ run, from, problems }: Embedding): Result<Read> {
 }
 
 /** Opens the run at the beginning of its stretch; it plays by itself once it is in sight, if it was asked to. */
-function play(
+function startPlayback(
   { run, at, ui }: LinkContent,
-  embedding: Embedding,
+  params: EmbedParams,
   reducedMotion: () => boolean,
 ): PlayerHandle {
   const playing: PlayerHandle = createPlayer(pauseWhenOffscreen(browserFrameScheduler), run, {
@@ -73,8 +73,8 @@ function play(
   player.setRate(
     typeof rate === 'number' && rate >= 1 && rate <= 1e9 ? rate : LANDING_SIM_US_PER_SECOND,
   );
-  player.open(run, at ?? undefined, embedding.until?.timeUs);
-  if (embedding.plays && !reducedMotion())
+  player.open(run, at ?? undefined, params.until?.timeUs);
+  if (params.plays && !reducedMotion())
     onceVisible(document.body, async () => {
       // The way to a late moment takes longer than a frame.
       if (await player.settled()) player.play();
@@ -83,9 +83,13 @@ function play(
 }
 
 /** The simple stage with less around it. */
-function show({ link, problems }: Read, embedding: Embedding, playing: PlayerHandle): void {
+function mountStage(
+  { link, problems }: ParsedEmbedLink,
+  params: EmbedParams,
+  playing: PlayerHandle,
+): void {
   const { player } = playing;
-  const linkHere = (): string => {
+  const currentLink = (): string => {
     const here = { ...link, run: player.run(), at: player.position() };
     return `${browserUrl.base()}${encodeLink(here)}&simple=1`;
   };
@@ -95,7 +99,7 @@ function show({ link, problems }: Read, embedding: Embedding, playing: PlayerHan
     selected = `${kind} ${id}`;
     emitEmbedEvent('select', { kind, id });
   };
-  const header = embeddedHeader(problems, linkHere);
+  const header = createEmbedHeader(problems, currentLink);
   const stage = new LandingPage(document.body, playing, {
     header,
     // What the page around it is mainly about is that page's business.
@@ -107,72 +111,72 @@ function show({ link, problems }: Read, embedding: Embedding, playing: PlayerHan
     openMenu: select,
   });
   // A press does not give every browser's buttons the focus.
-  for (const turn of ['focusin', 'click'])
-    stage.root.addEventListener(turn, ({ target }) => {
+  for (const eventType of ['focusin', 'click'])
+    stage.root.addEventListener(eventType, ({ target }) => {
       const { kind, target: id } = (target as HTMLElement).dataset;
       if (kind && id) select({ kind: kind as EntityRef['kind'], id });
     });
   stage.root.classList.add(styles['embedded'] ?? '');
-  stage.root.dataset['show'] = embedding.show;
-  stage.reserveCaptionSpace(embedCaptionHeight(embedding.show));
+  stage.root.dataset['show'] = params.show;
+  stage.reserveCaptionSpace(embedCaptionHeight(params.show));
   stage.show(true);
-  new SeekProgressBanner(player).show(true);
-  explainTerms(player, { appUrl: browserUrl.base(), opensNewTab: true });
+  new SeekProgressBanner(player).setEnabled(true);
+  installTermPopover(player, { appUrl: browserUrl.base(), opensNewTab: true });
   const notifier = new EmbedNotifier(player, () => stage.says, problems);
   // A press may change the sentence and leave the run where it is.
-  new MutationObserver(() => notifier.changed()).observe(
+  new MutationObserver(() => notifier.scheduleFlush()).observe(
     stage.root.querySelector('#says') as Node,
     {
       childList: true,
     },
   );
-  listen(commandsFor(player, notifier));
+  listenForEmbedRequests(createEmbedCommands(player, notifier));
   if (link.run.scenario.config.engine !== ENGINE_VERSION)
-    void import('./older-engine.ts').then(({ watchOlderEngine }) =>
-      watchOlderEngine(playing, header),
+    void import('./older-engine.ts').then(({ mountOlderEngineNotice }) =>
+      mountOlderEngineNotice(playing, header),
     );
 }
 
 /** Nothing else is shown in place of a run that cannot be opened: whoever embeds it has to see why. */
-function showProblem(problem: string, { problems, run }: Embedding): void {
+function showProblem(problem: string, { problems, run }: EmbedParams): void {
   const appLink = (): string => browserUrl.base() + run;
-  const header = embeddedHeader([problem, ...problems], appLink);
+  const header = createEmbedHeader([problem, ...problems], appLink);
   header.classList.add(styles['alone'] ?? '');
   document.body.append(header);
-  listen(problem);
+  listenForEmbedRequests(problem);
   emitEmbedEvent('ready', { problems: [problem, ...problems] });
 }
 
-function wear(theme: unknown): void {
+function applyTheme(theme: unknown): void {
   const { dataset } = document.documentElement;
   if (theme === 'light' || theme === 'dark') dataset['theme'] = theme;
   else delete dataset['theme'];
 }
 
 /** Goes where the page around this one leads: to other colours at once, to anything else by beginning anew. */
-function follow(embedding: Embedding): void {
-  const all = (of: Embedding): string => JSON.stringify({ ...of, theme: null });
+function watchHashChanges(params: EmbedParams): void {
+  const keyWithoutTheme = (value: EmbedParams): string => JSON.stringify({ ...value, theme: null });
   addEventListener('hashchange', () => {
-    const next = readEmbedding(location.hash);
-    if (all(next) === all(embedding)) wear(next.theme);
+    const next = parseEmbedParams(location.hash);
+    if (keyWithoutTheme(next) === keyWithoutTheme(params)) applyTheme(next.theme);
     else location.reload();
   });
 }
 
 /** A run in somebody else's page, as its address asks for it. Keeps nothing in the browser. */
-export function embed(root: HTMLElement, reducedMotion: () => boolean): void {
+export function mountEmbed(root: HTMLElement, reducedMotion: () => boolean): void {
   // Whoever talks to an embedded run does so by messages.
   delete window.redoscope;
-  const embedding = readEmbedding(location.hash);
-  follow(embedding);
-  passKeysOn();
-  const read = readLink(embedding);
+  const params = parseEmbedParams(location.hash);
+  watchHashChanges(params);
+  forwardKeysToParent();
+  const parsed = parseEmbedLink(params);
   root.replaceChildren();
-  if (!read.ok) {
-    showProblem(read.problem, embedding);
+  if (!parsed.ok) {
+    showProblem(parsed.problem, params);
     return;
   }
-  const { link } = read.value;
-  wear(embedding.theme ?? link.ui['theme']);
-  show(read.value, embedding, play(link, embedding, reducedMotion));
+  const { link } = parsed.value;
+  applyTheme(params.theme ?? link.ui['theme']);
+  mountStage(parsed.value, params, startPlayback(link, params, reducedMotion));
 }

@@ -6,7 +6,7 @@ import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import { formatList } from '../../text/format.ts';
 
 /** What parameters with few values may say; the first is meant where one is left out. */
-const CHOICES = {
+const PARAM_VALUES = {
   embed: ['1'],
   show: ['controls', 'steps', 'sentence', 'picture'],
   theme: ['system', 'light', 'dark'],
@@ -16,24 +16,24 @@ const CHOICES = {
   simple: ['1'],
   part: ['1'],
 } as const satisfies Readonly<Record<string, readonly string[]>>;
-type Choice = keyof typeof CHOICES;
+type EnumParam = keyof typeof PARAM_VALUES;
 /** Some systems write "true" for an attribute that is there. */
 const normalizeBoolean = (value: string): string =>
   value === 'true' ? '1' : value === 'false' ? '0' : value;
 
 /** How much of the simple stage is there: each of them less than the one before. */
-export type ShownParts = (typeof CHOICES.show)[number];
-export type EmbedTheme = (typeof CHOICES.theme)[number];
+export type EmbedDisplayMode = (typeof PARAM_VALUES.show)[number];
+export type EmbedTheme = (typeof PARAM_VALUES.theme)[number];
 
-const MOMENTS = ['t', 'until'] as const;
+const TIME_PARAMS = ['t', 'until'] as const;
 /** Those that somebody writes who embeds a run. */
-const OFFERED = ['show', 'theme', 't', 'until', 'autoplay'];
+const DOCUMENTED_PARAMS = ['show', 'theme', 't', 'until', 'autoplay'];
 
 /** How a run is embedded, as its address says it. */
-export interface Embedding {
+export interface EmbedParams {
   /** The link without what is said beside the run; '' where it names none. */
   readonly run: string;
-  readonly show: ShownParts;
+  readonly show: EmbedDisplayMode;
   /** null where the address leaves that to the link. */
   readonly theme: string | null;
   readonly plays: boolean;
@@ -44,19 +44,19 @@ export interface Embedding {
   readonly problems: readonly string[];
 }
 
-const isChoice = (name: string): name is Choice => Object.hasOwn(CHOICES, name);
-const isMoment = (name: string): boolean => MOMENTS.some((each) => each === name);
+const isEnumParam = (name: string): name is EnumParam => Object.hasOwn(PARAM_VALUES, name);
+const isTimeParam = (name: string): boolean => TIME_PARAMS.some((each) => each === name);
 
 /** What is wrong with a parameter; null when nothing is. */
-function problemOf(name: string, value: string): string | null {
-  if (isMoment(name)) {
-    const moment = parsePosition(value);
-    return moment.ok ? null : `${name}: ${moment.problem}`;
+function validateParam(name: string, value: string): string | null {
+  if (isTimeParam(name)) {
+    const position = parsePosition(value);
+    return position.ok ? null : `${name}: ${position.problem}`;
   }
-  if (!isChoice(name)) {
-    return `Unknown embed parameter ${quoteValue(name)}. Use ${formatList(OFFERED, 'disjunction')}.`;
+  if (!isEnumParam(name)) {
+    return `Unknown embed parameter ${quoteValue(name)}. Use ${formatList(DOCUMENTED_PARAMS, 'disjunction')}.`;
   }
-  const values: readonly string[] = CHOICES[name];
+  const values: readonly string[] = PARAM_VALUES[name];
   if (values.includes(value)) return null;
   return `${name}: ${quoteValue(value)} is not a valid value. Use ${formatList(values, 'disjunction')}.`;
 }
@@ -67,13 +67,13 @@ interface ValidatedParams {
 }
 
 /** Parameters that say something, and what is wrong with the others. Of two with one name the later counts. */
-function understood(parameters: string): ValidatedParams {
+function validateParams(parameters: string): ValidatedParams {
   const values = new Map(
     [...new URLSearchParams(parameters)].map(([name, value]) => [name, normalizeBoolean(value)]),
   );
   const problems: string[] = [];
   for (const [name, value] of values) {
-    const problem = problemOf(name, value);
+    const problem = validateParam(name, value);
     if (problem === null) continue;
     problems.push(problem);
     values.delete(name);
@@ -81,27 +81,27 @@ function understood(parameters: string): ValidatedParams {
   return { values, problems };
 }
 
-const momentOf = (text = ''): Position | null => {
-  const moment = parsePosition(text);
-  return moment.ok ? moment.value : null;
+const parseTimeParam = (text = ''): Position | null => {
+  const position = parsePosition(text);
+  return position.ok ? position.value : null;
 };
 
 /** Reads the fragment of an address. */
-export function readEmbedding(fragment: string): Embedding {
+export function parseEmbedParams(fragment: string): EmbedParams {
   const [, run = '', parameters = ''] =
     /#((?!\w+=)[^&]*)?(.*)/s.exec(unescapeAndJoinLines(fragment)) ?? [];
-  const { values, problems } = understood(parameters);
-  const [from, until] = [momentOf(values.get('t')), momentOf(values.get('until'))];
-  const { timeUs: beginsUs } = from ?? (run ? START_POSITION : LANDING_START_POSITION);
-  const isTurned = until !== null && until.timeUs <= beginsUs;
+  const { values, problems } = validateParams(parameters);
+  const [from, until] = [parseTimeParam(values.get('t')), parseTimeParam(values.get('until'))];
+  const { timeUs: startUs } = from ?? (run ? START_POSITION : LANDING_START_POSITION);
+  const isReversed = until !== null && until.timeUs <= startUs;
   return {
     run: run && `#${run}${values.has('part') ? '&part=1' : ''}`,
-    show: CHOICES.show.find((each) => each === values.get('show')) ?? 'controls',
+    show: PARAM_VALUES.show.find((each) => each === values.get('show')) ?? 'controls',
     theme: values.get('theme') ?? null,
     plays: (values.get('autoplay') ?? values.get('play')) === '1',
     from,
-    until: isTurned ? null : until,
-    problems: isTurned
+    until: isReversed ? null : until,
+    problems: isReversed
       ? [...problems, 'until: the end time must be after the start time.']
       : problems,
   };

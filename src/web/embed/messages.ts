@@ -6,35 +6,35 @@ import type { Intervention } from '../../sim/aurora/intervention.ts';
  * leaves what is there as it is; anything else is another version.
  */
 
-export const MESSAGES_VERSION = 1;
+export const EMBED_PROTOCOL_VERSION = 1;
 
 /** Where the run stands. */
-interface At {
+interface PositionEvent {
   readonly timeUs: number;
   readonly n: number;
   readonly playing: boolean;
 }
 
 /** What is told of the run, and how far the newest write and the newest page that was asked for have come. */
-interface Step {
+interface StepEvent {
   readonly says: string;
   readonly write: string | null;
   readonly page: string | null;
 }
 
 /** Something was done to the cluster, or taken back. */
-interface Done extends Intervention {
+interface ActEvent extends Intervention {
   readonly says: string;
   readonly undone: boolean;
 }
 
 /** What the run tells. */
-export interface EmbedNews {
+export interface EmbedEvents {
   /** The run can be asked for something; `problems`: what of its address could not be taken as it was. */
   readonly ready: { readonly problems: readonly string[] };
-  readonly at: At;
-  readonly step: Step;
-  readonly act: Done;
+  readonly at: PositionEvent;
+  readonly step: StepEvent;
+  readonly act: ActEvent;
   readonly select: EntityRef;
   /** A key that turns pages, and that the run has no use for. */
   readonly key: Pick<KeyboardEvent, 'key' | 'code' | 'keyCode' | 'shiftKey'>;

@@ -9,7 +9,10 @@ import { createButton, createElement } from '../../graphics/host/dom.ts';
 import styles from './embed.module.css';
 
 /** Shows a notice in the header while the embedded run shows a fault of the older engine that made it. */
-export function watchOlderEngine({ player, frames }: PlayerHandle, header: HTMLElement): void {
+export function mountOlderEngineNotice(
+  { player, frames }: PlayerHandle,
+  header: HTMLElement,
+): void {
   const text = createElement('p', undefined);
   const replay = createButton(
     styles['action'],

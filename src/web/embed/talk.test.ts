@@ -4,8 +4,8 @@ import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/begin-playi
 import { FakeFrames } from '../../app/player/player.testkit.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { createLandingRun, LANDING_START_POSITION } from '../../scenario/first-run.ts';
-import { commandsFor } from './commands.ts';
-import { listen } from './talk.ts';
+import { createEmbedCommands } from './commands.ts';
+import { listenForEmbedRequests } from './talk.ts';
 import { EmbedNotifier } from './teller.ts';
 
 type Message = { readonly [field: string]: unknown };
@@ -33,8 +33,8 @@ async function host() {
   const says = (): string =>
     `${player.view().hosts.filter(({ state }) => state === 'down').length} down`;
   const teller = new EmbedNotifier(player, says, []);
-  listen(commandsFor(player, teller));
-  await teller.begun;
+  listenForEmbedRequests(createEmbedCommands(player, teller));
+  await teller.ready;
   const first = heard.splice(0);
   const ask = (...requests: readonly Message[]) =>
     Promise.all(

@@ -5,16 +5,16 @@ import { LifecycleTracker } from '../../app/reading/tales.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
-import type { EmbedNews } from './messages.ts';
+import type { EmbedEvents } from './messages.ts';
 import { emitEmbedEvent } from './talk.ts';
 
 /** While time runs, that is as fast as anybody reads. */
-const APART_MS = 100;
+const POSITION_THROTTLE_MS = 100;
 
 /** Tells what happens in a run, once it stands where its address says. */
 export class EmbedNotifier {
   /** Comes true when `ready` has been told. */
-  readonly begun: Promise<void>;
+  readonly ready: Promise<void>;
   /** The sentence about the moment. */
   readonly caption: () => string;
   readonly #player: RunPlayer;
@@ -24,8 +24,8 @@ export class EmbedNotifier {
   #lastSent = { at: '', step: '' };
   #lastSentMs = 0;
   #lastSentPlaying = false;
-  #hasBegun = false;
-  #isDue = false;
+  #isReady = false;
+  #isFlushScheduled = false;
 
   constructor(player: RunPlayer, says: () => string, problems: readonly string[]) {
     this.#player = player;
@@ -33,30 +33,30 @@ export class EmbedNotifier {
     this.caption = says;
     this.#problems = problems;
     this.#acts = player.run().interventions;
-    player.subscribe(() => this.changed());
-    this.begun = player.settled().then(() => this.begin());
+    player.subscribe(() => this.scheduleFlush());
+    this.ready = player.settled().then(() => this.announceReady());
   }
 
   /** Tells all that there is to know, as to somebody who has heard nothing yet. */
-  begin(): void {
-    this.#hasBegun = true;
+  announceReady(): void {
+    this.#isReady = true;
     this.#lastSent = { at: '', step: '' };
     emitEmbedEvent('ready', { problems: this.#problems });
     this.flush();
   }
 
   /** The run has moved, or its sentence is another. One press may do several things: what came of them is told. */
-  changed(): void {
-    if (this.#isDue) return;
-    this.#isDue = true;
+  scheduleFlush(): void {
+    if (this.#isFlushScheduled) return;
+    this.#isFlushScheduled = true;
     void nextTask().then(() => {
-      this.#isDue = false;
+      this.#isFlushScheduled = false;
       this.flush();
     });
   }
 
   flush(): void {
-    if (!this.#hasBegun) return;
+    if (!this.#isReady) return;
     this.#emitActChanges();
     this.#emitPosition();
     // What a long way passes is no step of anybody's.
@@ -75,13 +75,14 @@ export class EmbedNotifier {
     const nowMs = performance.now();
     // Out of sight no frame follows that would tell of a change later.
     const isSame = playing === this.#lastSentPlaying && this.#lastSent.at !== '';
-    if (isSame && player.state() !== 'paused' && nowMs - this.#lastSentMs < APART_MS) return;
+    if (isSame && player.state() !== 'paused' && nowMs - this.#lastSentMs < POSITION_THROTTLE_MS)
+      return;
     this.#lastSentMs = nowMs;
     this.#lastSentPlaying = playing;
     this.#emitIfChanged('at', { ...player.position(), playing });
   }
 
-  #emitIfChanged<T extends 'at' | 'step'>(type: T, payload: EmbedNews[T]): void {
+  #emitIfChanged<T extends 'at' | 'step'>(type: T, payload: EmbedEvents[T]): void {
     const text = JSON.stringify(payload);
     if (this.#lastSent[type] === text) return;
     this.#lastSent[type] = text;
@@ -93,8 +94,8 @@ export class EmbedNotifier {
     const now = this.#player.run().interventions;
     if (now === before) return;
     this.#acts = now;
-    const [previous, come] = [new Set(before), new Set(now)];
-    for (const each of before) if (!come.has(each)) this.#emitAct(each, true);
+    const [previous, current] = [new Set(before), new Set(now)];
+    for (const each of before) if (!current.has(each)) this.#emitAct(each, true);
     for (const each of now) if (!previous.has(each)) this.#emitAct(each, false);
   }
 

@@ -11,9 +11,9 @@ import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { spellNumber } from '../../text/format.ts';
 import { createLandingPicture } from './picture.ts';
-import { type Read, readMoment } from './read-moment.ts';
-import { type CaptionState, sentenceOf } from './sentence.ts';
-import { createStepping, type Stepping } from './stepping/stepping.ts';
+import { deriveLandingState, type LandingState } from './read-moment.ts';
+import { type CaptionState, landingCaption } from './sentence.ts';
+import { createStepper, type Stepper } from './stepping/stepping.ts';
 
 const HOSTS = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
 const SEEDS = Array.from({ length: 12 }, (_, k) => 114 + k);
@@ -21,7 +21,7 @@ const LAYOUT = layoutLanding(1_440, 900);
 const INK = sceneColors('light');
 
 /** What a viewer sees, read back from the display list alone. */
-function pictureOf({ moment, view }: Read, steps?: Stepping) {
+function pictureOf({ moment, view }: LandingState, steps?: Stepper) {
   const look = { theme: 'light', shownUs: view.timeUs, rateUs: 500, reducedMotion: true } as const;
   const { scene } = createLandingPicture(estimateTextWidth)(moment, LAYOUT, look, steps);
   const items = [...scene.actors, ...scene.front];
@@ -181,11 +181,15 @@ function* momentsOf(seed: number, script: Script, config?: Partial<ClusterConfig
     const [ms, looks] = step;
     for (let k = 0; k < looks; k++) {
       player.seek(endOfInstant(player.position().timeUs + millis(ms / looks)));
-      const read = readMoment(player.view(), reader.current(), null, {
+      const read = deriveLandingState(player.view(), reader.current(), null, {
         page: null,
         selectedLsn: null,
       });
-      yield { ...read, done: player.run().interventions, lost: reader.lostCommitLsn() };
+      yield {
+        ...read,
+        interventions: player.run().interventions,
+        lostCommitLsn: reader.lostCommitLsn(),
+      };
     }
   }
 }
@@ -195,7 +199,7 @@ it('draws what the caption says, in every state of the first screen', () => {
   for (const seed of SEEDS)
     for (const [script, config] of scriptsFor(seed))
       for (const read of momentsOf(seed, script, config)) {
-        const { state, headline, detail } = sentenceOf(read);
+        const { state, headline, detail } = landingCaption(read);
         const picture = pictureOf(read);
         reached.add(state);
         expect(picture.acks, headline).toBeLessThanOrEqual(picture.up);
@@ -255,22 +259,22 @@ it('draws what the caption says, at every step of a write and of the read that f
   for (const seed of SEEDS) {
     const { player, reader } = open(seed);
     for (const host of ['A2', 'C1'].slice(0, seed % 3)) player.executeAct(kill(host));
-    const steps = createStepping(player, reader, () => {});
-    const now = (): Read => {
-      const [lifecycles, { mode }] = [reader.current(), steps.walk];
+    const steps = createStepper(player, reader, () => {});
+    const now = (): LandingState => {
+      const [lifecycles, { mode }] = [reader.current(), steps.controller];
       const details = {
         page: mode === 'page' ? lifecycles.page : null,
         stepping: mode === 'write',
       };
-      return readMoment(player.view(), lifecycles, null, { ...details, selectedLsn: null });
+      return deriveLandingState(player.view(), lifecycles, null, { ...details, selectedLsn: null });
     };
     for (let k = 0; k < 9; k++) {
       steps.forward(now());
       // A step may take two moves: to the replica hearing of the commit, then to its read.
       for (let move = 0; move < 3; move++) await player.settled();
       const read = now();
-      const { names, reached: count } = steps.stepState(read, true);
-      const name = names[count - 1] ?? '';
+      const { labels, reachedCount: count } = steps.stepProgress(read, true);
+      const name = labels[count - 1] ?? '';
       const caption = steps.stepCaption(read);
       reached.add(name);
       STEP_CHECKS[name]?.(pictureOf(read, steps), `${caption?.headline} ${caption?.detail}`);

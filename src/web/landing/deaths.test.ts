@@ -8,8 +8,8 @@ import { createLandingRun } from '../../scenario/first-run.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { millis, seconds } from '../../sim/engine/time.ts';
 import { findInstanceView } from '../../status/components/machines.ts';
-import { readMoment } from './read-moment.ts';
-import { sentenceOf } from './sentence.ts';
+import { deriveLandingState } from './read-moment.ts';
+import { landingCaption } from './sentence.ts';
 
 const HOSTS = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
 /** Every way in which so many may be dead. */
@@ -34,9 +34,16 @@ function without(dead: readonly string[]): RunPlayer {
 
 function told(player: RunPlayer): string {
   const reader = new LifecycleTracker(player);
-  const read = readMoment(player.view(), reader.current(), null, { page: null, selectedLsn: null });
-  const done = player.run().interventions;
-  const { headline, detail } = sentenceOf({ ...read, done, lost: reader.lostCommitLsn() });
+  const read = deriveLandingState(player.view(), reader.current(), null, {
+    page: null,
+    selectedLsn: null,
+  });
+  const interventions = player.run().interventions;
+  const { headline, detail } = landingCaption({
+    ...read,
+    interventions,
+    lostCommitLsn: reader.lostCommitLsn(),
+  });
   return `${headline} ${detail}`;
 }
 

@@ -6,54 +6,54 @@ import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
 import styles from './simple.module.css';
 
-type Rule = Pick<ClusterConfig, 'quorumModel' | 'mutations'>;
+type QuorumConfig = Pick<ClusterConfig, 'quorumModel' | 'mutations'>;
 
 /** How many copies have to answer for a change, of how many there are. */
-const RULES: readonly (readonly [label: string, rule: Rule])[] = [
+const QUORUM_OPTIONS: readonly (readonly [label: string, rule: QuorumConfig])[] = [
   ['4 of 6 (Aurora)', { quorumModel: '4/6', mutations: [] }],
   ['3 of 6', { quorumModel: '4/6', mutations: ['three-writes'] }],
   ['6 of 6', { quorumModel: '6/6', mutations: [] }],
   ['2 of 3', { quorumModel: '2/3', mutations: [] }],
 ];
 
-const isRule = (config: Rule, { quorumModel, mutations }: Rule): boolean =>
+const matchesQuorum = (config: QuorumConfig, { quorumModel, mutations }: QuorumConfig): boolean =>
   config.quorumModel === quorumModel &&
   config.mutations.includes('three-writes') === mutations.includes('three-writes');
 
-const under = (run: Run, rule: Rule): Run => ({
+const withQuorum = (run: Run, rule: QuorumConfig): Run => ({
   ...run,
   scenario: { ...run.scenario, config: { ...run.scenario.config, ...rule } },
 });
 
 /** The number in the middle of the quorum can be turned: the same run, at the same moment, under another rule. */
-export class Dial {
+export class QuorumSelect {
   readonly root = createElement('select', styles['dial']);
   readonly #player: RunPlayer;
-  #shown: unknown = null;
+  #renderedConfig: unknown = null;
   #layout: LandingLayout | null = null;
 
   constructor(player: RunPlayer) {
     this.#player = player;
     this.root.ariaLabel = 'Write quorum';
-    this.root.append(...RULES.map(([label], k) => new Option(label, String(k))));
-    this.root.addEventListener('change', () => this.#turn(Number(this.root.value)));
+    this.root.append(...QUORUM_OPTIONS.map(([label], k) => new Option(label, String(k))));
+    this.root.addEventListener('change', () => this.#select(Number(this.root.value)));
   }
 
-  #turn(k: number): void {
-    const rule = RULES[k]?.[1];
+  #select(k: number): void {
+    const rule = QUORUM_OPTIONS[k]?.[1];
     if (!rule) return;
     const player = this.#player;
-    player.replaceRun(under(player.run(), rule), endOfInstant(player.position().timeUs));
+    player.replaceRun(withQuorum(player.run(), rule), endOfInstant(player.position().timeUs));
   }
 
   /** Lies upon the number that it turns, and shows the rule of the run. */
-  show(layout: LandingLayout): void {
+  render(layout: LandingLayout): void {
     const { config } = this.#player.run().scenario;
-    if (config === this.#shown && layout === this.#layout) return;
-    this.#shown = config;
+    if (config === this.#renderedConfig && layout === this.#layout) return;
+    this.#renderedConfig = config;
     this.#layout = layout;
     const { center, r } = layout;
-    this.root.value = String(RULES.findIndex(([, rule]) => isRule(config, rule)));
+    this.root.value = String(QUORUM_OPTIONS.findIndex(([, rule]) => matchesQuorum(config, rule)));
     const size = Math.max(44, r * 0.8);
     const [left, top] = [center.x - size / 2, center.y - size / 2];
     this.root.style.cssText = `left:${left}px;top:${top}px;width:${size}px;height:${size}px`;

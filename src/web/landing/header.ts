@@ -2,10 +2,10 @@ import type { EntityRef } from '../../app/store/app-store.ts';
 import { createButton, createElement, createIcon, createSvg } from '../../graphics/host/dom.ts';
 import { hexagonLogoPaths } from '../../graphics/scene/drawing/hexagon.ts';
 import styles from './simple.module.css';
-import type { Surrounding } from './simple-stage.ts';
+import type { PageShell } from './simple-stage.ts';
 
 /** What the rest of the page does for the simple stage, once it is there. */
-export interface RestOfPage {
+export interface HeaderActions {
   /** Copies the link of this moment, and offers more to take away. */
   share(): void;
   openTools(): void;
@@ -15,9 +15,9 @@ export interface RestOfPage {
 }
 
 /** The way to the workbench. */
-export const TOOLS_ID = 'all-tools';
+export const ALL_TOOLS_BUTTON_ID = 'all-tools';
 
-export function brand(): HTMLElement {
+export function createBrandBlock(): HTMLElement {
   const { lit, unlit, viewBox } = hexagonLogoPaths(['a', 'b', 'c', 'd']);
   const mark = createSvg(viewBox, lit.join(''), unlit.join(''));
   const tagline = createElement('p', styles['tagline'], 'How Amazon Aurora stores your data');
@@ -31,27 +31,32 @@ export function brand(): HTMLElement {
 }
 
 /** Words that a phone leaves out are the button's name all the same. */
-function named(name: string, className: string, symbol: 'share' | 'tools', press: () => void) {
-  const made = createButton(
+function createHeaderButton(
+  name: string,
+  className: string,
+  icon: 'share' | 'tools',
+  onClick: () => void,
+) {
+  const control = createButton(
     className,
-    press,
-    createIcon(symbol),
+    onClick,
+    createIcon(icon),
     createElement('span', undefined, name),
   );
-  made.ariaLabel = name;
-  return made;
+  control.ariaLabel = name;
+  return control;
 }
 
 /** The name of the page, and the ways out of this stage. */
-export function surroundingOf(around: RestOfPage): Surrounding {
-  const { share, openTools, openQuestions, openMenu } = around;
+export function createPageShell(actions: HeaderActions): PageShell {
+  const { share, openTools, openQuestions, openMenu } = actions;
   const buttonClass = styles['button'] ?? '';
-  const sharing = named('Share', buttonClass, 'share', share);
-  sharing.ariaHasPopup = 'dialog';
-  const tools = named('All tools', buttonClass, 'tools', openTools);
-  tools.id = TOOLS_ID;
+  const shareButton = createHeaderButton('Share', buttonClass, 'share', share);
+  shareButton.ariaHasPopup = 'dialog';
+  const toolsButton = createHeaderButton('All tools', buttonClass, 'tools', openTools);
+  toolsButton.id = ALL_TOOLS_BUTTON_ID;
   return {
-    header: createElement('header', styles['header'], brand(), sharing, tools),
+    header: createElement('header', styles['header'], createBrandBlock(), shareButton, toolsButton),
     stage: createElement('main', undefined),
     openQuestions,
     openMenu,

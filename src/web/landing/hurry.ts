@@ -13,28 +13,28 @@ const isStorageRecovering = ({ hosts, groups }: ClusterView): boolean =>
 /** Lets time run faster while a machine is on its way back, and as before afterwards. */
 export class AutoFastForward {
   readonly #player: RunPlayer;
-  #beforeUs: number | null = null;
+  #savedRateUs: number | null = null;
 
   constructor(player: RunPlayer) {
     this.#player = player;
   }
 
-  follow(view: ClusterView): void {
+  update(view: ClusterView): void {
     const player = this.#player;
-    if (player.state() !== 'playing' || !isStorageRecovering(view)) this.end();
-    else if (this.#beforeUs === null && player.rateUs() <= FAST_FORWARD_RATE_US) {
+    if (player.state() !== 'playing' || !isStorageRecovering(view)) this.stop();
+    else if (this.#savedRateUs === null && player.rateUs() <= FAST_FORWARD_RATE_US) {
       // A link that was copied meanwhile opens in a hurry.
-      this.#beforeUs =
+      this.#savedRateUs =
         player.rateUs() === FAST_FORWARD_RATE_US ? LANDING_SIM_US_PER_SECOND : player.rateUs();
       player.setRate(FAST_FORWARD_RATE_US);
     }
   }
 
-  end(): void {
-    const beforeUs = this.#beforeUs;
-    if (beforeUs === null) return;
-    this.#beforeUs = null;
+  stop(): void {
+    const savedRateUs = this.#savedRateUs;
+    if (savedRateUs === null) return;
+    this.#savedRateUs = null;
     // Somebody may have chosen another speed meanwhile.
-    if (this.#player.rateUs() === FAST_FORWARD_RATE_US) this.#player.setRate(beforeUs);
+    if (this.#player.rateUs() === FAST_FORWARD_RATE_US) this.#player.setRate(savedRateUs);
   }
 }

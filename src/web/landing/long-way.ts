@@ -14,11 +14,11 @@ export class SeekProgressBanner {
   readonly #player: RunPlayer;
   readonly #label = createElement('span', undefined);
   readonly #bar = createElement('progress', undefined);
-  readonly #part = createElement('span', styles['part']);
+  readonly #percent = createElement('span', styles['part']);
   readonly #root: HTMLElement;
   /** There from the beginning: screen readers do not listen to what comes with its words in it. */
   readonly #liveRegion = createElement('p', 'visually-hidden');
-  #saying = 0;
+  #announceTimer = 0;
   #isEnabled = false;
 
   /** Shows nothing before it is told to. */
@@ -30,43 +30,43 @@ export class SeekProgressBanner {
       STOP_SEEK_LABEL,
     );
     const label = createElement('label', undefined, this.#label, this.#bar);
-    this.#root = createElement('section', styles['way'], label, this.#part, stop);
+    this.#root = createElement('section', styles['way'], label, this.#percent, stop);
     this.#root.ariaLabel = 'Seek progress';
     this.#liveRegion.ariaLive = 'polite';
     document.body.append(this.#liveRegion);
-    player.subscribe(() => this.#follow());
+    player.subscribe(() => this.#update());
   }
 
   /** Steps aside for the workbench, which has its own, or comes back. */
-  show(on: boolean): void {
+  setEnabled(on: boolean): void {
     this.#isEnabled = on;
-    this.#follow();
+    this.#update();
   }
 
-  #follow(): void {
+  #update(): void {
     const seeking = this.#isEnabled ? this.#player.seekProgress() : null;
     if (seeking === null) {
-      if (this.#root.isConnected) this.#end();
+      if (this.#root.isConnected) this.#unmount();
       return;
     }
     const isDeterminate = seeking.toUs !== null;
     this.#label.textContent = seekProgressText(seeking);
-    this.#part.textContent = isDeterminate ? `${Math.floor(100 * seeking.fraction)}%` : '';
+    this.#percent.textContent = isDeterminate ? `${Math.floor(100 * seeking.fraction)}%` : '';
     if (isDeterminate) this.#bar.value = seeking.fraction;
     else this.#bar.removeAttribute('value');
-    if (!this.#root.isConnected) this.#begin();
+    if (!this.#root.isConnected) this.#mount();
   }
 
-  #begin(): void {
+  #mount(): void {
     // First in the page, so that one press of Tab finds its button.
     document.body.prepend(this.#root);
-    this.#saying = window.setTimeout(() => {
+    this.#announceTimer = window.setTimeout(() => {
       this.#liveRegion.textContent = seekAnnouncement(this.#label.textContent);
     }, SEEK_ANNOUNCE_DELAY_MS);
   }
 
-  #end(): void {
-    clearTimeout(this.#saying);
+  #unmount(): void {
+    clearTimeout(this.#announceTimer);
     this.#liveRegion.textContent = '';
     if (this.#root.contains(document.activeElement)) document.getElementById('playback')?.focus();
     this.#root.remove();

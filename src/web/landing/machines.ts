@@ -9,7 +9,7 @@ import { type ClickAction, clickActionFor } from '../../scenario/acts/press.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 
 /** What can be pressed, and where. */
-interface Place {
+interface TargetArea {
   readonly id: string;
   readonly kind: EntityKind;
   readonly name: string;
@@ -19,41 +19,54 @@ interface Place {
 /** Fingers need so much. */
 const MIN_TOUCH_TARGET_PX = 44;
 
-const nodes = (hosts: readonly string[], { cards }: LandingLayout): readonly Place[] =>
+const memberNodeAreas = (
+  hosts: readonly string[],
+  { cards }: LandingLayout,
+): readonly TargetArea[] =>
   hosts.flatMap((id, k) => {
     const rect = cards[k];
     return rect && id ? [{ id, kind: 'node', name: id, rect }] : [];
   });
 
-function tallEnough(box: Rect): Rect {
+function withMinTouchHeight(box: Rect): Rect {
   const h = Math.max(box.h, MIN_TOUCH_TARGET_PX);
   return { ...box, y: box.y - (h - box.h) / 2, h };
 }
 
-const zones = ({ zones: names }: LandingLayout, measure: MeasureText): readonly Place[] =>
-  names.map((zone) => {
+const zoneAreas = (
+  { zones: zoneLabels }: LandingLayout,
+  measure: MeasureText,
+): readonly TargetArea[] =>
+  zoneLabels.map((zone) => {
     const w = zoneLabelWidth(zone, measure) + 16;
-    const rect = tallEnough({ ...zone.box, x: zone.x - w / 2, w });
+    const rect = withMinTouchHeight({ ...zone.box, x: zone.x - w / 2, w });
     return { id: zone.az, kind: 'zone', name: `Availability Zone ${zone.az}`, rect };
   });
 
-function lead(
+function instanceAreas(
   moment: LandingMoment,
   layout: LandingLayout,
   measure: MeasureText,
-): readonly Place[] {
-  const found = layoutInstanceCard(moment, layout, measure);
-  if (!found) return [];
-  const { id, bounds } = found;
-  return [{ id, kind: 'instance', name: id === 'W' ? 'the writer' : id, rect: tallEnough(bounds) }];
+): readonly TargetArea[] {
+  const card = layoutInstanceCard(moment, layout, measure);
+  if (!card) return [];
+  const { id, bounds } = card;
+  return [
+    {
+      id,
+      kind: 'instance',
+      name: id === 'W' ? 'the writer' : id,
+      rect: withMinTouchHeight(bounds),
+    },
+  ];
 }
 
 /** Nodes that have no copy of this group, beside the name of their zone. */
-const others = (
+const otherNodeAreas = (
   view: ClusterView,
   hosts: readonly string[],
   layout: LandingLayout,
-): readonly Place[] =>
+): readonly TargetArea[] =>
   layoutOtherHosts(view, hosts, layout).map(({ id, box }) => ({
     id,
     kind: 'node',
@@ -61,7 +74,7 @@ const others = (
     rect: box,
   }));
 
-function verbOf({ on, act }: ClickAction): string {
+function actionVerb({ on, act }: ClickAction): string {
   if (!on) return 'Kill';
   return act?.op === 'isolate' || act?.op === 'isolate-zone' ? 'Reconnect' : 'Restart';
 }
@@ -74,14 +87,18 @@ export function powerToggleTargets(
   measure: MeasureText,
 ): readonly HitTarget[] {
   const { view } = moment;
-  const named = [...zones(layout, measure), ...lead(moment, layout, measure)];
+  const labelAreas = [...zoneAreas(layout, measure), ...instanceAreas(moment, layout, measure)];
   // The last one at a place is pressed.
-  const all = [...named, ...others(view, hosts, layout), ...nodes(hosts, layout)];
+  const all = [
+    ...labelAreas,
+    ...otherNodeAreas(view, hosts, layout),
+    ...memberNodeAreas(hosts, layout),
+  ];
   return all.map(({ id, kind, name, rect }) => {
     const action = clickActionFor(view, id);
     return {
       id,
-      name: `${verbOf(action)} ${name}`,
+      name: `${actionVerb(action)} ${name}`,
       entity: { kind, id },
       action,
       isDeferred: kind === 'zone',

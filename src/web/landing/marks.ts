@@ -3,18 +3,18 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 
 /** Whether an act makes somebody fall silent: a machine or a zone crashed, or was cut off. */
-export const silences = (act: Act): boolean =>
+export const isCrashOrIsolation = (act: Act): boolean =>
   /^(crash|isolate)/.test(act.op) && (!('on' in act) || act.on);
 
-const isFault = ({ envelope }: AuroraEvent): boolean =>
-  envelope.type === 'INTERVENTION' && silences(envelope.message.intervention.act);
+const isFaultEvent = ({ envelope }: AuroraEvent): boolean =>
+  envelope.type === 'INTERVENTION' && isCrashOrIsolation(envelope.message.intervention.act);
 
 /** Which events of a run have a mark on the track, by their number. */
-export class TrackMarks {
+export class TimelineMarks {
   readonly #player: RunPlayer;
   #run: unknown = null;
-  #upTo = 0;
-  acts: readonly number[] = [];
+  #scannedTo = 0;
+  faults: readonly number[] = [];
   commits: readonly number[] = [];
 
   constructor(player: RunPlayer) {
@@ -25,21 +25,21 @@ export class TrackMarks {
   refresh(): boolean {
     const { from, to } = this.#player.cachedRange();
     const run = this.#player.run();
-    if (run !== this.#run || to < this.#upTo) {
+    if (run !== this.#run || to < this.#scannedTo) {
       this.#run = run;
-      this.#upTo = Math.max(0, from - 1);
-      this.acts = [];
+      this.#scannedTo = Math.max(0, from - 1);
+      this.faults = [];
       this.commits = [];
-    } else if (to === this.#upTo) return false;
-    const acts: number[] = [];
+    } else if (to === this.#scannedTo) return false;
+    const faults: number[] = [];
     const commits: number[] = [];
-    for (let count = this.#upTo + 1; count <= to; count++) {
+    for (let count = this.#scannedTo + 1; count <= to; count++) {
       const event = this.#player.eventAt(count);
-      if (event && isFault(event)) acts.push(count);
+      if (event && isFaultEvent(event)) faults.push(count);
       if (event?.notes.some(({ type }) => type === 'commit-returned')) commits.push(count);
     }
-    this.#upTo = to;
-    if (acts.length > 0) this.acts = [...this.acts, ...acts];
+    this.#scannedTo = to;
+    if (faults.length > 0) this.faults = [...this.faults, ...faults];
     if (commits.length > 0) this.commits = [...this.commits, ...commits];
     return true;
   }

@@ -12,7 +12,7 @@ import { createLandingRun } from '../../scenario/first-run.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { type Micros, millis, seconds } from '../../sim/engine/time.ts';
 import { createLandingPicture } from './picture.ts';
-import { readMoment } from './read-moment.ts';
+import { deriveLandingState } from './read-moment.ts';
 import { stepCaption } from './stepping/step-captions.ts';
 
 const SIZES = [
@@ -41,7 +41,7 @@ function pictureOf(
   showsPage = false,
 ) {
   const lifecycles = new LifecycleTracker(player).current();
-  const read = readMoment(player.view(), lifecycles, null, {
+  const read = deriveLandingState(player.view(), lifecycles, null, {
     page: showsPage ? lifecycles.page : null,
     selectedLsn: null,
   });

@@ -8,28 +8,28 @@ import type {
 } from '../../graphics/scene/landing/simple-moment.ts';
 import { createLandingScene, hostsInSlotOrder } from '../../graphics/scene/landing/simple-scene.ts';
 import { powerToggleTargets } from './machines.ts';
-import type { Origin } from './stepping/origins.ts';
-import type { Stepping } from './stepping/stepping.ts';
+import type { RecordOriginTarget } from './stepping/origins.ts';
+import type { Stepper } from './stepping/stepping.ts';
 
-export type LandingHitTarget = HitTarget | Origin;
+export type LandingHitTarget = HitTarget | RecordOriginTarget;
 
 /** Makes pictures of the simple stage. `steps`: what only those need who go step by step, while somebody does. */
 export function createLandingPicture(measure: MeasureText) {
   const { frame } = createLandingScene(measure);
-  let made: Pick<Picture<LandingHitTarget>, 'hitTargets' | 'description'> = { hitTargets: [] };
+  let cached: Pick<Picture<LandingHitTarget>, 'hitTargets' | 'description'> = { hitTargets: [] };
   return (
     moment: LandingMoment,
     layout: LandingLayout,
     displayOptions: LandingDisplayOptions,
-    steps?: Pick<Stepping, 'origins' | 'drawPage'>,
+    steps?: Pick<Stepper, 'recordOriginTargets' | 'drawPage'>,
   ): Picture<LandingHitTarget> => {
-    const drawn = frame(moment, layout, displayOptions, steps?.drawPage);
-    if (drawn.dirty.actors) {
+    const rendered = frame(moment, layout, displayOptions, steps?.drawPage);
+    if (rendered.dirty.actors) {
       const hosts = hostsInSlotOrder(moment);
-      const originHits = steps?.origins(moment, layout) ?? [];
+      const originHits = steps?.recordOriginTargets(moment, layout) ?? [];
       const hitTargets = [...powerToggleTargets(moment, hosts, layout, measure), ...originHits];
-      made = { hitTargets, description: describeLandingScene(moment, hosts) };
+      cached = { hitTargets, description: describeLandingScene(moment, hosts) };
     }
-    return { ...drawn, ...made };
+    return { ...rendered, ...cached };
   };
 }

@@ -9,7 +9,7 @@ import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
 
 /** Everything that is read of one moment. */
-export interface Read {
+export interface LandingState {
   readonly view: ClusterView;
   readonly group: GroupView;
   readonly lifecycles: LatestLifecycles;
@@ -18,12 +18,12 @@ export interface Read {
 }
 
 /** The protection group to show is the one written to last where none is asked for. */
-export function readMoment(
+export function deriveLandingState(
   view: ClusterView,
   lifecycles: LatestLifecycles,
   requestedGroup: GroupId | null,
   details: Pick<LandingMoment, 'page' | 'selectedLsn' | 'stepping'>,
-): Read {
+): LandingState {
   const group = view.groups[requestedGroup ?? lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
   if (!group) throw new Error('every volume has a group');
   const { write } = lifecycles;

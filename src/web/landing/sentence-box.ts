@@ -5,17 +5,17 @@ import type { Caption } from './sentence.ts';
 import styles from './simple.module.css';
 
 /** A link at the end of the second line. */
-export type CaptionLink = readonly [label: string, follow: () => void];
+export type CaptionLink = readonly [label: string, onClick: () => void];
 
 /** The headline and the line under it. Each part is replaced only when its text changes, so it keeps the focus. */
-export class SentenceBox {
+export class CaptionBox {
   readonly root = createElement('section', styles['words']);
   readonly #headline = createElement('h2', styles['says']);
   readonly #detail = createElement('span', undefined);
   readonly #prompt = createElement('span', undefined);
-  readonly #link = createButton(styles['link'], () => this.#follow?.());
-  #follow: (() => void) | undefined;
-  #shown = '';
+  readonly #link = createButton(styles['link'], () => this.#onLinkClick?.());
+  #onLinkClick: (() => void) | undefined;
+  #renderedKey = '';
 
   constructor() {
     this.#headline.ariaLive = 'polite';
@@ -29,21 +29,25 @@ export class SentenceBox {
     return this.#headline.textContent;
   }
 
-  show({ headline, detail, prompt = '' }: Caption, link: CaptionLink | null): void {
-    const [label = '', follow] = link ?? [];
-    this.#follow = follow;
+  render({ headline, detail, prompt = '' }: Caption, link: CaptionLink | null): void {
+    const [label = '', onClick] = link ?? [];
+    this.#onLinkClick = onClick;
     const key = [headline, detail, prompt, label].join('|');
-    if (key === this.#shown) return;
-    this.#shown = key;
+    if (key === this.#renderedKey) return;
+    this.#renderedKey = key;
     const focused = this.root.querySelector(':focus');
-    const seen = new Set<CaptionTerm>();
-    const put = (line: HTMLElement, text: string, parts = markGlossaryTerms(text, seen)): void => {
+    const markedTerms = new Set<CaptionTerm>();
+    const setLine = (
+      line: HTMLElement,
+      text: string,
+      parts = markGlossaryTerms(text, markedTerms),
+    ): void => {
       if (line.textContent !== text) line.replaceChildren(...parts);
     };
-    put(this.#headline, headline);
-    put(this.#detail, detail);
-    put(this.#prompt, prompt, prompt ? [createIcon('power'), prompt] : []);
-    put(this.#link, label, [label]);
+    setLine(this.#headline, headline);
+    setLine(this.#detail, detail);
+    setLine(this.#prompt, prompt, prompt ? [createIcon('power'), prompt] : []);
+    setLine(this.#link, label, [label]);
     this.#link.hidden = link === null;
     if (focused?.matches('[hidden]') || focused?.isConnected === false) this.#headline.focus();
   }

@@ -9,7 +9,7 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { Az } from '../../sim/aurora/volume/topology.ts';
-import { sentenceOf } from './sentence.ts';
+import { landingCaption } from './sentence.ts';
 
 const HOSTS = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
 const COMBINATIONS = Array.from({ length: 64 }, (_, bits) =>
@@ -61,8 +61,9 @@ function opened(acts: readonly Done[], rule: Rule = {}) {
       if (!group) throw new Error('there is no group');
       const quorumStatus = groupQuorumStatus(view, group, write);
       const done = interventions.filter(({ at }) => at.timeUs <= world.position.timeUs);
-      const lost = findLostCommitLsn(events.toReversed());
-      return sentenceOf({ view, group, quorumStatus, done, lost }).headline;
+      const lostCommitLsn = findLostCommitLsn(events.toReversed());
+      return landingCaption({ view, group, quorumStatus, interventions: done, lostCommitLsn })
+        .headline;
     },
   };
 }

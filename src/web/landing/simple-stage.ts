@@ -10,20 +10,20 @@ import type { Theme } from '../../graphics/scene/theme/palettes.ts';
 import { interventionsUpTo } from '../../scenario/run.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
-import { Dial } from './dial.ts';
+import { QuorumSelect } from './dial.ts';
 import { AutoFastForward } from './hurry.ts';
-import { TrackMarks } from './marks.ts';
+import { TimelineMarks } from './marks.ts';
 import { createLandingPicture, type LandingHitTarget } from './picture.ts';
-import { type Read, readMoment } from './read-moment.ts';
-import { sentenceOf } from './sentence.ts';
-import { type CaptionLink, SentenceBox } from './sentence-box.ts';
+import { deriveLandingState, type LandingState } from './read-moment.ts';
+import { landingCaption } from './sentence.ts';
+import { CaptionBox, type CaptionLink } from './sentence-box.ts';
 import styles from './simple.module.css';
-import type { OriginQuestion } from './stepping/origins.ts';
-import type { Stepping } from './stepping/stepping.ts';
-import { TimeBar } from './time-bar.ts';
+import type { RecordOriginCaption } from './stepping/origins.ts';
+import type { Stepper } from './stepping/stepping.ts';
+import { LandingPlaybackBar } from './time-bar.ts';
 
 /** What stands around the picture and its words. */
-export interface Surrounding {
+export interface PageShell {
   readonly header: HTMLElement;
   /** For the picture and its words. */
   readonly stage: HTMLElement;
@@ -36,19 +36,19 @@ export interface Surrounding {
 /** What the rest of the page has to say about this stage's look. */
 export interface PageDisplayOptions {
   /** The story is read here. */
-  readonly reads: boolean;
+  readonly isReadingStory: boolean;
   /** In larger type, for people who sit further away. */
-  readonly presents: boolean;
+  readonly isPresenting: boolean;
   /** The protection group to show; null for the one written to last. */
   readonly group: GroupId | null;
 }
 
 /** Where the story's words are put. */
-export const STORY_ID = 'stage-story';
+export const STORY_PANEL_ID = 'stage-story';
 /** The share of the height that its words need beyond a sentence. */
-const STORY_SHARE = 0.2;
+const STORY_HEIGHT_RATIO = 0.2;
 
-const TOUCH = matchMedia('(hover: none)');
+const TOUCH_MEDIA_QUERY = matchMedia('(hover: none)');
 
 /** How much more room than for a sentence words need in a picture of this size. */
 export type ExtraCaptionHeight = (widthPx: number, heightPx: number) => number;
@@ -57,25 +57,25 @@ export type ExtraCaptionHeight = (widthPx: number, heightPx: number) => number;
 export class LandingPage {
   readonly root: HTMLElement;
   readonly #container: HTMLElement;
-  readonly #playing: PlayerHandle;
+  readonly #playerHandle: PlayerHandle;
   readonly #host: PictureHost<LandingHitTarget>;
   readonly #picture;
-  readonly #captionBox = new SentenceBox();
-  readonly #bar: TimeBar;
-  readonly #dial: Dial;
+  readonly #captionBox = new CaptionBox();
+  readonly #bar: LandingPlaybackBar;
+  readonly #quorumSelect: QuorumSelect;
   /** Where whoever has the story puts it. */
   readonly #story = createElement('section', styles['story']);
   readonly #fade = createElement('div', styles['fade']);
-  readonly #reader: LifecycleTracker;
-  readonly #marks: TrackMarks;
+  readonly #tracker: LifecycleTracker;
+  readonly #marks: TimelineMarks;
   readonly #fastForward: AutoFastForward;
   /** Loaded by the first step. */
-  #steps: Stepping | null = null;
-  #selectedOrigin: (OriginQuestion & { readonly count: number }) | null = null;
-  #read: Read | null = null;
+  #stepper: Stepper | null = null;
+  #selectedOrigin: (RecordOriginCaption & { readonly count: number }) | null = null;
+  #state: LandingState | null = null;
   #fault: Error | null = null;
   #group: GroupId | null = null;
-  readonly #openQuestions: Surrounding['openQuestions'];
+  readonly #openQuestions: PageShell['openQuestions'];
   /** Somebody has seen how many copies may die. */
   #hasSeenWritesStop = false;
   #isShown = false;
@@ -85,25 +85,25 @@ export class LandingPage {
   /** There but empty: what it shows is painted when it is told to show itself. */
   constructor(
     container: HTMLElement,
-    playing: PlayerHandle,
-    { header, stage, openQuestions, openMenu }: Surrounding,
+    playerHandle: PlayerHandle,
+    { header, stage, openQuestions, openMenu }: PageShell,
   ) {
-    const { player } = playing;
+    const { player } = playerHandle;
     this.#container = container;
-    this.#playing = playing;
+    this.#playerHandle = playerHandle;
     this.#openQuestions = openQuestions;
-    this.#reader = new LifecycleTracker(player);
-    this.#marks = new TrackMarks(player);
+    this.#tracker = new LifecycleTracker(player);
+    this.#marks = new TimelineMarks(player);
     this.#fastForward = new AutoFastForward(player);
-    this.#dial = new Dial(player);
-    this.#bar = new TimeBar(player, {
+    this.#quorumSelect = new QuorumSelect(player);
+    this.#bar = new LandingPlaybackBar(player, {
       play: () => (player.isPlaying() ? player.pause() : player.play()),
       forward: () => void this.#step(),
-      back: () => this.#steps?.walk.back(),
+      back: () => this.#stepper?.controller.back(),
       openQuestions,
     });
     stage.setAttribute('aria-labelledby', 'says');
-    this.#story.id = STORY_ID;
+    this.#story.id = STORY_PANEL_ID;
     this.#story.hidden = true;
     // Where keys lead that go from region to region, in the workbench and here.
     const regions = { header, stage, playback: this.#bar.root };
@@ -111,25 +111,27 @@ export class LandingPage {
     this.root = createElement('div', styles['simple'], ...Object.values(regions));
     container.append(this.root);
     this.#host = new PictureHost(stage, {
-      onInvalidate: () => this.#arrange(),
-      activate: (target) => this.#press(target),
+      onInvalidate: () => this.#applyLayout(),
+      activate: (target) => this.#onTargetClick(target),
       openMenu,
     });
     this.#host.drawing.after(this.#fade);
-    stage.append(this.#dial.root, this.#story, this.#captionBox.root);
+    stage.append(this.#quorumSelect.root, this.#story, this.#captionBox.root);
     this.#picture = createLandingPicture(this.#host.viewport.measure);
-    this.#layout = this.#laidOut();
+    this.#layout = this.#computeLayout();
     player.subscribe(() => this.paint());
   }
 
   /** The story's words stand in place of the sentence, and need more room. */
-  wear({ reads, presents, group }: PageDisplayOptions): void {
-    this.root.toggleAttribute('data-presenting', presents);
-    if (reads === this.#story.hidden) {
-      this.#captionBox.root.hidden = reads;
-      this.#story.hidden = !reads;
-      this.root.toggleAttribute('data-reading', reads);
-      this.reserveCaptionSpace((_, heightPx) => (reads ? STORY_SHARE * heightPx : 0));
+  setDisplayOptions({ isReadingStory, isPresenting, group }: PageDisplayOptions): void {
+    this.root.toggleAttribute('data-presenting', isPresenting);
+    if (isReadingStory === this.#story.hidden) {
+      this.#captionBox.root.hidden = isReadingStory;
+      this.#story.hidden = !isReadingStory;
+      this.root.toggleAttribute('data-reading', isReadingStory);
+      this.reserveCaptionSpace((_, heightPx) =>
+        isReadingStory ? STORY_HEIGHT_RATIO * heightPx : 0,
+      );
     }
     if (group === this.#group) return;
     this.#group = group;
@@ -139,7 +141,7 @@ export class LandingPage {
   /** Leaves words more room than a sentence needs, or less. */
   reserveCaptionSpace(extraCaptionPx: ExtraCaptionHeight): void {
     this.#extraCaptionPx = extraCaptionPx;
-    this.#arrange();
+    this.#applyLayout();
   }
 
   /** Steps aside for another picture of the same run, or comes back. */
@@ -150,19 +152,19 @@ export class LandingPage {
       if (!this.root.isConnected) this.#container.append(this.root);
     } else {
       this.root.remove();
-      this.#fastForward.end();
+      this.#fastForward.stop();
     }
-    this.#arrange();
+    this.#applyLayout();
   }
 
-  #laidOut(): LandingLayout {
+  #computeLayout(): LandingLayout {
     const { widthPx, heightPx } = this.#host.viewport;
     return layoutLanding(widthPx, heightPx, this.#extraCaptionPx(widthPx, heightPx));
   }
 
   /** Puts what lies upon the picture to where the picture has its places. */
-  #arrange(): void {
-    this.#layout = this.#laidOut();
+  #applyLayout(): void {
+    this.#layout = this.#computeLayout();
     const { narrow, short, captionY, heightPx } = this.#layout;
     this.root.toggleAttribute('data-narrow', narrow);
     this.root.toggleAttribute('data-short', short);
@@ -173,105 +175,115 @@ export class LandingPage {
   }
 
   /** The present moment, read once for each event. */
-  #now(): Read {
-    const { player } = this.#playing;
+  #currentState(): LandingState {
+    const { player } = this.#playerHandle;
     const view = player.view();
-    const lifecycles = this.#reader.current();
-    const cached = this.#read;
+    const lifecycles = this.#tracker.current();
+    const cached = this.#state;
     if (cached?.view === view && cached.lifecycles === lifecycles && this.#fault === player.fault())
       return cached;
     this.#fault = player.fault();
     // What was asked about one moment is no answer in the next.
     if (this.#selectedOrigin?.count !== player.count()) this.#selectedOrigin = null;
-    const mode = this.#steps?.walk.mode;
-    this.#read = readMoment(view, lifecycles, this.#group, {
+    const mode = this.#stepper?.controller.mode;
+    this.#state = deriveLandingState(view, lifecycles, this.#group, {
       page: mode === 'page' ? lifecycles.page : null,
       stepping: mode === 'write',
       selectedLsn: this.#selectedOrigin?.lsn ?? null,
     });
-    this.#dial.show(this.#layout);
-    if (this.#marks.refresh()) this.#bar.mark(this.#marks.acts, this.#marks.commits);
-    this.#bar.showSteps(this.#stepping()?.stepState(this.#read, this.#layout.narrow));
-    this.#renderCaption(this.#read);
-    return this.#read;
+    this.#quorumSelect.render(this.#layout);
+    if (this.#marks.refresh()) this.#bar.renderMarks(this.#marks.faults, this.#marks.commits);
+    this.#bar.renderSteps(this.#activeStepper()?.stepProgress(this.#state, this.#layout.narrow));
+    this.#renderCaption(this.#state);
+    return this.#state;
   }
 
   /** Defined while the user steps through a write or a read. */
-  #stepping(): Stepping | undefined {
-    return this.#steps && this.#steps.walk.mode !== 'play' ? this.#steps : undefined;
+  #activeStepper(): Stepper | undefined {
+    return this.#stepper && this.#stepper.controller.mode !== 'play' ? this.#stepper : undefined;
   }
 
-  #renderCaption(read: Read): void {
-    const { player } = this.#playing;
-    const { quorumStatus } = read;
-    const step = this.#stepping()?.stepCaption(read);
+  #renderCaption(state: LandingState): void {
+    const { player } = this.#playerHandle;
+    const { quorumStatus } = state;
+    const step = this.#activeStepper()?.stepCaption(state);
     if (this.#fault) {
       const detail = describeEngineFault(this.#fault);
-      this.#captionBox.show({ headline: 'The simulation has stopped.', detail }, null);
+      this.#captionBox.render({ headline: 'The simulation has stopped.', detail }, null);
     } else if (this.#selectedOrigin) {
-      this.#captionBox.show(
+      this.#captionBox.render(
         { headline: this.#selectedOrigin.headline, detail: this.#selectedOrigin.statement },
         null,
       );
     } else if (step) {
       const open = step.isLast ? this.#openQuestions : null;
-      this.#captionBox.show(step, open && ['Continue with the questions', open]);
+      this.#captionBox.render(step, open && ['Continue with the questions', open]);
     } else {
       const now = player.position();
-      const done = interventionsUpTo(player.run(), now);
+      const interventions = interventionsUpTo(player.run(), now);
       const canUndo = quorumStatus.reachable < quorumStatus.copies && player.canUndo();
       const undo: CaptionLink | null = canUndo ? ['Undo', () => this.#undo()] : null;
-      const lost = this.#reader.lostCommitLsn();
-      this.#captionBox.show(sentenceOf({ ...read, done, lost, touch: TOUCH.matches }), undo);
+      const lostCommitLsn = this.#tracker.lostCommitLsn();
+      this.#captionBox.render(
+        landingCaption({
+          ...state,
+          interventions,
+          lostCommitLsn,
+          isTouch: TOUCH_MEDIA_QUERY.matches,
+        }),
+        undo,
+      );
     }
   }
 
   /** Paints the present moment: called for every frame in which something moves. */
   paint(): void {
     if (!this.#isShown) return;
-    const { player } = this.#playing;
+    const { player } = this.#playerHandle;
     // Keys and commands let time run as well.
-    if (player.state() === 'playing') this.#steps?.walk.watch();
-    const read = this.#now();
-    this.#fastForward.follow(read.view);
+    if (player.state() === 'playing') this.#stepper?.controller.stopStepping();
+    const state = this.#currentState();
+    this.#fastForward.update(state.view);
     const layout = this.#layout;
-    const steps = this.#stepping();
+    const stepper = this.#activeStepper();
     const time = {
       shownUs: player.shownUs(),
       rateUs: player.rateUs(),
-      reducedMotion: this.#playing.reducedMotion(),
+      reducedMotion: this.#playerHandle.reducedMotion(),
     };
-    this.#host.show(({ theme }) => this.#picture(read.moment, layout, { ...time, theme }, steps));
-    this.#hasSeenWritesStop ||= !read.quorumStatus.writesOk;
-    this.#bar.show();
+    this.#host.show(({ theme }) =>
+      this.#picture(state.moment, layout, { ...time, theme }, stepper),
+    );
+    this.#hasSeenWritesStop ||= !state.quorumStatus.writesOk;
+    this.#bar.render();
   }
 
   /** True once the user has seen writes stop, which answers the first question. */
-  goesOn(): boolean {
-    return this.#hasSeenWritesStop && this.#story.hidden === true && !this.#stepping();
+  isReadyToAdvance(): boolean {
+    return this.#hasSeenWritesStop && this.#story.hidden === true && !this.#activeStepper();
   }
 
   /** Returns from the steps of a write to the running cluster. */
   stopStepping(): void {
-    const steps = this.#stepping();
-    if (!steps) return;
-    steps.walk.watch();
-    if (!this.#playing.reducedMotion()) this.#playing.player.play();
+    const stepper = this.#activeStepper();
+    if (!stepper) return;
+    stepper.controller.stopStepping();
+    if (!this.#playerHandle.reducedMotion()) this.#playerHandle.player.play();
     this.paint();
   }
 
   async #step(): Promise<void> {
-    const { createStepping } = await import('./stepping/stepping.ts');
-    this.#steps ??= createStepping(this.#playing.player, this.#reader, () => {
-      this.#read = null;
+    const { createStepper } = await import('./stepping/stepping.ts');
+    this.#stepper ??= createStepper(this.#playerHandle.player, this.#tracker, () => {
+      this.#state = null;
     });
-    this.#steps.forward(this.#now());
+    this.#stepper.forward(this.#currentState());
     this.paint();
   }
 
   /** Another rule may be what is taken back: the run before it is shown at this moment, not at its beginning. */
   #undo(): void {
-    const { player } = this.#playing;
+    const { player } = this.#playerHandle;
     const { timeUs } = player.position();
     const { scenario } = player.run();
     player.keepPlayingAcross(() => {
@@ -280,15 +292,19 @@ export class LandingPage {
     });
   }
 
-  #press(target: LandingHitTarget): void {
-    const { player } = this.#playing;
+  #onTargetClick(target: LandingHitTarget): void {
+    const { player } = this.#playerHandle;
     if (target.action?.act) {
       // The last step's caption would not change, whatever is killed.
-      const isFinished = this.#stepping()?.stepCaption(this.#now())?.isLast;
+      const isFinished = this.#activeStepper()?.stepCaption(this.#currentState())?.isLast;
       player.executeAct(target.action.act);
       if (isFinished) this.stopStepping();
-    } else if ('lsn' in target && this.#steps) {
-      const origin = this.#steps.describeRecordOrigin(target, this.#now().moment, this.#reader);
+    } else if ('lsn' in target && this.#stepper) {
+      const origin = this.#stepper.describeRecordOrigin(
+        target,
+        this.#currentState().moment,
+        this.#tracker,
+      );
       this.#selectedOrigin = { ...origin, count: player.count() };
       this.#refresh();
     }
@@ -296,7 +312,7 @@ export class LandingPage {
 
   /** The moment has to be read anew. */
   #refresh(): void {
-    this.#read = null;
+    this.#state = null;
     this.paint();
   }
 

@@ -10,44 +10,44 @@ import {
   LANDING_SIM_US_PER_SECOND,
   LANDING_START_POSITION,
 } from '../../scenario/first-run.ts';
-import { type RestOfPage, surroundingOf } from './header.ts';
+import { createPageShell, type HeaderActions } from './header.ts';
 import { LandingPage } from './simple-stage.ts';
 
 /** What is there at once: a run that plays, and the stage that shows it. */
-export interface FirstStage {
-  readonly playing: PlayerHandle;
+export interface LandingApp {
+  readonly playerHandle: PlayerHandle;
   readonly stage: LandingPage;
 }
 
 /** Opens the first run at the moment that is shown first; `describeAct`: the words for what is done in it. */
-export function playFirst(
+export function createLandingPlayer(
   reducedMotion: () => boolean,
   describeAct = DEFAULT_PLAYER_HOOKS.describeAct,
 ): PlayerHandle {
-  const playing: PlayerHandle = createPlayer(browserFrameScheduler, createLandingRun(), {
+  const playerHandle: PlayerHandle = createPlayer(browserFrameScheduler, createLandingRun(), {
     ...DEFAULT_PLAYER_HOOKS,
     describeAct,
     reducedMotion,
-    skipsIdleTime: () => !needsManualRecovery(playing.player.view()),
+    skipsIdleTime: () => !needsManualRecovery(playerHandle.player.view()),
   });
-  const { player } = playing;
+  const { player } = playerHandle;
   player.setRate(LANDING_SIM_US_PER_SECOND);
   player.seek(LANDING_START_POSITION);
-  return playing;
+  return playerHandle;
 }
 
 /** Shows it, in a page that has nothing else yet, and lets time run. */
-export function beginSimply(
+export function mountLandingPage(
   container: HTMLElement,
-  playing: PlayerHandle,
-  around: RestOfPage,
-): FirstStage {
-  const stage = new LandingPage(container, playing, surroundingOf(around));
+  playerHandle: PlayerHandle,
+  headerActions: HeaderActions,
+): LandingApp {
+  const stage = new LandingPage(container, playerHandle, createPageShell(headerActions));
   requestAnimationFrame(() => {
     // First, so that the picture is painted once.
-    if (!playing.reducedMotion()) playing.player.play();
+    if (!playerHandle.reducedMotion()) playerHandle.player.play();
     stage.show(true);
     performance.mark('redoscope:first-picture');
   });
-  return { playing, stage };
+  return { playerHandle, stage };
 }

@@ -9,6 +9,8 @@ export const previousStagePosition = (
 ): Position | null => lifecycle?.stages.findLast((at) => comparePositions(at, now) < 0) ?? null;
 
 /** A write or a page that has passed all its stations. */
-export const isOver = (lifecycle: WriteLifecycle | PageReadLifecycle | null): boolean =>
+export const isLifecycleComplete = (
+  lifecycle: WriteLifecycle | PageReadLifecycle | null,
+): boolean =>
   lifecycle !== null &&
   lifecycle.stages.length === ('lsnByKey' in lifecycle ? PAGE_READ_STAGES : WRITE_STAGES).length;

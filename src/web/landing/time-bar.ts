@@ -2,87 +2,90 @@ import type { RunPlayer } from '../../app/run/run-player.ts';
 import { createButton, createElement, createIcon, createSvg } from '../../graphics/host/dom.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import styles from './simple.module.css';
-import type { StepState } from './stepping/stepping.ts';
+import type { StepProgress } from './stepping/stepping.ts';
 
 /** The track is at least so many events long, and always a little longer than what has happened. */
 const MIN_TIMELINE_EVENTS = 400;
 const HEADROOM_FACTOR = 1.15;
 /** It grows by so many at a time: what stands on it moves seldom. */
-const GROWTH = 100;
+const GROWTH_STEP_EVENTS = 100;
 
 /** While time runs its digits change so often, which is as fast as anybody reads: each change lays the page out. */
-const CLOCK_MS = 100;
+const CLOCK_REFRESH_MS = 100;
 
-const lengthFor = (events: number): number =>
-  Math.max(MIN_TIMELINE_EVENTS, Math.ceil((events * HEADROOM_FACTOR) / GROWTH) * GROWTH);
+const timelineLength = (events: number): number =>
+  Math.max(
+    MIN_TIMELINE_EVENTS,
+    Math.ceil((events * HEADROOM_FACTOR) / GROWTH_STEP_EVENTS) * GROWTH_STEP_EVENTS,
+  );
 
-export interface TimeBarActs {
+export interface PlaybackBarCallbacks {
   play(): void;
   forward(): void;
   back(): void;
   readonly openQuestions: (() => void) | null;
 }
 
-const buttonClass = (isMain: boolean): string =>
-  `${styles['button']} ${styles['wide']} ${styles[isMain ? 'filled' : 'line']}`;
+const buttonClass = (isPrimary: boolean): string =>
+  `${styles['button']} ${styles['wide']} ${styles[isPrimary ? 'filled' : 'line']}`;
 
 /** Play, step and time: what happened is spread evenly, however long it took. */
-export class TimeBar {
+export class LandingPlaybackBar {
   readonly root = createElement('footer', styles['bar']);
   readonly #player: RunPlayer;
-  readonly #play: HTMLButtonElement;
-  readonly #back: HTMLButtonElement;
-  readonly #step: HTMLButtonElement;
-  readonly #questions: HTMLButtonElement;
-  readonly #rail = createElement('ol', styles['rail']);
+  readonly #playButton: HTMLButtonElement;
+  readonly #backButton: HTMLButtonElement;
+  readonly #stepButton: HTMLButtonElement;
+  readonly #questionsButton: HTMLButtonElement;
+  readonly #stepList = createElement('ol', styles['rail']);
   readonly #slider = createElement('input', undefined);
-  readonly #time = new Text();
-  readonly #clock = createElement('output', styles['clock'], this.#time);
+  readonly #clockText = new Text();
+  readonly #clock = createElement('output', styles['clock'], this.#clockText);
   readonly #marks = createSvg('0 0 1000 24', '', '');
-  #shown = '';
-  #playing: boolean | null = null;
-  #shownAt = '';
-  #marked = '';
-  #clockMs = 0;
+  #stepsKey = '';
+  #wasPlaying: boolean | null = null;
+  #sliderKey = '';
+  #marksKey = '';
+  #clockUpdatedMs = 0;
 
-  constructor(player: RunPlayer, acts: TimeBarActs) {
+  constructor(player: RunPlayer, acts: PlaybackBarCallbacks) {
     this.#player = player;
     const round = `${styles['button']} ${styles['line']} ${styles['round']}`;
-    this.#play = createButton(round, acts.play);
-    this.#back = createButton(`${round} ${styles['back']}`, acts.back, createIcon('back'));
-    this.#back.ariaLabel = 'Previous step';
-    this.#step = createButton(undefined, acts.forward);
-    this.#questions = createButton(
+    this.#playButton = createButton(round, acts.play);
+    this.#backButton = createButton(`${round} ${styles['back']}`, acts.back, createIcon('back'));
+    this.#backButton.ariaLabel = 'Previous step';
+    this.#stepButton = createButton(undefined, acts.forward);
+    this.#questionsButton = createButton(
       undefined,
       () => acts.openQuestions?.(),
       '12 questions',
       createIcon('next'),
     );
-    this.#questions.hidden = acts.openQuestions === null;
-    this.#questions.dataset['questions'] = '';
-    this.#rail.ariaLabel = 'Steps';
+    this.#questionsButton.hidden = acts.openQuestions === null;
+    this.#questionsButton.dataset['questions'] = '';
+    this.#stepList.ariaLabel = 'Steps';
     Object.assign(this.#slider, { type: 'range', min: '0', step: '1' });
     this.#slider.ariaLabel = 'Time';
-    this.#slider.addEventListener('input', () => this.#goTo(Number(this.#slider.value)));
+    this.#slider.addEventListener('input', () => this.#seekToEvent(Number(this.#slider.value)));
     this.#marks.children[0]?.setAttribute('class', styles['broke'] ?? '');
     this.#marks.children[1]?.setAttribute('class', styles['committed'] ?? '');
     this.#marks.setAttribute('preserveAspectRatio', 'none');
     const time = createElement('div', styles['time'], this.#marks, this.#slider);
     this.root.ariaLabel = 'Playback';
     this.root.append(
-      this.#play,
-      this.#back,
-      this.#step,
+      this.#playButton,
+      this.#backButton,
+      this.#stepButton,
       time,
-      this.#rail,
+      this.#stepList,
       this.#clock,
-      this.#questions,
+      this.#questionsButton,
     );
   }
 
-  #goTo(count: number): void {
+  #seekToEvent(count: number): void {
     // Whoever drags the slider has moved it: it may have to go back.
-    this.#shownAt = '';
+    this.#sliderKey = '';
     const { to } = this.#player.cachedRange();
     const event = this.#player.eventAt(Math.min(count, to));
     if (event) this.#player.seek({ timeUs: event.timeUs, n: event.n });
@@ -90,48 +93,50 @@ export class TimeBar {
   }
 
   /** While the user steps, the list of steps replaces the timeline. */
-  showSteps(steps: StepState | undefined): void {
+  renderSteps(steps: StepProgress | undefined): void {
     const key = JSON.stringify(steps ?? null);
-    if (key === this.#shown) return;
-    this.#shown = key;
-    const { names = [], reached = 0, next, status = 'done' } = steps ?? {};
+    if (key === this.#stepsKey) return;
+    this.#stepsKey = key;
+    const { labels = [], reachedCount = 0, nextLabel, status = 'done' } = steps ?? {};
     this.root.toggleAttribute('data-stepping', steps !== undefined);
-    this.#back.hidden = this.#rail.hidden = !steps;
-    this.#step.replaceChildren(...(next ? [next, createIcon('next')] : ['Step through a write']));
-    this.#step.ariaDisabled = String(status === 'stuck');
-    this.#step.className = `${buttonClass(status === 'ready')} ${styles['step']}`;
-    this.#questions.className = buttonClass(status !== 'ready');
-    const items = names.map((name, k) => {
+    this.#backButton.hidden = this.#stepList.hidden = !steps;
+    this.#stepButton.replaceChildren(
+      ...(nextLabel ? [nextLabel, createIcon('next')] : ['Step through a write']),
+    );
+    this.#stepButton.ariaDisabled = String(status === 'stuck');
+    this.#stepButton.className = `${buttonClass(status === 'ready')} ${styles['step']}`;
+    this.#questionsButton.className = buttonClass(status !== 'ready');
+    const items = labels.map((name, k) => {
       const item = createElement('li', undefined, name);
-      item.dataset['state'] = k < reached ? 'reached' : 'ahead';
-      if (k === reached - 1) item.ariaCurrent = 'step';
+      item.dataset['state'] = k < reachedCount ? 'reached' : 'ahead';
+      if (k === reachedCount - 1) item.ariaCurrent = 'step';
       return item;
     });
-    this.#rail.replaceChildren(...items);
+    this.#stepList.replaceChildren(...items);
   }
 
-  show(): void {
+  render(): void {
     const playing = this.#player.isPlaying();
-    if (playing !== this.#playing) {
-      this.#playing = playing;
-      this.#play.ariaLabel = playing ? 'Pause' : 'Play';
-      this.#play.replaceChildren(createIcon(playing ? 'pause' : 'play'));
+    if (playing !== this.#wasPlaying) {
+      this.#wasPlaying = playing;
+      this.#playButton.ariaLabel = playing ? 'Pause' : 'Play';
+      this.#playButton.replaceChildren(createIcon(playing ? 'pause' : 'play'));
     }
-    this.#showTime(playing);
+    this.#renderTime(playing);
   }
 
-  #showTime(playing: boolean): void {
-    const length = lengthFor(this.#player.cachedRange().to);
+  #renderTime(playing: boolean): void {
+    const length = timelineLength(this.#player.cachedRange().to);
     const count = this.#player.count();
     const text = formatClockTime(this.#player.shownUs());
     const nowMs = performance.now();
-    if (!playing || nowMs - this.#clockMs >= CLOCK_MS) {
-      this.#clockMs = nowMs;
-      if (this.#time.data !== text) this.#time.data = text;
+    if (!playing || nowMs - this.#clockUpdatedMs >= CLOCK_REFRESH_MS) {
+      this.#clockUpdatedMs = nowMs;
+      if (this.#clockText.data !== text) this.#clockText.data = text;
     }
     const at = `${count}/${length}`;
-    if (this.#shownAt === at) return;
-    this.#shownAt = at;
+    if (this.#sliderKey === at) return;
+    this.#sliderKey = at;
     this.#slider.max = String(length);
     this.#slider.valueAsNumber = count;
     this.#slider.ariaValueText = text;
@@ -139,11 +144,11 @@ export class TimeBar {
   }
 
   /** Where something was broken or mended, above, and where a commit was answered, below. */
-  mark(acts: readonly number[], commits: readonly number[]): void {
-    const length = lengthFor(this.#player.cachedRange().to);
+  renderMarks(acts: readonly number[], commits: readonly number[]): void {
+    const length = timelineLength(this.#player.cachedRange().to);
     const key = `${length}|${acts}|${commits}`;
-    if (this.#marked === key) return;
-    this.#marked = key;
+    if (this.#marksKey === key) return;
+    this.#marksKey = key;
     const scale = 1_000 / length;
     const ticks = (counts: readonly number[], from: number, length: number): string =>
       counts.map((count) => `M${(count * scale).toFixed(1)} ${from}v${length}`).join('');

@@ -7,7 +7,7 @@ const PAGES = [
 
 type PageFile = (typeof PAGES)[number][0];
 
-function header(current: PageFile): string {
+function headerHtml(current: PageFile): string {
   const links = PAGES.map(
     ([file, title]) =>
       `<a href="./${file}"${file === current ? ' aria-current="page"' : ''}>${title}</a>`,
@@ -19,11 +19,14 @@ function header(current: PageFile): string {
 </header>`;
 }
 
-const FOOTER = `<footer>
+const FOOTER_HTML = `<footer>
 <p>Redoscope is a simulation based on published sources. It is not affiliated with Amazon Web Services, and “Amazon Aurora” is a trademark of its owner.</p>
 </footer>`;
 
 /** The body of a reference page: the shared header and footer around its content. */
-export const framed = (current: PageFile, content: string): { readonly body: string } => ({
-  body: `${header(current)}\n<main>\n${content}\n</main>\n${FOOTER}`,
+export const wrapInPageLayout = (
+  current: PageFile,
+  content: string,
+): { readonly body: string } => ({
+  body: `${headerHtml(current)}\n<main>\n${content}\n</main>\n${FOOTER_HTML}`,
 });

@@ -5,8 +5,8 @@ import {
   glossaryAnchor,
   isTermKey,
 } from '../../lessons/glossary/glossary.ts';
-import { framed } from './frame.ts';
-import { sourceLink } from './source-link.ts';
+import { wrapInPageLayout } from './frame.ts';
+import { sourceLinkHtml } from './source-link.ts';
 
 const ENTRIES: readonly (GlossaryEntry & { readonly anchor: string })[] = Object.keys(GLOSSARY)
   .filter(isTermKey)
@@ -16,42 +16,42 @@ const ENTRIES: readonly (GlossaryEntry & { readonly anchor: string })[] = Object
 type Entry = (typeof ENTRIES)[number];
 
 function entryHtml({ anchor, term, acronym, definition, source, demoLink }: Entry): string {
-  const short = acronym ? ` <abbr>(${escapeXml(acronym)})</abbr>` : '';
+  const abbreviation = acronym ? ` <abbr>(${escapeXml(acronym)})</abbr>` : '';
   return `<div id="${anchor}">
-<dt>${escapeXml(term)}${short}</dt>
+<dt>${escapeXml(term)}${abbreviation}</dt>
 <dd>${escapeXml(definition)}</dd>
-<dd class="source"><a class="run" href="./${demoLink}" aria-label="Show me: ${escapeXml(term)}">Show me</a> <span>Source: ${sourceLink(source)}</span></dd>
+<dd class="source"><a class="run" href="./${demoLink}" aria-label="Show me: ${escapeXml(term)}">Show me</a> <span>Source: ${sourceLinkHtml(source)}</span></dd>
 </div>`;
 }
 
 /** Every entry, in alphabetical order. The transcript includes the same list. */
-export const glossaryList = (): string =>
+export const glossaryListHtml = (): string =>
   `<dl class="glossary">\n${ENTRIES.map(entryHtml).join('\n')}\n</dl>`;
 
-const linkTo = ({ anchor }: Entry, text: string): string =>
+const entryLinkHtml = ({ anchor }: Entry, text: string): string =>
   `<a href="#${anchor}">${escapeXml(text)}</a>`;
 
 /** Links to the first entry of each letter. */
-function letters(): string {
+function letterIndexHtml(): string {
   const firsts = ENTRIES.filter(({ term }, i) => term[0] !== ENTRIES[i - 1]?.term[0]);
-  return firsts.map((entry) => linkTo(entry, entry.term.charAt(0))).join(' ');
+  return firsts.map((entry) => entryLinkHtml(entry, entry.term.charAt(0))).join(' ');
 }
 
 /** Readers of the papers look up "VDL", which is listed under its full name. */
-const abbreviations = (): string =>
+const abbreviationIndexHtml = (): string =>
   ENTRIES.flatMap((entry) => (entry.acronym ? [{ entry, acronym: entry.acronym }] : []))
     .toSorted((a, b) => a.acronym.localeCompare(b.acronym, 'en'))
-    .map(({ entry, acronym }) => linkTo(entry, acronym))
+    .map(({ entry, acronym }) => entryLinkHtml(entry, acronym))
     .join(' ');
 
 export const glossaryPage = () =>
-  framed(
+  wrapInPageLayout(
     'glossary.html',
     `<div class="intro">
 <h1>Glossary</h1>
 <p>Aurora’s terms, each with its source and a run that shows it.</p>
-<nav aria-label="Terms by first letter">${letters()}</nav>
-<nav aria-label="Abbreviations">${abbreviations()}</nav>
+<nav aria-label="Terms by first letter">${letterIndexHtml()}</nav>
+<nav aria-label="Abbreviations">${abbreviationIndexHtml()}</nav>
 </div>
-${glossaryList()}`,
+${glossaryListHtml()}`,
   );

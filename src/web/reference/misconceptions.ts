@@ -3,7 +3,7 @@ import { MISCONCEPTIONS, type Misconception } from '../../lessons/articles/corre
 import { VERDICT_LABELS } from '../../lessons/articles/verdict.ts';
 
 /** The list of common misconceptions. `hrefOf` gives the address of the step that shows each one. */
-export function misconceptionList(hrefOf: (correction: Misconception) => string): string {
+export function misconceptionListHtml(hrefOf: (correction: Misconception) => string): string {
   const items = MISCONCEPTIONS.map((correction) => {
     const { id, claim, verdict, correction: says, source } = correction;
     return `<li id="read-${id}" data-verdict="${verdict}">

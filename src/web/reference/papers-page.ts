@@ -4,17 +4,17 @@ import { SYSTEM_COMPARISONS, type SystemComparison } from '../../lessons/papers/
 import { PAPER_GUIDE, type PaperGuideRow } from '../../lessons/papers/guide.ts';
 import { PAPERS, type PaperYear } from '../../lessons/papers/papers.ts';
 import { plural } from '../../text/format.ts';
-import { framed } from './frame.ts';
+import { wrapInPageLayout } from './frame.ts';
 import { glyphSvg } from './glyphs.ts';
-import { misconceptionList } from './misconceptions.ts';
-import { sourceLink } from './source-link.ts';
-import { termLinker } from './term-links.ts';
+import { misconceptionListHtml } from './misconceptions.ts';
+import { sourceLinkHtml } from './source-link.ts';
+import { createTermLinker } from './term-links.ts';
 
 const COMPARISONS_TITLE = 'Aurora compared with other systems';
 
-type Linker = ReturnType<typeof termLinker>;
+type TermLinker = ReturnType<typeof createTermLinker>;
 
-function rowHtml(row: PaperGuideRow, linkTerms: Linker): string {
+function rowHtml(row: PaperGuideRow, linkTerms: TermLinker): string {
   const { id, section, exhibits = [], claim, caveat, glyph, fragment } = row;
   const note = caveat ? `<p class="caveat">${escapeXml(caveat)}</p>` : '';
   return `<li id="${id}">${glyphSvg(glyph)}
@@ -25,10 +25,10 @@ function rowHtml(row: PaperGuideRow, linkTerms: Linker): string {
 function paperHtml(year: PaperYear): string {
   const { title, url, notSimulated } = PAPERS[year];
   const rows = PAPER_GUIDE.filter(({ paper }) => paper === year);
-  const linkTerms = termLinker();
+  const linkTerms = createTermLinker();
   return `<section id="sigmod-${year}" aria-labelledby="sigmod-${year}-title">
 <h2 id="sigmod-${year}-title">SIGMOD ${year}</h2>
-<p class="subtitle">${sourceLink({ label: title, url })}</p>
+<p class="subtitle">${sourceLinkHtml({ label: title, url })}</p>
 <ol class="claims">
 ${rows.map((row) => rowHtml(row, linkTerms)).join('\n')}
 </ol>
@@ -39,12 +39,12 @@ ${rows.map((row) => rowHtml(row, linkTerms)).join('\n')}
 const comparisonHtml = ({ id, title, text, sources }: SystemComparison): string =>
   `<article id="${id}">
 <h3>${escapeXml(title)}</h3>
-<p>${termLinker()(text)}</p>
-<p class="source"><span>${plural(sources.length, 'Source')}: ${sources.map(sourceLink).join('; ')}</span></p>
+<p>${createTermLinker()(text)}</p>
+<p class="source"><span>${plural(sources.length, 'Source')}: ${sources.map(sourceLinkHtml).join('; ')}</span></p>
 </article>`;
 
 export const papersPage = () =>
-  framed(
+  wrapInPageLayout(
     'papers.html',
     `<div class="intro">
 <h1>Read the papers with Redoscope</h1>
@@ -58,7 +58,7 @@ ${paperHtml(2018)}
 <section id="misconceptions" aria-labelledby="misconceptions-title">
 <h2 id="misconceptions-title">${APPENDIX_TITLES.read}</h2>
 <p class="subtitle">${MISCONCEPTIONS_INTRO}</p>
-${misconceptionList(({ shownIn }) => `./#ch=${shownIn}`)}
+${misconceptionListHtml(({ shownIn }) => `./#ch=${shownIn}`)}
 </section>
 <section id="other-systems" aria-labelledby="other-systems-title">
 <h2 id="other-systems-title">${COMPARISONS_TITLE}</h2>

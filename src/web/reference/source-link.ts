@@ -1,5 +1,5 @@
 import { escapeXml } from '../../graphics/render/escaped.ts';
 import type { SourceCitation } from '../../lessons/glossary/entry.ts';
 
-export const sourceLink = ({ label, url }: SourceCitation): string =>
+export const sourceLinkHtml = ({ label, url }: SourceCitation): string =>
   url ? `<a href="${escapeXml(url)}">${escapeXml(label)}</a>` : escapeXml(label);

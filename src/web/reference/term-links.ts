@@ -3,7 +3,7 @@ import { GLOSSARY, glossaryAnchor } from '../../lessons/glossary/glossary.ts';
 import { type CaptionTerm, splitAtTerms } from '../../text/terms.ts';
 
 /** Returns a function that turns text into HTML, and links each term to the glossary the first time it appears. */
-export function termLinker(): (text: string) => string {
+export function createTermLinker(): (text: string) => string {
   const seen = new Set<CaptionTerm>();
   return (fullText) =>
     splitAtTerms(fullText, seen)

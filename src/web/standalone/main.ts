@@ -12,50 +12,51 @@ import { type ParsedScenarioFile, parseScenarioFile } from '../../scenario/files
 import { encodeLink } from '../../scenario/links/link.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
-import { watchOlderEngine } from '../embed/older-engine.ts';
+import { mountOlderEngineNotice } from '../embed/older-engine.ts';
 import { createOpenInAppLink } from '../embed/surrounding.ts';
-import { brand } from '../landing/header.ts';
+import { createBrandBlock } from '../landing/header.ts';
 import { SeekProgressBanner } from '../landing/long-way.ts';
 import styles from '../landing/simple.module.css';
 import { LandingPage } from '../landing/simple-stage.ts';
-import { playFirst } from '../landing/start.ts';
-import { explainTerms } from '../landing/terms/term-popover.ts';
+import { createLandingPlayer } from '../landing/start.ts';
+import { installTermPopover } from '../landing/terms/term-popover.ts';
 
 /** A frame that may neither leave its page nor open another has no way out. */
-const isConfined = (): boolean => origin === 'null' && parent !== window;
+const isSandboxedFrame = (): boolean => origin === 'null' && parent !== window;
 
 /** The link of the present moment; without the address of a published page, what follows that. */
-function linkOf(player: RunPlayer, page: string | null): string {
+function buildCurrentLink(player: RunPlayer, appUrl: string | null): string {
   const ui = { rate: player.rateUs() };
   const link = { run: player.run(), at: player.position(), play: false, title: '', ui };
-  return `${page ?? ''}${encodeLink(link)}&simple=1`;
+  return `${appUrl ?? ''}${encodeLink(link)}&simple=1`;
 }
 
 /** Shows a run as it was saved. A page that nobody has put one into plays what a first visit sees. */
-function show(saved: ParsedScenarioFile | null): void {
-  const playing = playFirst(prefersReducedMotion, describeActWithTime);
+function mountStandalone(saved: ParsedScenarioFile | null): void {
+  const playing = createLandingPlayer(prefersReducedMotion, describeActWithTime);
   const { player, stats } = playing;
-  const page = saved?.page ?? null;
+  const appUrl = saved?.page ?? null;
   if (saved) {
     const { run, at, rateUs } = saved;
     document.title = `${run.scenario.title}: Redoscope`;
     if (rateUs !== null) player.setRate(rateUs);
     player.open(run, at ?? START_POSITION);
   } else if (!prefersReducedMotion()) player.play();
-  const currentLink = (): string => linkOf(player, page);
-  const header = createElement('header', styles['header'], brand());
-  if (page !== null && !isConfined()) header.append(createOpenInAppLink(currentLink));
-  const surrounding = {
+  const currentLink = (): string => buildCurrentLink(player, appUrl);
+  const header = createElement('header', styles['header'], createBrandBlock());
+  if (appUrl !== null && !isSandboxedFrame()) header.append(createOpenInAppLink(currentLink));
+  const chrome = {
     header,
     stage: createElement('main', undefined),
     openQuestions: null,
     openMenu: () => {},
   };
-  const stage = new LandingPage(document.body, playing, surrounding);
+  const stage = new LandingPage(document.body, playing, chrome);
   stage.show(true);
-  new SeekProgressBanner(player).show(true);
-  explainTerms(player, { appUrl: isConfined() ? null : page, opensNewTab: true });
-  if (player.run().scenario.config.engine !== ENGINE_VERSION) watchOlderEngine(playing, header);
+  new SeekProgressBanner(player).setEnabled(true);
+  installTermPopover(player, { appUrl: isSandboxedFrame() ? null : appUrl, opensNewTab: true });
+  if (player.run().scenario.config.engine !== ENGINE_VERSION)
+    mountOlderEngineNotice(playing, header);
   const console = installConsoleApi(window, {
     player,
     links: { currentLink },
@@ -68,9 +69,9 @@ function show(saved: ParsedScenarioFile | null): void {
   console.setReady();
 }
 
-const file = document.getElementById('run')?.textContent ?? '';
-const opened = file.trim() === '' ? null : parseScenarioFile(file);
+const scenarioText = document.getElementById('run')?.textContent ?? '';
+const parsed = scenarioText.trim() === '' ? null : parseScenarioFile(scenarioText);
 // A browser that saves the page as it stands has saved an old stage, too.
 document.body.replaceChildren();
-if (opened?.ok === false) document.body.append(createElement('p', undefined, opened.problem));
-else show(opened?.value ?? null);
+if (parsed?.ok === false) document.body.append(createElement('p', undefined, parsed.problem));
+else mountStandalone(parsed?.value ?? null);

@@ -10,79 +10,83 @@ import type { Chapter, PredictionQuiz } from '../../lessons/steps/step.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../text/format.ts';
 import type { ThemeVariables } from './inks.ts';
-import { picturedView, pictureOf } from './picture.ts';
+import { figureViewTabOf, renderStepSvg } from './picture.ts';
 import { type RecordedStep, recordChapter } from './recorder.ts';
-import { prose, seenIn } from './story-markup.ts';
+import { clusterAltText, proseHtml } from './story-markup.ts';
 
 /** What all pictures of the document are painted with. */
-export interface Paint {
+export interface FigureRenderContext {
   readonly variables: ThemeVariables;
   readonly shared: SharedSvgContent;
 }
 
 /** Where a step of the story opens on the page that runs it. */
-const openAt = (chapter: string, step: string): string =>
+const stepUrl = (chapter: string, step: string): string =>
   `./#ch=${formatStepRef({ chapter, step })}`;
 
 /** A chapter as markup, its figures and pictures taken from its run. */
-export function chapterHtml(chapter: Chapter, paint: Paint): string {
+export function chapterHtml(chapter: Chapter, context: FigureRenderContext): string {
   const { id, title, question, minutes, steps } = chapter;
-  const walked = recordChapter(chapter);
+  const recordedSteps = recordChapter(chapter);
   return `<section class="chapter" id="${id}" aria-labelledby="${id}-title">
 <header>
 <p class="number">Chapter ${chapterNumberOf(chapter)}</p>
 <h2 id="${id}-title">${escapeXml(title)}</h2>
 <p class="asks">${escapeXml(question)}</p>
-<p class="open"><a href="${openAt(id, steps[0].id)}">Run chapter ${chapterNumberOf(chapter)} yourself</a> (about ${formatCount(minutes, 'minute')})</p>
+<p class="open"><a href="${stepUrl(id, steps[0].id)}">Run chapter ${chapterNumberOf(chapter)} yourself</a> (about ${formatCount(minutes, 'minute')})</p>
 </header>
-${walked.map((one) => stepHtml(chapter, one, paint)).join('\n')}
+${recordedSteps.map((recorded) => stepHtml(chapter, recorded, context)).join('\n')}
 </section>`;
 }
 
-function stepHtml({ id }: Chapter, one: RecordedStep, paint: Paint): string {
-  const { step, watch } = one;
+function stepHtml({ id }: Chapter, recorded: RecordedStep, context: FigureRenderContext): string {
+  const { step, watch } = recorded;
   const anchor = `${id}-${step.id}`;
   const place = formatStepRef({ chapter: id, step: step.id });
-  const shown = MISCONCEPTIONS.filter(({ shownIn }) => shownIn === place);
+  const related = MISCONCEPTIONS.filter(({ shownIn }) => shownIn === place);
   return `<article class="step" id="${anchor}" aria-labelledby="${anchor}-title">
 <h3 id="${anchor}-title">${escapeXml(step.title)}</h3>
-<p>${prose(step.intro)}</p>
-${step.prediction ? guess(step.prediction) : ''}
-<p class="deed"><span>Action</span> ${prose(step.action.label)}.</p>
-<p class="out">${prose(step.outcome, resolvePlaceholders(step, watch))}</p>
-${figure(id, one, paint)}
-${corrections(shown)}
+<p>${proseHtml(step.intro)}</p>
+${step.prediction ? predictionHtml(step.prediction) : ''}
+<p class="deed"><span>Action</span> ${proseHtml(step.action.label)}.</p>
+<p class="out">${proseHtml(step.outcome, resolvePlaceholders(step, watch))}</p>
+${figureHtml(id, recorded, context)}
+${misconceptionLinksHtml(related)}
 </article>`;
 }
 
-function guess({ question, choices }: PredictionQuiz): string {
-  const options = choices.map(({ text }) => `<li>${prose(text)}</li>`).join('');
+function predictionHtml({ question, choices }: PredictionQuiz): string {
+  const options = choices.map(({ text }) => `<li>${proseHtml(text)}</li>`).join('');
   const answers = choices.map(
     ({ text, feedback, correct }) =>
-      `<dt${correct ? ' class="right"' : ''}>${prose(text)}${correct ? ' <em>Correct.</em>' : ''}</dt><dd>${prose(feedback)}</dd>`,
+      `<dt${correct ? ' class="right"' : ''}>${proseHtml(text)}${correct ? ' <em>Correct.</em>' : ''}</dt><dd>${proseHtml(feedback)}</dd>`,
   );
   return `<div class="guess">
-<p class="question">${prose(question)}</p>
+<p class="question">${proseHtml(question)}</p>
 <ul>${options}</ul>
 <details><summary>Show the answer</summary><dl>${answers.join('')}</dl></details>
 </div>`;
 }
 
-function figure(chapter: string, one: RecordedStep, { variables, shared }: Paint): string {
-  const { step, view } = one;
-  const tab = picturedView(one);
+function figureHtml(
+  chapter: string,
+  recorded: RecordedStep,
+  { variables, shared }: FigureRenderContext,
+): string {
+  const { step, view } = recorded;
+  const tab = figureViewTabOf(recorded);
   const { title = '', description = '' } = VIEW_TABS.find(({ id }) => id === tab) ?? {};
   const at = formatClockTime(view.timeUs);
-  const link = `<a href="${openAt(chapter, step.id)}" aria-label="Open this step: ${escapeXml(step.title)}">Open this step</a>`;
+  const link = `<a href="${stepUrl(chapter, step.id)}" aria-label="Open this step: ${escapeXml(step.title)}">Open this step</a>`;
   return `<figure>
-<div class="picture" role="img" aria-label="${escapeXml(`${title} at ${at}, simulated. ${description} ${seenIn(view)}`)}">${pictureOf(one, variables, shared)}</div>
+<div class="picture" role="img" aria-label="${escapeXml(`${title} at ${at}, simulated. ${description} ${clusterAltText(view)}`)}">${renderStepSvg(recorded, variables, shared)}</div>
 <figcaption><span>${title} at <time>${at}</time> <small>simulated</small></span> ${link}</figcaption>
 </figure>`;
 }
 
 /** What the words above put right, each with a link to the whole of it. */
-const corrections = (shown: readonly Misconception[]): string =>
-  shown
+const misconceptionLinksHtml = (related: readonly Misconception[]): string =>
+  related
     .map(
       ({ id, claim, verdict }) =>
         `<p class="corrects" data-verdict="${verdict}">Common misconception: “${escapeXml(claim)}” <a href="#read-${id}">${VERDICT_LABELS[verdict]}: see why</a></p>`,

@@ -2,7 +2,7 @@ import type { InvariantObserverFactory } from '../../lessons/steps/walk.ts';
 import { InvariantChecker } from '../../verify/checker.ts';
 
 /** The checker as an onlooker: it finds what a step that breaks a rule waits for. */
-export const withChecker: InvariantObserverFactory = (world) => {
+export const createCheckerObserver: InvariantObserverFactory = (world) => {
   const checker = new InvariantChecker(world);
   return {
     see: (event, now) => checker.observe(event, now),

@@ -10,27 +10,28 @@ import {
 import type { Chapter } from '../../lessons/steps/step.ts';
 
 /** What there is to read, with every chapter and every step. */
-export const contents = (): string => `<nav class="contents" aria-labelledby="contents-title">
+export const tableOfContentsHtml =
+  (): string => `<nav class="contents" aria-labelledby="contents-title">
 <h2 id="contents-title">Contents</h2>
 <p>${describeStoryLength(CHAPTERS)}.</p>
 <ol>
-${chaptersWithPuzzles(CHAPTERS).map(line).join('\n')}
-${Object.entries(APPENDIX_TITLES).map(listLine).join('\n')}
+${chaptersWithPuzzles(CHAPTERS).map(chapterItemHtml).join('\n')}
+${Object.entries(APPENDIX_TITLES).map(appendixItemHtml).join('\n')}
 </ol>
 </nav>`;
 
-const listLine = ([id, title]: readonly [id: string, title: string]): string =>
+const appendixItemHtml = ([id, title]: readonly [id: string, title: string]): string =>
   `<li><a href="#${id}">${escapeXml(title)}</a></li>`;
 
-function line(chapter: Chapter | typeof PUZZLES_CHAPTER): string {
+function chapterItemHtml(chapter: Chapter | typeof PUZZLES_CHAPTER): string {
   const { id, title, question: asks } = chapter;
   const number = `<span class="number">${chapterNumberOf(chapter)}</span>`;
   const link = `<a href="#${id}">${escapeXml(title)}</a>`;
   const question = `<span class="asks">${escapeXml(asks)}</span>`;
-  return `<li>${number} ${link} ${question}${'steps' in chapter ? steps(chapter) : ''}</li>`;
+  return `<li>${number} ${link} ${question}${'steps' in chapter ? stepLinksHtml(chapter) : ''}</li>`;
 }
 
-function steps({ id, steps }: Chapter): string {
+function stepLinksHtml({ id, steps }: Chapter): string {
   const links = steps.map((step) => `<a href="#${id}-${step.id}">${escapeXml(step.title)}</a>`);
   return `<p class="steps">${links.join(' · ')}</p>`;
 }

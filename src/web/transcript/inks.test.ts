@@ -23,7 +23,7 @@ describe('a picture for both themes', () => {
 
   it('has each pair of colours once, and what one theme lacks is not seen in it', () => {
     const inks = new ThemeVariables();
-    const { background, actors } = inks.themed(
+    const { background, actors } = inks.mergeThemes(
       scene([dot('a', '#111'), dot('b', '#111'), dot('light', '#222')]),
       scene([dot('a', '#eee'), dot('dark', '#333'), dot('b', '#eee')]),
     );
@@ -46,7 +46,7 @@ describe('a picture for both themes', () => {
       alpha,
     });
     const inks = new ThemeVariables();
-    const { actors } = inks.themed(scene([glow('#111', 0.4)]), scene([glow('#eee', 0.75)]));
+    const { actors } = inks.mergeThemes(scene([glow('#111', 0.4)]), scene([glow('#eee', 0.75)]));
     expect(actors).toMatchObject([
       { id: 'a', alpha: 0.4, fill: 'var(--1)' },
       { id: 'a dark', alpha: 0.75, fill: 'var(--2)' },
@@ -69,12 +69,12 @@ describe('a picture for both themes', () => {
       parts: [{ d: 'M0 0h1v1z', fill: '#111' }],
     };
     const inks = new ThemeVariables();
-    inks.themed(scene([weave]), scene([]));
+    inks.mergeThemes(scene([weave]), scene([]));
     expect(inks.css).toContain('light-dark(#111,transparent)');
   });
 
   it('cannot be made where the themes have the same things in another order', () => {
     const [a, b] = [dot('a', '#111'), dot('b', '#111')];
-    expect(() => new ThemeVariables().themed(scene([a, b]), scene([b, a]))).toThrow('order');
+    expect(() => new ThemeVariables().mergeThemes(scene([a, b]), scene([b, a]))).toThrow('order');
   });
 });

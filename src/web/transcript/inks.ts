@@ -1,7 +1,7 @@
 import type { DisplayItem, PaintStyle, Scene } from '../../graphics/scene/drawing/display.ts';
 
 /** What colours have in common that a picture may be told in: one for each brightness. */
-type Pair = readonly [light: string, dark: string];
+type LightDarkPair = readonly [light: string, dark: string];
 
 const COLOR_KEYS = ['fill', 'stroke', 'fade'] as const;
 
@@ -10,26 +10,29 @@ const COLOR_KEYS = ['fill', 'stroke', 'fade'] as const;
  * good in the dark, and says everything once. One for each theme would weigh seven times as much.
  */
 export class ThemeVariables {
-  readonly #values = new Map<string, string>();
+  readonly #namesByValue = new Map<string, string>();
 
   /** One picture for both themes, made of the same picture in each. */
-  themed(light: Scene, dark: Scene): Scene {
+  mergeThemes(light: Scene, dark: Scene): Scene {
     return {
       ...light,
-      background: this.#name([light.background, dark.background]),
-      ground: this.#items(light.ground, dark.ground),
-      actors: this.#items(light.actors, dark.actors),
-      front: this.#items(light.front, dark.front),
+      background: this.#colorVariable([light.background, dark.background]),
+      ground: this.#mergeItems(light.ground, dark.ground),
+      actors: this.#mergeItems(light.actors, dark.actors),
+      front: this.#mergeItems(light.front, dark.front),
     };
   }
 
   /** The declarations that give each name its value. */
   get css(): string {
-    return [...this.#values].map(([value, name]) => `${name}:${value}`).join(';');
+    return [...this.#namesByValue].map(([value, name]) => `${name}:${value}`).join(';');
   }
 
   /** Both lists in their order: what only one theme has is not seen in the other. */
-  #items(lights: readonly DisplayItem[], darks: readonly DisplayItem[]): readonly DisplayItem[] {
+  #mergeItems(
+    lights: readonly DisplayItem[],
+    darks: readonly DisplayItem[],
+  ): readonly DisplayItem[] {
     const merged: DisplayItem[] = [];
     const [inLight, inDark] = [idsOf(lights), idsOf(darks)];
     let next = 0;
@@ -37,34 +40,34 @@ export class ThemeVariables {
       for (; next < darks.length; next++) {
         const dark = darks[next];
         if (!dark || inLight.has(dark.id)) return dark;
-        merged.push(this.#item(unseen(dark), dark));
+        merged.push(this.#mergeItem(makeInvisible(dark), dark));
       }
       return undefined;
     };
     for (const light of lights) {
       const dark = takeDark();
       if (dark?.id === light.id) {
-        merged.push(...this.#both(light, dark));
+        merged.push(...this.#mergeOrSplit(light, dark));
         next++;
       } else if (inDark.has(light.id)) {
         throw new Error(`The themes of a picture have ${light.id} in another order.`);
-      } else merged.push(this.#item(light, unseen(light)));
+      } else merged.push(this.#mergeItem(light, makeInvisible(light)));
     }
     takeDark();
     return merged;
   }
 
   /** One item, or two where a theme has more than colours of its own. */
-  #both(light: DisplayItem, dark: DisplayItem): readonly DisplayItem[] {
-    if (formOf(light) === formOf(dark)) return [this.#item(light, dark)];
+  #mergeOrSplit(light: DisplayItem, dark: DisplayItem): readonly DisplayItem[] {
+    if (geometryKey(light) === geometryKey(dark)) return [this.#mergeItem(light, dark)];
     return [
-      this.#item(light, unseen(light)),
-      this.#item({ ...unseen(dark), id: `${dark.id} dark` }, dark),
+      this.#mergeItem(light, makeInvisible(light)),
+      this.#mergeItem({ ...makeInvisible(dark), id: `${dark.id} dark` }, dark),
     ];
   }
 
   /** An item of both themes, which have it in the same form. */
-  #item(light: DisplayItem, dark: DisplayItem): DisplayItem {
+  #mergeItem(light: DisplayItem, dark: DisplayItem): DisplayItem {
     if (light.kind === 'weave' && dark.kind === 'weave') {
       const parts = light.parts.map((part, k) => ({
         ...part,
@@ -72,28 +75,28 @@ export class ThemeVariables {
       }));
       return { ...light, parts };
     }
-    const font = light.kind === 'text' ? { font: this.#named(light.font) } : {};
+    const font = light.kind === 'text' ? { font: this.#variableFor(light.font) } : {};
     return { ...light, ...this.#mergeColors(light, dark), ...font };
   }
 
   #mergeColors(light: object, dark: object): Readonly<Record<string, string>> {
     const [lights, darks] = [new Map(Object.entries(light)), new Map(Object.entries(dark))];
-    const named: Record<string, string> = {};
+    const variables: Record<string, string> = {};
     for (const part of COLOR_KEYS) {
-      const [lightValue, other] = [lights.get(part), darks.get(part)];
+      const [lightValue, darkValue] = [lights.get(part), darks.get(part)];
       if (typeof lightValue === 'string')
-        named[part] = this.#name([lightValue, String(other ?? lightValue)]);
+        variables[part] = this.#colorVariable([lightValue, String(darkValue ?? lightValue)]);
     }
-    return named;
+    return variables;
   }
 
-  #name([light, dark]: Pair): string {
-    return this.#named(light === dark ? light : `light-dark(${light},${dark})`);
+  #colorVariable([light, dark]: LightDarkPair): string {
+    return this.#variableFor(light === dark ? light : `light-dark(${light},${dark})`);
   }
 
-  #named(value: string): string {
-    const name = this.#values.get(value) ?? `--${this.#values.size.toString(36)}`;
-    this.#values.set(value, name);
+  #variableFor(value: string): string {
+    const name = this.#namesByValue.get(value) ?? `--${this.#namesByValue.size.toString(36)}`;
+    this.#namesByValue.set(value, name);
     return `var(${name})`;
   }
 }
@@ -104,10 +107,10 @@ const idsOf = (items: readonly DisplayItem[]): ReadonlySet<string> =>
 const isColorKey = (key: string): boolean => COLOR_KEYS.some((color) => color === key);
 
 /** All of an item but which colours it has. */
-const formOf = (item: DisplayItem): string =>
+const geometryKey = (item: DisplayItem): string =>
   JSON.stringify(item, (key, value) => (isColorKey(key) && value !== undefined ? '' : value));
 
-function unseen(item: DisplayItem): DisplayItem {
+function makeInvisible(item: DisplayItem): DisplayItem {
   if (item.kind !== 'weave') return withTransparentPaint(item);
   return { ...item, parts: item.parts.map(withTransparentPaint) };
 }

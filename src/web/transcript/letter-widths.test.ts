@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { letterWidths } from './letter-widths.ts';
+import { estimateTextWidth } from './letter-widths.ts';
 
 describe('widths of letters without a browser', () => {
   it.each([
@@ -7,7 +7,7 @@ describe('widths of letters without a browser', () => {
     ['Writer', '650 13px Inter', 39.2],
     ['1003', '500 12px JetBrains Mono', 28.8],
   ])('%s is as wide as it is drawn', (text, font, widthPx) => {
-    const wide = letterWidths(text, font);
+    const wide = estimateTextWidth(text, font);
     expect(Math.abs(wide - widthPx)).toBeLessThan(0.02 * widthPx);
   });
 });

@@ -17,12 +17,12 @@ import type { ColorScheme } from '../../graphics/scene/theme/tokens.ts';
 import type { StoryStep } from '../../lessons/steps/step.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { ThemeVariables } from './inks.ts';
-import { letterWidths } from './letter-widths.ts';
+import { estimateTextWidth } from './letter-widths.ts';
 import type { RecordedStep } from './recorder.ts';
 
 /** As wide as a phone can show it readably and a book without waste. */
 const WIDTH_PX = 520;
-const HEIGHT_PX: Readonly<Record<PicturedView, number>> = {
+const HEIGHT_PX: Readonly<Record<FigureViewTab, number>> = {
   cluster: 400,
   log: 400,
   spacetime: 460,
@@ -33,36 +33,44 @@ const HEIGHT_PX: Readonly<Record<PicturedView, number>> = {
 const HOP_MS = 1_000;
 
 /** A view that a picture can show: one of a single system. */
-export type PicturedView = Exclude<ViewTab, 'compare' | 'lab'>;
+export type FigureViewTab = Exclude<ViewTab, 'compare' | 'lab'>;
 
 /** The view that a step is pictured in: its own, except where another system stands beside this one. */
-export const picturedView = ({ step: { view } }: RecordedStep): PicturedView =>
+export const figureViewTabOf = ({ step: { view } }: RecordedStep): FigureViewTab =>
   view === 'compare' ? 'cluster' : view;
 
 /** The end of a step as SVG, the same for light and dark. */
-export function pictureOf(
-  one: RecordedStep,
+export function renderStepSvg(
+  recorded: RecordedStep,
   variables: ThemeVariables,
   shared: SharedSvgContent,
 ): string {
-  const scene = variables.themed(sceneOf(one, 'light'), sceneOf(one, 'dark'));
+  const scene = variables.mergeThemes(
+    buildStepScene(recorded, 'light'),
+    buildStepScene(recorded, 'dark'),
+  );
   return renderSceneSvg(scene, { shared });
 }
 
-function sceneOf(one: RecordedStep, theme: ColorScheme): Scene {
-  const { view, recorder } = one;
-  const tab = picturedView(one);
-  const viewport = { widthPx: WIDTH_PX, heightPx: HEIGHT_PX[tab], theme, measure: letterWidths };
-  const group = groupOf(one);
-  const unmoved = { group, selected: null, cursor: null };
+function buildStepScene(recorded: RecordedStep, theme: ColorScheme): Scene {
+  const { view, recorder } = recorded;
+  const tab = figureViewTabOf(recorded);
+  const viewport = {
+    widthPx: WIDTH_PX,
+    heightPx: HEIGHT_PX[tab],
+    theme,
+    measure: estimateTextWidth,
+  };
+  const group = focusGroupOf(recorded);
+  const baseOptions = { group, selected: null, cursor: null };
   switch (tab) {
     case 'log': {
-      const options = { ...unmoved, hovered: null, columnPx: null, scrollColumns: 0 };
+      const options = { ...baseOptions, hovered: null, columnPx: null, scrollColumns: 0 };
       return renderLogPicture(view, recorder.log.entries, options, viewport).scene;
     }
     case 'spacetime': {
       const options = {
-        ...unmoved,
+        ...baseOptions,
         pxPerMs: null,
         collapseIdle: true,
         endUs: null,
@@ -74,18 +82,22 @@ function sceneOf(one: RecordedStep, theme: ColorScheme): Scene {
     }
     case 'fleet': {
       const camera = { k: 1, x: 0, y: 0 };
-      const options = { ...unmoved, form: 'comb', camera, hosts: new Set<string>() } as const;
-      return buildFleetPicture(fleetFromView(view), { ...options, theme }, viewport, letterWidths)
-        .scene;
+      const options = { ...baseOptions, form: 'comb', camera, hosts: new Set<string>() } as const;
+      return buildFleetPicture(
+        fleetFromView(view),
+        { ...options, theme },
+        viewport,
+        estimateTextWidth,
+      ).scene;
     }
     case 'metrics':
-      return chartsOf(one, viewport);
+      return buildMetricsFigure(recorded, viewport);
     case 'cluster':
-      return clusterOf(view, group, theme, viewport);
+      return buildClusterFigure(view, group, theme, viewport);
   }
 }
 
-function clusterOf(
+function buildClusterFigure(
   view: ClusterView,
   group: number,
   theme: ColorScheme,
@@ -97,28 +109,31 @@ function clusterOf(
   });
   const lod = chooseDetailLevel(view.flights.length, HOP_MS, false, 0);
   const options = { ...DEFAULT_DISPLAY_OPTIONS, theme, focusGroup: group, lod };
-  return renderClusterScene(view, view.timeUs, layout, options, letterWidths);
+  return renderClusterScene(view, view.timeUs, layout, options, estimateTextWidth);
 }
 
-function chartsOf({ step, view, end, recorder }: RecordedStep, viewport: Viewport): Scene {
+function buildMetricsFigure(
+  { step, view, end, recorder }: RecordedStep,
+  viewport: Viewport,
+): Scene {
   const { metrics } = recorder;
   const nowUs = view.timeUs;
   metrics.syncWithView(view, end.at);
   const range = computeTimeRange(metrics, { nowUs, edgeUs: nowUs }, 'auto');
   const plots = buildMetricsPlots(metrics, range, plotContextOf(view, nowUs));
-  const charts = chartsFor(step);
-  const shown = { plots: plots.filter(({ id }) => charts.includes(id)), range, nowUs };
-  return renderChartGrid(shown, viewport).scene;
+  const charts = chartIdsFor(step);
+  const chartData = { plots: plots.filter(({ id }) => charts.includes(id)), range, nowUs };
+  return renderChartGrid(chartData, viewport).scene;
 }
 
 /** Of all charts a book has room for those that a step is about. */
-const chartsFor = ({ focus }: StoryStep): readonly string[] =>
-  focus.some((place) => place.startsWith('instance:R')) ? ['latency', 'lag'] : ['latency'];
+const chartIdsFor = ({ focus }: StoryStep): readonly string[] =>
+  focus.some((target) => target.startsWith('instance:R')) ? ['latency', 'lag'] : ['latency'];
 
 /** The group that a step points out; otherwise the one that was written last. */
-function groupOf({ step, view }: RecordedStep): number {
-  const named = step.focus.find((place) => place.startsWith('group:'));
-  if (named) return Number(named.slice('group:'.length));
+function focusGroupOf({ step, view }: RecordedStep): number {
+  const groupTarget = step.focus.find((target) => target.startsWith('group:'));
+  if (groupTarget) return Number(groupTarget.slice('group:'.length));
   const newest = Math.max(...view.groups.map(({ tail }) => tail));
   return view.groups.find(({ tail }) => tail === newest)?.id ?? 0;
 }

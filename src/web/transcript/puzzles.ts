@@ -4,14 +4,14 @@ import { PUZZLES_CHAPTER } from '../../lessons/contents.ts';
 import type { Puzzle } from '../../lessons/puzzles/puzzle.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
 
-const { id: CHAPTER, title: TITLE, question: QUESTION } = PUZZLES_CHAPTER;
+const { id: CHAPTER_ID, title: TITLE, question: QUESTION } = PUZZLES_CHAPTER;
 
 /** The puzzles: what is to be brought about, and by what means. */
-export const puzzles =
-  (): string => `<section class="chapter" id="${CHAPTER}" aria-labelledby="${CHAPTER}-title">
+export const puzzlesChapterHtml =
+  (): string => `<section class="chapter" id="${CHAPTER_ID}" aria-labelledby="${CHAPTER_ID}-title">
 <header>
 <p class="number">Chapter ${chapterNumberOf(PUZZLES_CHAPTER)}</p>
-<h2 id="${CHAPTER}-title">${TITLE}</h2>
+<h2 id="${CHAPTER_ID}-title">${TITLE}</h2>
 <p class="asks">${QUESTION}</p>
 <p class="open"><a href="./">Open Redoscope</a> to solve them. The simulator checks your solution.</p>
 </header>
@@ -19,7 +19,7 @@ ${PUZZLES.map(puzzleHtml).join('\n')}
 </section>`;
 
 function puzzleHtml({ id, title, goal, rules }: Puzzle): string {
-  const anchor = `${CHAPTER}-${id}`;
+  const anchor = `${CHAPTER_ID}-${id}`;
   const ruleItems = rules.map(({ message }) => `<li>${escapeXml(message)}</li>`).join('');
   return `<article class="step" id="${anchor}" aria-labelledby="${anchor}-title">
 <h3 id="${anchor}-title">${escapeXml(title)}</h3>

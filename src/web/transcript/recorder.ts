@@ -11,10 +11,10 @@ import {
 } from '../../lessons/steps/walk.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
-import { withChecker } from './checked.ts';
+import { createCheckerObserver } from './checked.ts';
 
 /** Looks on at a step from the beginning of its run, and remembers what its view shows of the past. */
-class Recorder {
+class StepRecorder {
   readonly log = new LogHistory();
   readonly messages = new MessageHistory();
   readonly metrics: MetricsHistory;
@@ -26,7 +26,7 @@ class Recorder {
     const { log, messages: spacetime, metrics } = this;
     const readers: Partial<Record<StoryStep['view'], EventConsumer>> = { log, spacetime, metrics };
     this.#reader = readers[step.view] ?? null;
-    this.#checker = stepNeedsChecker(step) ? withChecker(world) : null;
+    this.#checker = stepNeedsChecker(step) ? createCheckerObserver(world) : null;
   }
 
   see(event: AuroraEvent, world: World): void {
@@ -41,21 +41,21 @@ class Recorder {
 
 /** A step as it was walked, and what was seen on the way. */
 export interface RecordedStep extends SimulatedStep {
-  readonly recorder: Recorder;
+  readonly recorder: StepRecorder;
 }
 
 /** Walks a chapter, looking on. */
 export function recordChapter(chapter: Chapter): readonly RecordedStep[] {
-  const recorders: Recorder[] = [];
-  const walked = simulateChapter(chapter, (world) => {
+  const recorders: StepRecorder[] = [];
+  const results = simulateChapter(chapter, (world) => {
     const step = chapter.steps[recorders.length] ?? chapter.steps[0];
-    const recorder = new Recorder(world, step);
+    const recorder = new StepRecorder(world, step);
     recorders.push(recorder);
     return recorder;
   });
-  return walked.flatMap((one, k) => {
+  return results.flatMap((result, k) => {
     const recorder = recorders[k];
-    return recorder ? [{ ...one, recorder }] : [];
+    return recorder ? [{ ...result, recorder }] : [];
   });
 }
 

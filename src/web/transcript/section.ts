@@ -2,7 +2,7 @@ import { escapeXml } from '../../graphics/render/escaped.ts';
 import { APPENDIX_TITLES } from '../../lessons/contents.ts';
 
 /** A list of the story as a part of the document, under its title. */
-export const listSection = (id: keyof typeof APPENDIX_TITLES, body: string): string =>
+export const appendixSectionHtml = (id: keyof typeof APPENDIX_TITLES, body: string): string =>
   `<section class="chapter" id="${id}" aria-labelledby="${id}-title">
 <header><h2 id="${id}-title">${escapeXml(APPENDIX_TITLES[id])}</h2></header>
 ${body}

@@ -8,7 +8,7 @@ import { formatCount, formatList } from '../../text/format.ts';
 const NO_FIGURES: ReadonlyMap<string, string> = new Map();
 
 /** A text of the story as markup: its words of the glossary lead there, its figures are the run's. */
-export const prose = (text: string, figures = NO_FIGURES): string =>
+export const proseHtml = (text: string, figures = NO_FIGURES): string =>
   parseProse(text)
     .map((piece) => pieceHtml(piece, figures))
     .join('');
@@ -27,9 +27,9 @@ function pieceHtml(piece: ProseToken, figures: ReadonlyMap<string, string>): str
 }
 
 /** What a moment looks like, for whoever does not see its picture. */
-export function seenIn(view: ClusterView): string {
+export function clusterAltText(view: ClusterView): string {
   const { groups, volume, flights, instances } = view;
-  const thin = groups
+  const degraded = groups
     .filter(({ healthy, copies }) => healthy < copies)
     .map(segmentAvailabilityText);
   const down = downComponentNames(view);
@@ -37,7 +37,9 @@ export function seenIn(view: ClusterView): string {
   const { vdl, allocated } = volume;
   return [
     down.length > 0 ? `Down: ${formatList(down)}.` : 'Everything is up.',
-    thin.length > 0 ? `${formatList(thin)}.` : 'Every protection group has all its segments.',
+    degraded.length > 0
+      ? `${formatList(degraded)}.`
+      : 'Every protection group has all its segments.',
     `The durable LSN (VDL) is ${vdl}, and the latest LSN is ${allocated}.`,
     `${formatCount(waiting, 'commit is', 'commits are')} waiting.`,
     `${formatCount(flights.length, 'message is', 'messages are')} in flight.`,

@@ -10,10 +10,10 @@ import { stepTexts } from '../../lessons/glossary/step-texts.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
 import { chapterHtml } from './chapter.ts';
 import { ThemeVariables } from './inks.ts';
-import { Parts } from './parts.ts';
+import { SvgFragmentPool } from './parts.ts';
 import { transcript } from './transcript.ts';
 
-const themed = vi.spyOn(ThemeVariables.prototype, 'themed');
+const themed = vi.spyOn(ThemeVariables.prototype, 'mergeThemes');
 const { css, body } = transcript();
 const pictures = themed.mock.calls.map(([light, dark], k) => {
   const merged: Scene = themed.mock.results[k]?.value;
@@ -175,7 +175,7 @@ describe('the transcript', () => {
 
   it('is the same however often it is written', () => {
     const write = (): string =>
-      chapterHtml(CHAPTERS[0]!, { variables: new ThemeVariables(), shared: new Parts() });
+      chapterHtml(CHAPTERS[0]!, { variables: new ThemeVariables(), shared: new SvgFragmentPool() });
     expect(write()).toBe(write());
   });
 });

@@ -1,12 +1,12 @@
 import '../../scenario/load-all-modules.ts';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import { chaptersWithPuzzles } from '../../lessons/contents.ts';
-import { appendices } from './appendices.ts';
+import { appendixSectionsHtml } from './appendices.ts';
 import { chapterHtml } from './chapter.ts';
-import { contents } from './contents.ts';
+import { tableOfContentsHtml } from './contents.ts';
 import { ThemeVariables } from './inks.ts';
-import { Parts } from './parts.ts';
-import { puzzles } from './puzzles.ts';
+import { SvgFragmentPool } from './parts.ts';
+import { puzzlesChapterHtml } from './puzzles.ts';
 
 /** The whole story as markup, to be read where nothing runs. */
 interface Transcript {
@@ -19,14 +19,14 @@ interface Transcript {
 /** Runs every chapter and writes down what it says, what it does and what comes of it. Always the same. */
 export function transcript(): Transcript {
   const variables = new ThemeVariables();
-  const shared = new Parts();
+  const shared = new SvgFragmentPool();
   const chapters = chaptersWithPuzzles(CHAPTERS).map((chapter) =>
-    'steps' in chapter ? chapterHtml(chapter, { variables, shared }) : puzzles(),
+    'steps' in chapter ? chapterHtml(chapter, { variables, shared }) : puzzlesChapterHtml(),
   );
-  const text = [contents(), ...chapters, ...appendices()].join('\n');
-  const settled = shared.settled(text);
+  const text = [tableOfContentsHtml(), ...chapters, ...appendixSectionsHtml()].join('\n');
+  const html = shared.inlineUnshared(text);
   return {
     css: `:root{${variables.css}}`,
-    body: `<svg class="shared" aria-hidden="true" width="0" height="0" stroke-linecap="round" stroke-linejoin="round">${shared}</svg>\n${settled}`,
+    body: `<svg class="shared" aria-hidden="true" width="0" height="0" stroke-linecap="round" stroke-linejoin="round">${shared}</svg>\n${html}`,
   };
 }

@@ -1,11 +1,11 @@
 import { useEffect } from 'react';
 import { ErrorBoundary } from 'react-error-boundary';
-import { Dialogs } from './dialogs/dialogs.tsx';
+import { ActiveDialog } from './dialogs/dialogs.tsx';
 import { previewPlacementOf } from './foresight/use-foresight.ts';
 import { PageHeader } from './header/header.tsx';
-import { useApp, usePage } from './hooks/page.ts';
+import { useAppState, usePage } from './hooks/page.ts';
 import { useIdle } from './hooks/use-idle.ts';
-import { loadedLater } from './kit/later.tsx';
+import { lazyComponent } from './kit/later.tsx';
 import { PageFrame } from './layout/frame.tsx';
 import { keepFocusInRegion } from './layout/regions.ts';
 import { LiveRegions } from './notices/live-regions.tsx';
@@ -15,29 +15,31 @@ import { ActionMenu } from './stage/action-menu-loader.tsx';
 import { ClusterStage } from './stage/stage.tsx';
 
 // Their room is reserved, so nothing moves when they arrive.
-const panels = () => import('./panels.tsx');
-const LinkProblem = loadedLater(async () => (await panels()).LinkProblem);
-const Playback = loadedLater(async () => (await panels()).Playback);
-const CaptionBar = loadedLater(async () => (await panels()).CaptionBar);
-const Description = loadedLater(async () => (await panels()).ScenarioDescription);
-const Panels = loadedLater(async () => (await panels()).Panels);
-const StageStory = loadedLater(async () => (await import('./story/stage-story.tsx')).StageStory);
-const Idle = loadedLater(async () => (await import('./idle.tsx')).Idle);
-const Foresight = loadedLater(
-  async () => (await import('./foresight/foresight.tsx')).ForesightNote,
+const loadPanels = () => import('./panels.tsx');
+const LinkProblem = lazyComponent(async () => (await loadPanels()).LinkErrorPage);
+const Playback = lazyComponent(async () => (await loadPanels()).PlaybackBar);
+const CaptionBar = lazyComponent(async () => (await loadPanels()).CaptionBar);
+const Description = lazyComponent(async () => (await loadPanels()).ScenarioDescription);
+const Panels = lazyComponent(async () => (await loadPanels()).SidePanels);
+const LandingStory = lazyComponent(
+  async () => (await import('./story/stage-story.tsx')).LandingStory,
+);
+const IdleTasks = lazyComponent(async () => (await import('./idle.tsx')).IdleTasks);
+const PreviewPopover = lazyComponent(
+  async () => (await import('./foresight/foresight.tsx')).PreviewPopover,
 );
 
 /** The whole page. */
 export function App() {
   const { api, store } = usePage();
-  const broken = useApp((state) => state.linkProblem !== null);
-  const simple = useApp((state) => state.isLanding);
-  const description = useApp((state) => state.describedScenario) && <Description />;
-  const reads = useApp((state) => state.story !== null);
+  const hasLinkProblem = useAppState((state) => state.linkProblem !== null);
+  const simple = useAppState((state) => state.isLanding);
+  const description = useAppState((state) => state.describedScenario) && <Description />;
+  const isStoryOpen = useAppState((state) => state.story !== null);
   // A link that cannot be read has no stage to wait for.
   useEffect(() => {
-    if (broken) api.setReady();
-  }, [broken, api]);
+    if (hasLinkProblem) api.setReady();
+  }, [hasLinkProblem, api]);
   useEffect(
     () =>
       store.subscribe(({ tab, selection }, before) => {
@@ -48,13 +50,13 @@ export function App() {
   const idle = useIdle();
   return (
     <>
-      {broken ? (
+      {hasLinkProblem ? (
         <LinkProblem />
       ) : simple ? (
         <>
           {description}
           <ActionMenu />
-          {reads ? <StageStory /> : null}
+          {isStoryOpen ? <LandingStory /> : null}
         </>
       ) : (
         <PageFrame
@@ -66,15 +68,15 @@ export function App() {
           playback={<Playback />}
         />
       )}
-      <Dialogs />
+      <ActiveDialog />
       <ErrorBoundary fallback={null}>
-        <Beside />
+        <PreviewPopoverHost />
       </ErrorBoundary>
       <Toasts />
       <LiveRegions />
       {idle ? (
         <ErrorBoundary fallback={null} onError={() => resolvePrintSheetReady(false)}>
-          <Idle />
+          <IdleTasks />
         </ErrorBoundary>
       ) : null}
     </>
@@ -82,9 +84,9 @@ export function App() {
 }
 
 /** What somebody is about to do, where no other part of the page says it: the page does without if it must. */
-function Beside() {
-  const isRequested = useApp(
+function PreviewPopoverHost() {
+  const isRequested = useAppState(
     ({ preview }) => preview !== null && previewPlacementOf(preview.controlId) === 'beside',
   );
-  return isRequested ? <Foresight /> : null;
+  return isRequested ? <PreviewPopover /> : null;
 }

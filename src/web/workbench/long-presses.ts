@@ -1,5 +1,5 @@
 const HOLD_MS = 500;
-const SLIP_PX = 8;
+const MOVE_TOLERANCE_PX = 8;
 
 /**
  * A finger that rests in one place for half a second asks for the menu, as the other button of a mouse does: not every
@@ -9,28 +9,30 @@ export function listenForLongPresses(): void {
   let timer = 0;
   let start = { x: 0, y: 0 };
   /** The press under way has opened a menu, and is no click any more. */
-  let isLong = false;
+  let isLongPress = false;
   const cancel = (): void => clearTimeout(timer);
   addEventListener('pointerdown', ({ pointerType, target, clientX, clientY }) => {
     cancel();
-    isLong = false;
+    isLongPress = false;
     start = { x: clientX, y: clientY };
     if (pointerType === 'mouse') return;
     timer = window.setTimeout(() => {
       const eventInit = { clientX, clientY, bubbles: true, cancelable: true };
-      isLong = target?.dispatchEvent(new MouseEvent('contextmenu', eventInit)) === false;
+      isLongPress = target?.dispatchEvent(new MouseEvent('contextmenu', eventInit)) === false;
     }, HOLD_MS);
   });
   addEventListener('pointermove', ({ clientX, clientY }) => {
-    if (Math.hypot(clientX - start.x, clientY - start.y) > SLIP_PX) cancel();
+    if (Math.hypot(clientX - start.x, clientY - start.y) > MOVE_TOLERANCE_PX) cancel();
   });
   for (const end of ['pointerup', 'pointercancel', 'contextmenu']) addEventListener(end, cancel);
   addEventListener('pointerup', () =>
     setTimeout(() => {
-      isLong = false;
+      isLongPress = false;
     }),
   );
   // Lifting the finger would move focus to what it lay on, and so close the menu again.
-  addEventListener('touchend', (event) => isLong && event.preventDefault(), { passive: false });
-  addEventListener('click', (event) => isLong && event.stopPropagation(), true);
+  addEventListener('touchend', (event) => isLongPress && event.preventDefault(), {
+    passive: false,
+  });
+  addEventListener('click', (event) => isLongPress && event.stopPropagation(), true);
 }

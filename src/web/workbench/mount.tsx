@@ -2,18 +2,18 @@ import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import type { AppServices } from '../../app/app.ts';
 import { App } from './app.tsx';
-import type { Showing } from './hooks/offer.ts';
+import type { ViewExportRegistry } from './hooks/offer.ts';
 import { PageContext } from './hooks/page.ts';
-import type { FirstPicture } from './painting/cluster-picture.ts';
+import type { PrerenderedPicture } from './painting/cluster-picture.ts';
 
 /** Shows the whole page in place of its skeleton; the drawing moves into it and goes on. */
-export function mount(
+export function mountWorkbench(
   root: HTMLElement,
   app: AppServices,
-  picture: FirstPicture,
-  showing: Showing,
+  picture: PrerenderedPicture,
+  viewExports: ViewExportRegistry,
 ): void {
-  const page = { ...app, picture, showing };
+  const page = { ...app, picture, viewExports };
   createRoot(root).render(
     <StrictMode>
       <PageContext value={page}>

@@ -1,19 +1,19 @@
 import { activePanel } from '../../app/store/settings.ts';
 import type { UserSettings } from '../../app/store/storage.ts';
 import headerStyles from './header/header.module.css';
-import { arrangementFor, QUERIES } from './hooks/arrangement.ts';
+import { LAYOUT_MEDIA_QUERIES, layoutModeFor } from './hooks/arrangement.ts';
 import frameStyles from './layout/frame.module.css';
 import panelStyles from './layout/panels.module.css';
 import clusterStyles from './stage/cluster-view.module.css';
 import stageStyles from './stage/stage.module.css';
 
-export interface Skeleton {
+export interface PageSkeleton {
   readonly page: HTMLElement;
   /** The room of the drawing. */
   readonly canvasHost: HTMLElement;
 }
 
-function box(className: string | undefined, ...children: HTMLElement[]): HTMLElement {
+function createDiv(className: string | undefined, ...children: HTMLElement[]): HTMLElement {
   const element = document.createElement('div');
   if (className) element.className = className;
   element.append(...children);
@@ -24,20 +24,20 @@ function box(className: string | undefined, ...children: HTMLElement[]): HTMLEle
  * The empty regions of the page, each where and as large as React will put it: the same style sheets,
  * and nothing in them yet. Nothing moves when React takes over.
  */
-export function skeleton(settings: UserSettings): Skeleton {
-  const arrangement = arrangementFor({
-    short: matchMedia(QUERIES.short).matches,
-    wide: matchMedia(QUERIES.wide).matches,
+export function createPageSkeleton(settings: UserSettings): PageSkeleton {
+  const arrangement = layoutModeFor({
+    short: matchMedia(LAYOUT_MEDIA_QUERIES.short).matches,
+    wide: matchMedia(LAYOUT_MEDIA_QUERIES.wide).matches,
   });
-  const canvasHost = box(clusterStyles['room']);
-  const panels = box(panelStyles['panels']);
-  const page = box(
+  const canvasHost = createDiv(clusterStyles['room']);
+  const panels = createDiv(panelStyles['panels']);
+  const page = createDiv(
     frameStyles['frame'],
-    box(headerStyles['header']),
-    box(frameStyles['stage'], box(stageStyles['stage'], canvasHost)),
-    box(frameStyles['telling']),
+    createDiv(headerStyles['header']),
+    createDiv(frameStyles['stage'], createDiv(stageStyles['stage'], canvasHost)),
+    createDiv(frameStyles['telling']),
     panels,
-    box(frameStyles['playback']),
+    createDiv(frameStyles['playback']),
   );
   page.dataset['arrangement'] = arrangement;
   page.dataset['tab'] = 'cluster';

@@ -11,39 +11,42 @@ import { browserUrl } from '../../app/url/browser-address.ts';
 import { opensLandingPage } from '../../app/url/link.ts';
 import { DEFAULT_RUN, findPreset } from '../../scenario/presets.ts';
 import type { Run } from '../../scenario/run.ts';
-import type { RestOfPage } from '../landing/header.ts';
-import type { FirstStage } from '../landing/start.ts';
-import { explainTerms } from '../landing/terms/term-popover.ts';
-import { firstPicture } from './first-picture.ts';
-import { Showing } from './hooks/offer.ts';
-import { listenForKeys } from './keys.ts';
+import type { HeaderActions } from '../landing/header.ts';
+import type { LandingApp } from '../landing/start.ts';
+import { installTermPopover } from '../landing/terms/term-popover.ts';
+import { showFirstPicture } from './first-picture.ts';
+import { ViewExportRegistry } from './hooks/offer.ts';
+import { listenForShortcuts } from './keys.ts';
 import { syncLandingPage } from './layout/keep-simple-stage.ts';
-import { focused, focusRegion, focusWhenMounted } from './layout/regions.ts';
+import { focusAdjacentRegion, focusedEntity, focusWhenMounted } from './layout/regions.ts';
 import { listenForLongPresses } from './long-presses.ts';
 import { showLoadFailure } from './notices/incomplete.ts';
 import { reloadPage } from './offline/reload-page.ts';
-import type { FirstPicture } from './painting/cluster-picture.ts';
-import { sheetReady } from './print/sheet-ready.ts';
+import type { PrerenderedPicture } from './painting/cluster-picture.ts';
+import { printSheetReady } from './print/sheet-ready.ts';
 
 const PRINT_UNAVAILABLE_TEXT = 'Printing could not be loaded. Reload the page to print.';
 
 /** What the workbench opens with where nobody asks for anything: six copies, and nothing else to watch. */
-const CALM_RUN: Run = { ...DEFAULT_RUN, scenario: findPreset('one-group') ?? DEFAULT_RUN.scenario };
+const INITIAL_RUN: Run = {
+  ...DEFAULT_RUN,
+  scenario: findPreset('one-group') ?? DEFAULT_RUN.scenario,
+};
 
 /** What the page does for whoever was there before it. */
-export interface WorkbenchHandle extends RestOfPage {
+export interface WorkbenchHandle extends HeaderActions {
   openFile(file: File): Promise<void>;
 }
 
 /** Nothing is drawn yet for the workbench to take over. */
-const NO_PICTURE: FirstPicture = { take: () => null };
+const NO_PICTURE: PrerenderedPicture = { take: () => null };
 
 /**
  * Makes everything behind the page, shows the cluster alive, and brings the page around it: the
  * drawing needs no React, so nobody waits for React to see it. Where the simple stage stands already,
  * its run goes on.
  */
-export function start(root: HTMLElement, first?: FirstStage): WorkbenchHandle {
+export function startWorkbench(root: HTMLElement, landing?: LandingApp): WorkbenchHandle {
   // Asked for first, so that they travel while the picture is made.
   const page = import('./mount.tsx');
   const panels = import('./panels.tsx');
@@ -53,8 +56,8 @@ export function start(root: HTMLElement, first?: FirstStage): WorkbenchHandle {
     storage: browserStorage,
     reducedMotion: prefersReducedMotion,
     focus: {
-      focusRegion,
-      focusedEntity: focused,
+      focusRegion: focusAdjacentRegion,
+      focusedEntity,
       focusFilter: () => {
         app.store.getState().setLanding(false);
         app.store.getState().openPanel('events');
@@ -67,21 +70,21 @@ export function start(root: HTMLElement, first?: FirstStage): WorkbenchHandle {
   };
   const app = createApp(
     platform,
-    first?.playing ?? createPlayer(browserFrameScheduler, CALM_RUN, DEFAULT_PLAYER_HOOKS),
+    landing?.playerHandle ?? createPlayer(browserFrameScheduler, INITIAL_RUN, DEFAULT_PLAYER_HOOKS),
   );
-  const simple = first !== undefined || opensLandingPage(browserUrl.fragment());
+  const simple = landing !== undefined || opensLandingPage(browserUrl.fragment());
   app.store.getState().setLanding(simple);
-  keepTheme(app);
-  explainTerms(app.player, { appUrl: browserUrl.base(), opensNewTab: false });
-  listenForKeys(app);
+  syncTheme(app);
+  installTermPopover(app.player, { appUrl: browserUrl.base(), opensNewTab: false });
+  listenForShortcuts(app);
   listenForLongPresses();
   // Begun first: the room of the first picture depends on which panel is open.
   const started = app.start();
-  const picture = simple ? NO_PICTURE : firstPicture(root, app);
-  const showing = new Showing();
-  const tools = syncLandingPage(app, showing, first, started);
+  const picture = simple ? NO_PICTURE : showFirstPicture(root, app);
+  const showing = new ViewExportRegistry();
+  const tools = syncLandingPage(app, showing, landing, started);
   page.then(
-    ({ mount }) => mount(root, app, picture, showing),
+    ({ mountWorkbench }) => mountWorkbench(root, app, picture, showing),
     () => showLoadFailure(root),
   );
   // Each region says itself that it could not be shown.
@@ -96,12 +99,12 @@ export function start(root: HTMLElement, first?: FirstStage): WorkbenchHandle {
 
 /** The sheet listens to the browser's own printing: all it takes is to be there. */
 async function printPage({ store }: AppServices): Promise<void> {
-  if (await sheetReady) print();
+  if (await printSheetReady) print();
   else store.getState().toast(PRINT_UNAVAILABLE_TEXT, { tone: 'problem' });
 }
 
 /** Theme and palette live on the root element; `theme.js` puts them there before the first paint. */
-function keepTheme({ store }: AppServices): void {
+function syncTheme({ store }: AppServices): void {
   const apply = ({ theme, palette }: UserSettings): void => {
     const root = document.documentElement;
     if (theme === 'system') delete root.dataset['theme'];

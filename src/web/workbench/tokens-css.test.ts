@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { tokensCss } from './tokens-css.ts';
+import { generateTokensCss } from './tokens-css.ts';
 
 it('tokens.css says what the tokens say', async () => {
-  await expect(tokensCss()).toMatchFileSnapshot('tokens.css');
+  await expect(generateTokensCss()).toMatchFileSnapshot('tokens.css');
 });

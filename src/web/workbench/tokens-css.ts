@@ -15,45 +15,45 @@ import {
 
 type Declaration = readonly [property: string, value: string];
 
-const kebab = (name: string): string =>
+const toKebabCase = (name: string): string =>
   name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
-const rem = (pixels: number): string => `${pixels / 16}rem`;
+const toRem = (pixels: number): string => `${pixels / 16}rem`;
 
-const group = <T>(
+const declarationsFor = <T>(
   prefix: string,
   values: Readonly<Record<string, T>>,
-  write: (value: T) => string,
+  format: (value: T) => string,
 ): readonly Declaration[] =>
-  Object.entries(values).map(([name, value]) => [`--${prefix}${kebab(name)}`, write(value)]);
+  Object.entries(values).map(([name, value]) => [`--${prefix}${toKebabCase(name)}`, format(value)]);
 
-const themed = ({ light, dark }: ThemedColor): string =>
+const themedColor = ({ light, dark }: ThemedColor): string =>
   (light === dark ? light : `light-dark(${light}, ${dark})`).toLowerCase();
 
-const rule = (selector: string, declarations: readonly Declaration[]): string =>
+const cssRule = (selector: string, declarations: readonly Declaration[]): string =>
   `  ${selector} {\n${declarations.map(([property, value]) => `    ${property}: ${value};\n`).join('')}  }\n`;
 
 /** The style sheet that `tokens.css` must be. */
-export function tokensCss(): string {
+export function generateTokensCss(): string {
   const { tick, hover, panel, easing } = motionTokens;
   const stripe = `color-mix(in srgb, var(--fail) ${hatchPattern.opacity * 100}%, transparent)`;
   const declarations: readonly Declaration[] = [
     ['color-scheme', 'light dark'],
-    ...group('', colorTokens, themed),
-    ...group('font-', fontFamilies, (family) => family.replaceAll("'", '"')),
-    ...group(
+    ...declarationsFor('', colorTokens, themedColor),
+    ...declarationsFor('font-', fontFamilies, (family) => family.replaceAll("'", '"')),
+    ...declarationsFor(
       'type-',
       typeScale,
       ({ weight, size, line, family }) =>
-        `${weight} ${rem(size)} / ${rem(line)} var(--font-${family})`,
+        `${weight} ${toRem(size)} / ${toRem(line)} var(--font-${family})`,
     ),
-    ...spacingScale.map((pixels): Declaration => [`--space-${pixels}`, rem(pixels)]),
-    ...group('radius-', borderRadii, (pixels) => `${pixels}px`),
-    ...group('border-', borderWidths, (pixels) => `${pixels}px`),
-    ...group('motion-', { tick, hover, panel }, (duration) => `${duration}ms`),
+    ...spacingScale.map((pixels): Declaration => [`--space-${pixels}`, toRem(pixels)]),
+    ...declarationsFor('radius-', borderRadii, (pixels) => `${pixels}px`),
+    ...declarationsFor('border-', borderWidths, (pixels) => `${pixels}px`),
+    ...declarationsFor('motion-', { tick, hover, panel }, (duration) => `${duration}ms`),
     ['--motion-easing', easing],
-    ...group('layer-', zIndexes, String),
-    ['--icon-small', rem(iconSizes.small)],
-    ['--icon-large', rem(iconSizes.large)],
+    ...declarationsFor('layer-', zIndexes, String),
+    ['--icon-small', toRem(iconSizes.small)],
+    ['--icon-large', toRem(iconSizes.large)],
     ['--icon-stroke', String(iconSizes.stroke)],
     [
       '--hatch',
@@ -61,21 +61,21 @@ export function tokensCss(): string {
     ],
     ['--shadow-float', '0 8px 24px var(--shadow)'],
   ];
-  const still = group('motion-', { tick, hover, panel }, () => '0ms');
+  const reducedMotion = declarationsFor('motion-', { tick, hover, panel }, () => '0ms');
   return [
     '/* Generated from src/graphics/scene/theme/tokens.ts and palettes.ts: change it there, then run `npm run fix`. */\n',
     '@layer tokens {\n',
     [
-      rule(':root', declarations),
-      rule(':root[data-theme="light"]', [['color-scheme', 'light']]),
-      rule(':root[data-theme="dark"]', [['color-scheme', 'dark']]),
+      cssRule(':root', declarations),
+      cssRule(':root[data-theme="light"]', [['color-scheme', 'light']]),
+      cssRule(':root[data-theme="dark"]', [['color-scheme', 'dark']]),
       ...Object.entries(paletteOverrides).map(([name, others]) =>
-        rule(`:root[data-palette="${name}"]`, group('', others, themed)),
+        cssRule(`:root[data-palette="${name}"]`, declarationsFor('', others, themedColor)),
       ),
     ].join('\n'),
     '}\n\n',
     '@media (prefers-reduced-motion: reduce) {\n',
-    `  @layer tokens {\n${rule(':root', still).replace(/^(?=.)/gm, '  ')}  }\n`,
+    `  @layer tokens {\n${cssRule(':root', reducedMotion).replace(/^(?=.)/gm, '  ')}  }\n`,
     '}\n',
   ].join('');
 }

@@ -1,4 +1,4 @@
-import type { Deed } from '../../../scenario/acts/act-kind.ts';
+import type { Action } from '../../../scenario/acts/act-kind.ts';
 import type { Theme } from '../theme/palettes.ts';
 import type { DirtyLayers, MeasureText, Rect, Scene } from './display.ts';
 
@@ -30,7 +30,7 @@ export interface HitTarget extends Rect {
   /** What is selected by it; null when it only tells something. */
   readonly entity: EntityRef | null;
   /** What pressing it does to the run, or why that cannot be done now; without it, it selects or tells. */
-  readonly action?: Pick<Deed, 'act' | 'reason' | 'on'>;
+  readonly action?: Pick<Action, 'act' | 'reason' | 'on'>;
   /** Its button comes once somebody turns to the picture. */
   readonly isDeferred?: boolean;
 }

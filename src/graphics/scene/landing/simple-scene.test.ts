@@ -7,7 +7,7 @@ import { findPreset } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import { readMoment } from '../../../web/landing/read-moment.ts';
+import { deriveLandingState } from '../../../web/landing/read-moment.ts';
 import type { DisplayItem, Point, Rect, Scene } from '../drawing/display.ts';
 import { contains, insetRect, overlaps } from '../drawing/geometry.ts';
 import { estimateTextWidth } from '../measure.testkit.ts';
@@ -36,7 +36,7 @@ function momentAt(
   );
   player.seek({ timeUs: millis(ms), n: 0 });
   const lifecycles = new LifecycleTracker(player).current();
-  return readMoment(player.view(), lifecycles, null, {
+  return deriveLandingState(player.view(), lifecycles, null, {
     page: showsPage ? lifecycles.page : null,
     selectedLsn: null,
   }).moment;

@@ -8,26 +8,26 @@ import { createQuestionViewport } from '../../../graphics/scene/world/question-r
 import { adjacentQuestionScreen, type QuestionName } from '../../../lessons/questions/names.ts';
 import { QUESTION_SUMMARIES } from '../../../lessons/questions/words.ts';
 import type { CaptionTerm } from '../../../text/terms.ts';
-import { qrCode } from '../qr-code.ts';
+import { createQrCodeSvg } from '../qr-code.ts';
 import landingStyles from '../simple.module.css';
-import type { PageDisplayOptions, Surrounding } from '../simple-stage.ts';
+import type { PageDisplayOptions, PageShell } from '../simple-stage.ts';
 import styles from './answers-card.module.css';
-import { listenForClicker } from './clicker.ts';
-import { glyphOf } from './glyphs.ts';
-import { QuestionBar } from './question-bar.ts';
-import questions from './questions.module.css';
-import { referenceLinks } from './reference-links.ts';
+import { listenForPresenterKeys } from './clicker.ts';
+import { createQuestionGlyph } from './glyphs.ts';
+import { QuestionNavBar } from './question-bar.ts';
+import questionStyles from './questions.module.css';
+import { createReferenceLinks } from './reference-links.ts';
 
-interface CardParts {
+interface AnswersCardDeps {
   readonly player: RunPlayer;
   readonly questions: QuestionController;
   readonly commands: readonly Command[];
 }
 
-const PRINTER = 'M7 8V4h10v4M7 16H4V8h16v8h-3M7 13h10v7H7z';
+const PRINTER_ICON_PATH = 'M7 8V4h10v4M7 16H4V8h16v8h-3M7 13h10v7H7z';
 
 /** A plain click resumes the question where the user left it. With a modifier key, the browser opens its address. */
-function questionLink(
+function createQuestionLink(
   name: QuestionName,
   title: string,
   open: (name: QuestionName) => void,
@@ -50,62 +50,65 @@ export class AnswersCard {
 
   constructor(
     container: HTMLElement,
-    { player, questions: asking, commands }: CardParts,
-    { header, stage }: Surrounding,
+    { player, questions, commands }: AnswersCardDeps,
+    { header, stage }: PageShell,
   ) {
     this.#container = container;
-    const printing = createButton(
+    const printButton = createButton(
       `${landingStyles['button']} ${landingStyles['line']}`,
       () => void commands.find(({ id }) => id === 'print')?.run(),
-      createSvg('0 0 24 24', PRINTER),
+      createSvg('0 0 24 24', PRINTER_ICON_PATH),
       createElement('span', undefined, 'Print'),
     );
-    printing.ariaLabel = 'Print';
-    header.firstElementChild?.after(printing);
-    const go = (by: 1 | -1): void => {
-      const next = adjacentQuestionScreen('answers', by);
-      if (next) void asking.open(next);
+    printButton.ariaLabel = 'Print';
+    header.firstElementChild?.after(printButton);
+    const navigate = (direction: 1 | -1): void => {
+      const next = adjacentQuestionScreen('answers', direction);
+      if (next) void questions.open(next);
     };
-    const bar = new QuestionBar(player, { go, skip: () => {} });
-    bar.show('answers', { headline: this.says, detail: '', isAnswered: true });
-    stage.append(this.#head(), ...this.#createAnswerList((name) => void asking.open(name)));
+    const bar = new QuestionNavBar(player, { navigate, skip: () => {} });
+    bar.render('answers', { headline: this.says, detail: '', isAnswered: true });
+    stage.append(
+      this.#createHeading(),
+      ...this.#createAnswerList((name) => void questions.open(name)),
+    );
     const regions = { header, stage, playback: bar.root };
     for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });
     this.root = createElement(
       'div',
-      `${landingStyles['simple']} ${questions['asking']} ${styles['answers']}`,
+      `${landingStyles['simple']} ${questionStyles['asking']} ${styles['answers']}`,
       ...Object.values(regions),
     );
     new ResizeObserver(([seen]) => {
       const { width = 0, height = 0 } = seen?.contentRect ?? {};
       this.root.toggleAttribute('data-narrow', createQuestionViewport(width, height).narrow);
     }).observe(this.root);
-    listenForClicker({
+    listenForPresenterKeys({
       isOn: () => this.root.isConnected && 'hall' in this.root.dataset,
-      onward: () => go(1),
-      back: () => go(-1),
+      onward: () => navigate(1),
+      back: () => navigate(-1),
       leave: () => void commands.find(({ id }) => id === 'presenting')?.run(),
     });
   }
 
   /** For people who sit further away: the card alone. */
-  wear({ presents }: Pick<PageDisplayOptions, 'presents'>): void {
-    this.root.toggleAttribute('data-hall', presents);
+  setDisplayOptions({ isPresenting }: Pick<PageDisplayOptions, 'isPresenting'>): void {
+    this.root.toggleAttribute('data-hall', isPresenting);
   }
 
   /** Where the sheet came from, for whoever finds it. */
-  #head(): HTMLElement {
+  #createHeading(): HTMLElement {
     const title = createElement('h2', undefined, this.says);
     title.id = 'says';
     const address = `${location.host}${location.pathname}#q=1`;
-    const invites = createElement(
+    const invitation = createElement(
       'p',
       undefined,
       'Try it yourself',
       createElement('b', undefined, address),
     );
-    const code = qrCode(`${location.protocol}//${address}`);
-    return createElement('div', styles['head'], title, invites, code ?? '');
+    const code = createQrCodeSvg(`${location.protocol}//${address}`);
+    return createElement('div', styles['head'], title, invitation, code ?? '');
   }
 
   #createAnswerList(open: (name: QuestionName) => void): readonly HTMLElement[] {
@@ -114,12 +117,12 @@ export class AnswersCard {
       createElement(
         'li',
         undefined,
-        glyphOf(name),
-        questionLink(name, question, open),
+        createQuestionGlyph(name),
+        createQuestionLink(name, question, open),
         createElement('h2', undefined, ...markGlossaryTerms(answer, seen)),
       ),
     );
-    const more = createElement('nav', undefined, ...referenceLinks());
+    const more = createElement('nav', undefined, ...createReferenceLinks());
     more.ariaLabel = 'Reference';
     const fold = createElement('p', styles['fold'], 'Fold here to quiz yourself.');
     return [createElement('ol', undefined, ...rows), more, fold];

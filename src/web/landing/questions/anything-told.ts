@@ -1,7 +1,7 @@
 import { groupQuorumStatus } from '../../../analysis/history/group-standing.ts';
 import type { QuestionCaption, QuestionMoment } from '../../../lessons/questions/question.ts';
 import { clusterStatusCaption } from '../../../lessons/questions/told.ts';
-import { sentenceOf } from '../sentence.ts';
+import { landingCaption } from '../sentence.ts';
 
 /** What is true of any cluster: said where a question has nothing of its own to say. */
 export function fallbackCaption(moment: QuestionMoment): QuestionCaption {
@@ -9,7 +9,13 @@ export function fallbackCaption(moment: QuestionMoment): QuestionCaption {
   const statusCaption = lostCommitLsn === null ? clusterStatusCaption(moment) : null;
   if (statusCaption) return statusCaption;
   const quorumStatus = groupQuorumStatus(view, group, write);
-  const done = run.interventions.filter(({ at }) => at.timeUs <= view.timeUs);
-  const { headline, detail } = sentenceOf({ view, group, quorumStatus, done, lost: lostCommitLsn });
+  const interventions = run.interventions.filter(({ at }) => at.timeUs <= view.timeUs);
+  const { headline, detail } = landingCaption({
+    view,
+    group,
+    quorumStatus,
+    interventions,
+    lostCommitLsn,
+  });
   return { headline, detail };
 }

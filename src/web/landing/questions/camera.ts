@@ -14,92 +14,99 @@ import {
   transitionLayers,
 } from '../../../graphics/scene/world/between.ts';
 
-const MOVE_MS = 760;
+const TRANSITION_MS = 760;
 /** What is new takes the first frames longer: the way begins when one comes as soon as this, or after a while. */
-const FLOWS_MS = 40;
+const SMOOTH_FRAME_MS = 40;
 const MAX_START_DELAY_MS = 500;
 /** More pixels a side than this cost frames while everything moves. */
 const MAX_PIXEL_RATIO = 2;
 
 /** What moves need not be sharp: half as many pixels are painted twice as fast. */
-const SHARPNESS = 0.7;
+const RESOLUTION_SCALE = 0.7;
 
-const frontLoaded = easePolyOut.exponent(1.7);
+const easeOut = easePolyOut.exponent(1.7);
 /** Begins gently and ends more gently still. */
-const eased = (share: number): number => easeSinInOut(frontLoaded(share));
+const easeTransition = (progress: number): number => easeSinInOut(easeOut(progress));
 
 /** Moves from one picture to the next in one space, over what is drawn below. */
-export class Camera {
-  readonly #drawing: HTMLElement;
-  readonly #covers: (on: boolean) => void;
+export class TransitionAnimator {
+  readonly #container: HTMLElement;
+  readonly #onCoverChange: (on: boolean) => void;
   readonly #sprites = createSpriteCache();
   /** Kept between two moves: memory that is new costs several frames. */
   #buffer: CanvasBuffer<HTMLCanvasElement> | null = null;
-  #frame = 0;
+  #frameRequest = 0;
 
-  /** `covers`: hears whether it hides what is drawn below. */
-  constructor(drawing: HTMLElement, covers: (on: boolean) => void = () => {}) {
-    this.#drawing = drawing;
-    this.#covers = covers;
+  /** `onCoverChange`: hears whether it hides what is drawn below. */
+  constructor(container: HTMLElement, onCoverChange: (on: boolean) => void = () => {}) {
+    this.#container = container;
+    this.#onCoverChange = onCoverChange;
   }
 
-  #laid(): CanvasBuffer<HTMLCanvasElement> {
+  #ensureOverlay(): CanvasBuffer<HTMLCanvasElement> {
     this.#buffer ??= createCanvasBuffer(document.createElement('canvas'));
     const { canvas } = this.#buffer;
     // After a fault the picture below has a new canvas.
-    if (canvas === this.#drawing.lastChild) return this.#buffer;
+    if (canvas === this.#container.lastChild) return this.#buffer;
     canvas.style.cssText = 'position:absolute;inset:0;inline-size:100%;block-size:100%';
     canvas.setAttribute('aria-hidden', 'true');
-    this.#drawing.append(canvas);
+    this.#container.append(canvas);
     return this.#buffer;
   }
 
   /** `to` may change on the way: time goes on meanwhile. */
-  move(from: DiagramFrame, to: () => DiagramFrame): void {
-    cancelAnimationFrame(this.#frame);
-    const buffer = this.#laid();
-    const { clientWidth, clientHeight } = this.#drawing;
-    const density = Math.min(MAX_PIXEL_RATIO, devicePixelRatio || 1) * SHARPNESS;
+  animate(from: DiagramFrame, to: () => DiagramFrame): void {
+    cancelAnimationFrame(this.#frameRequest);
+    const buffer = this.#ensureOverlay();
+    const { clientWidth, clientHeight } = this.#container;
+    const pixelRatio = Math.min(MAX_PIXEL_RATIO, devicePixelRatio || 1) * RESOLUTION_SCALE;
     resizeCanvasBuffer(
       buffer,
-      Math.round(clientWidth * density),
-      Math.round(clientHeight * density),
+      Math.round(clientWidth * pixelRatio),
+      Math.round(clientHeight * pixelRatio),
     );
-    const paint = (share: number): void =>
-      this.#paint(buffer, transitionLayers(from, to(), eased(share)), density);
-    const untilMs = performance.now() + MAX_START_DELAY_MS;
+    const paint = (progress: number): void =>
+      this.#paint(buffer, transitionLayers(from, to(), easeTransition(progress)), pixelRatio);
+    const startDeadlineMs = performance.now() + MAX_START_DELAY_MS;
     let lastMs: number | null = null;
-    let beganMs: number | null = null;
-    const next = (nowMs: number): void => {
-      const flows = lastMs !== null && nowMs - lastMs < FLOWS_MS;
-      if (flows || nowMs > untilMs) beganMs ??= nowMs;
+    let startMs: number | null = null;
+    const onFrame = (nowMs: number): void => {
+      const isSmooth = lastMs !== null && nowMs - lastMs < SMOOTH_FRAME_MS;
+      if (isSmooth || nowMs > startDeadlineMs) startMs ??= nowMs;
       lastMs = nowMs;
-      const share = beganMs === null ? 0 : (nowMs - beganMs) / MOVE_MS;
-      if (share < 1) {
-        paint(share);
-        this.#frame = requestAnimationFrame(next);
+      const progress = startMs === null ? 0 : (nowMs - startMs) / TRANSITION_MS;
+      if (progress < 1) {
+        paint(progress);
+        this.#frameRequest = requestAnimationFrame(onFrame);
         return;
       }
       buffer.canvas.hidden = true;
-      this.#covers(false);
+      this.#onCoverChange(false);
     };
     paint(0);
     buffer.canvas.hidden = false;
-    this.#covers(true);
-    this.#frame = requestAnimationFrame(next);
+    this.#onCoverChange(true);
+    this.#frameRequest = requestAnimationFrame(onFrame);
   }
 
   #paint(
     { canvas, context }: CanvasBuffer,
-    passages: readonly TransitionLayer[],
-    density: number,
+    layers: readonly TransitionLayer[],
+    pixelRatio: number,
   ): void {
     context.resetTransform();
     context.fillStyle = sceneColors(currentTheme()).stage;
     context.fillRect(0, 0, canvas.width, canvas.height);
-    for (const { items, scale, x, y, opacity } of passages) {
+    for (const { items, scale, x, y, opacity } of layers) {
       if (opacity === 0) continue;
-      context.setTransform(density * scale, 0, 0, density * scale, density * x, density * y);
+      context.setTransform(
+        pixelRatio * scale,
+        0,
+        0,
+        pixelRatio * scale,
+        pixelRatio * x,
+        pixelRatio * y,
+      );
       const faded =
         opacity === 1
           ? items

@@ -9,7 +9,7 @@ interface PresenterKeyHandlers {
 type PresenterCommand = Exclude<keyof PresenterKeyHandlers, 'isOn'>;
 
 /** What the keys of a presenter's remote mean, which also are those under a lecturer's hand. */
-const MEANT: Readonly<Record<string, PresenterCommand>> = {
+const COMMAND_BY_KEY: Readonly<Record<string, PresenterCommand>> = {
   ' ': 'onward',
   Enter: 'onward',
   ArrowRight: 'onward',
@@ -22,23 +22,23 @@ const MEANT: Readonly<Record<string, PresenterCommand>> = {
   Escape: 'leave',
 };
 
-function meantBy({
+function commandForKey({
   key,
   ctrlKey,
   metaKey,
   altKey,
   target,
 }: KeyboardEvent): PresenterCommand | undefined {
-  const isElsewhere = target instanceof Element && target.closest('[role=dialog], [role=menu]');
-  return ctrlKey || metaKey || altKey || isElsewhere ? undefined : MEANT[key];
+  const isInOverlay = target instanceof Element && target.closest('[role=dialog], [role=menu]');
+  return ctrlKey || metaKey || altKey || isInOverlay ? undefined : COMMAND_BY_KEY[key];
 }
 
 /** In a lecture hall one key does what is proposed, then goes on; another takes it back. */
-export function listenForClicker(handlers: PresenterKeyHandlers): void {
+export function listenForPresenterKeys(handlers: PresenterKeyHandlers): void {
   addEventListener(
     'keydown',
     (event) => {
-      const command = handlers.isOn() ? meantBy(event) : undefined;
+      const command = handlers.isOn() ? commandForKey(event) : undefined;
       if (!command) return;
       // No other key may mean something else at the same time.
       event.preventDefault();

@@ -6,61 +6,64 @@ import { openStoryList } from '../../../app/story/story-list.ts';
 import { entityIdAt } from '../../../graphics/scene/world/between.ts';
 import { landingDiagramFrame } from '../../../graphics/scene/world/first-sight.ts';
 import { isNodeReachable } from '../../../status/components/machines.ts';
-import { type LandingPage, STORY_ID } from '../simple-stage.ts';
-import { listenForClicker } from './clicker.ts';
-import { QuestionList } from './question-list.ts';
+import { type LandingPage, STORY_PANEL_ID } from '../simple-stage.ts';
+import { listenForPresenterKeys } from './clicker.ts';
+import { QuestionListDialog } from './question-list.ts';
 import { listenForZoom } from './zoom-input.ts';
 
 /** From the first stage, too, one can look closer, or from farther away. */
-export function letZoom(
-  first: Pick<LandingPage, 'root' | 'displayList'>,
+export function enableLandingZoom(
+  landingPage: Pick<LandingPage, 'root' | 'displayList'>,
   asking: QuestionController,
 ): void {
-  const stage = first.root.querySelector('main');
+  const stage = landingPage.root.querySelector('main');
   if (!stage) return;
-  listenForZoom(stage, (by, at) => {
+  listenForZoom(stage, (direction, point) => {
     // There the story is read.
-    if (stage.querySelector(`#${STORY_ID}:not([hidden])`)) return;
-    const name = at && entityIdAt(landingDiagramFrame(first.displayList()), at);
-    void asking.zoom(by, name);
+    if (stage.querySelector(`#${STORY_PANEL_ID}:not([hidden])`)) return;
+    const name = point && entityIdAt(landingDiagramFrame(landingPage.displayList()), point);
+    void asking.zoom(direction, name);
   });
 }
 
-/** Lists the questions over the first stage. `goOn` opens the second one, with a transition between the pictures. */
-export function openList(
-  first: Pick<LandingPage, 'root' | 'stopStepping'>,
+/** Lists the questions over the first stage. `openSecondQuestion` opens the second one, with a transition between the pictures. */
+export function openQuestionList(
+  landingPage: Pick<LandingPage, 'root' | 'stopStepping'>,
   { store, questions, story }: AppServices,
-  goOn: () => void,
+  openSecondQuestion: () => void,
 ): void {
-  const list = new QuestionList({
-    open: (name) => (name === 'write' ? goOn() : void questions.open(name)),
-    stay: () => first.stopStepping(),
-    read: (page) => {
+  const list = new QuestionListDialog({
+    open: (name) => (name === 'write' ? openSecondQuestion() : void questions.open(name)),
+    onSelectCurrent: () => landingPage.stopStepping(),
+    openStoryList: (page) => {
       questions.saveState();
       openStoryList(store, story, page);
     },
   });
   list.root.addEventListener('close', () => list.root.remove());
-  first.root.append(list.root);
+  landingPage.root.append(list.root);
   list.open('copies', store.getState().settings.seen);
 }
 
-interface Hall {
+interface PresenterKeyDeps {
   readonly player: RunPlayer;
   readonly store: AppStore;
-  goOn(): void;
+  openSecondQuestion(): void;
 }
 
 /** On the first stage a lecturer's key kills one copy after another, until the question is answered. */
-export function lectureOn(first: LandingPage, { player, store, goOn }: Hall): void {
-  listenForClicker({
+export function enableLandingPresenterKeys(
+  landingPage: LandingPage,
+  { player, store, openSecondQuestion }: PresenterKeyDeps,
+): void {
+  listenForPresenterKeys({
     isOn: () => {
       const { presenting, story } = store.getState();
-      return presenting && story === null && first.root.isConnected;
+      return presenting && story === null && landingPage.root.isConnected;
     },
     onward: () => {
       const next = player.view().hosts.find(isNodeReachable);
-      if (first.goesOn() || !next) goOn();
+      if (landingPage.isReadyToAdvance() || !next) openSecondQuestion();
       else player.executeAct({ op: 'crash', target: next.id });
     },
     back: () => player.undo(),

@@ -4,16 +4,16 @@ import type { QuestionName } from '../../../lessons/questions/names.ts';
 import styles from './glyphs.module.css';
 
 /** The small picture of a question. */
-export function glyphOf(name: QuestionName): SVGSVGElement {
+export function createQuestionGlyph(name: QuestionName): SVGSVGElement {
   const { left, parts } = QUESTION_GLYPHS[name];
-  const drawn = createSvg('-40 -40 80 80', ...parts.map(([, path]) => path));
-  drawn.classList.add(styles['glyph'] ?? '');
+  const glyph = createSvg('-40 -40 80 80', ...parts.map(([, path]) => path));
+  glyph.classList.add(styles['glyph'] ?? '');
   // Where it stands above words it begins where they do.
-  drawn.style.setProperty('--aside', `${(100 * (40 + left)) / 80}%`);
+  glyph.style.setProperty('--aside', `${(100 * (40 + left)) / 80}%`);
   parts.forEach(([className, , transform], i) => {
-    const path = drawn.children[i];
+    const path = glyph.children[i];
     path?.setAttribute('class', styles[className] ?? '');
     if (transform) path?.setAttribute('transform', transform);
   });
-  return drawn;
+  return glyph;
 }

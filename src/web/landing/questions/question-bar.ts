@@ -14,102 +14,104 @@ import styles from './questions.module.css';
 /** The track of a question is at least so many events long, and always a little longer than what has happened. */
 const MIN_TIMELINE_EVENTS = 200;
 const HEADROOM_FACTOR = 1.15;
-const SKIP = 'Skip to what happens next';
+const SKIP_LABEL = 'Skip to what happens next';
 
 /** The way back, time, and the way on. */
-export class QuestionBar {
+export class QuestionNavBar {
   readonly root = createElement('footer', styles['bar']);
   readonly #player: RunPlayer;
-  readonly #back: HTMLButtonElement;
-  readonly #on: HTMLButtonElement;
-  readonly #film = createElement('div', styles['film']);
+  readonly #backButton: HTMLButtonElement;
+  readonly #nextButton: HTMLButtonElement;
+  readonly #progress = createElement('div', styles['film']);
   readonly #slider = createElement('input', undefined);
   readonly #clock = createElement('output', landingStyles['clock']);
   #name: QuestionScreenName | null = null;
   /** In a cluster of one's own the way on is to what happens next. */
-  #skips = false;
-  #shown = '';
+  #isSkipMode = false;
+  #renderedKey = '';
   /** How many events were over when the question was asked. */
-  #from = 0;
+  #startCount = 0;
 
-  constructor(player: RunPlayer, acts: { go(by: 1 | -1): void; skip(): void }) {
+  constructor(player: RunPlayer, callbacks: { navigate(by: 1 | -1): void; skip(): void }) {
     this.#player = player;
     const line = `${landingStyles['button']} ${landingStyles['line']}`;
-    this.#back = createButton(
+    this.#backButton = createButton(
       `${line} ${landingStyles['round']} ${styles['back']}`,
-      () => acts.go(-1),
+      () => callbacks.navigate(-1),
       createIcon('back'),
     );
-    this.#on = createButton(line, () => {
-      if (this.#on.ariaDisabled === 'true') return;
-      if (this.#skips) acts.skip();
-      else acts.go(1);
+    this.#nextButton = createButton(line, () => {
+      if (this.#nextButton.ariaDisabled === 'true') return;
+      if (this.#isSkipMode) callbacks.skip();
+      else callbacks.navigate(1);
     });
     Object.assign(this.#slider, { type: 'range', step: '1' });
     this.#slider.ariaLabel = 'Time';
-    this.#slider.addEventListener('input', () => this.#goTo(this.#slider.valueAsNumber));
+    this.#slider.addEventListener('input', () => this.#seekToEvent(this.#slider.valueAsNumber));
     this.root.ariaLabel = 'Playback';
-    this.root.append(this.#back, this.#film, this.#clock, this.#on);
+    this.root.append(this.#backButton, this.#progress, this.#clock, this.#nextButton);
   }
 
-  #goTo(count: number): void {
+  #seekToEvent(count: number): void {
     // Whoever drags the slider has moved it: it may have to go back.
-    this.#shown = '';
+    this.#renderedKey = '';
     const { from, to } = this.#player.cachedRange();
     const event = this.#player.eventAt(Math.max(from, Math.min(count, to)));
     if (event) this.#player.seek({ timeUs: event.timeUs, n: event.n });
   }
 
-  show(
+  render(
     name: QuestionScreenName,
     { isAnswered = false, isWaiting, inputs = [] }: QuestionCaption,
   ): void {
     // What sliders tell is true at any time.
-    const hasTime = !inputs.some(({ kind }) => kind === 'slider');
-    if (name !== this.#name) this.#turn(name, hasTime);
+    const hasTimeline = !inputs.some(({ kind }) => kind === 'slider');
+    if (name !== this.#name) this.#setQuestion(name, hasTimeline);
     const filled = isWaiting === true || isAnswered;
-    this.#on.dataset['answered'] = String(isAnswered);
-    this.#on.ariaDisabled = String(isWaiting === false);
-    this.#on.className = `${landingStyles['button']} ${landingStyles[filled ? 'filled' : 'line']} ${styles['on']}`;
-    this.#showTime();
+    this.#nextButton.dataset['answered'] = String(isAnswered);
+    this.#nextButton.ariaDisabled = String(isWaiting === false);
+    this.#nextButton.className = `${landingStyles['button']} ${landingStyles[filled ? 'filled' : 'line']} ${styles['on']}`;
+    this.#renderTime();
   }
 
-  #turn(name: QuestionScreenName, hasTime: boolean): void {
+  #setQuestion(name: QuestionScreenName, hasTimeline: boolean): void {
     this.#name = name;
-    this.#from = this.#player.count();
-    this.#skips = name === 'own';
-    this.#clock.hidden = !this.#skips;
-    const here = (questionNumber(name) ?? QUESTION_SUMMARIES.length + 1) - 1;
-    const stretches = (this.#skips ? [here] : QUESTION_SUMMARIES.map((_, i) => i)).map((i) => {
-      const isTime = i === here && hasTime;
-      const stretch = createElement(
-        'span',
-        isTime ? landingStyles['time'] : undefined,
-        ...(isTime ? [this.#slider] : []),
-      );
-      stretch.dataset['is'] = isTime ? 'here' : i > here ? 'ahead' : 'over';
-      return stretch;
-    });
-    this.#film.replaceChildren(...stretches);
-    const [before, next] = [adjacentQuestionScreen(name, -1), adjacentQuestionScreen(name, 1)];
-    this.#back.ariaLabel = before ? `Back: ${questionScreenTitle(before)}` : 'Back';
-    this.#back.hidden = before === null || this.#skips;
-    const onward = this.#skips ? SKIP : next && questionScreenTitle(next);
-    this.#on.hidden = onward === null;
-    this.#on.replaceChildren(onward ?? '', createIcon('next'));
+    this.#startCount = this.#player.count();
+    this.#isSkipMode = name === 'own';
+    this.#clock.hidden = !this.#isSkipMode;
+    const currentIndex = (questionNumber(name) ?? QUESTION_SUMMARIES.length + 1) - 1;
+    const sections = (this.#isSkipMode ? [currentIndex] : QUESTION_SUMMARIES.map((_, i) => i)).map(
+      (i) => {
+        const isTimeline = i === currentIndex && hasTimeline;
+        const section = createElement(
+          'span',
+          isTimeline ? landingStyles['time'] : undefined,
+          ...(isTimeline ? [this.#slider] : []),
+        );
+        section.dataset['is'] = isTimeline ? 'here' : i > currentIndex ? 'ahead' : 'over';
+        return section;
+      },
+    );
+    this.#progress.replaceChildren(...sections);
+    const [previous, next] = [adjacentQuestionScreen(name, -1), adjacentQuestionScreen(name, 1)];
+    this.#backButton.ariaLabel = previous ? `Back: ${questionScreenTitle(previous)}` : 'Back';
+    this.#backButton.hidden = previous === null || this.#isSkipMode;
+    const nextLabel = this.#isSkipMode ? SKIP_LABEL : next && questionScreenTitle(next);
+    this.#nextButton.hidden = nextLabel === null;
+    this.#nextButton.replaceChildren(nextLabel ?? '', createIcon('next'));
   }
 
-  #showTime(): void {
+  #renderTime(): void {
     const player = this.#player;
     const count = player.count();
-    const from = Math.min(this.#from, count);
+    const from = Math.min(this.#startCount, count);
     const length = Math.max(
       MIN_TIMELINE_EVENTS,
       Math.ceil((player.cachedRange().to - from) * HEADROOM_FACTOR),
     );
     const key = `${from}/${count}/${length}`;
-    if (key === this.#shown) return;
-    this.#shown = key;
+    if (key === this.#renderedKey) return;
+    this.#renderedKey = key;
     Object.assign(this.#slider, { min: String(from), max: String(from + length) });
     this.#slider.valueAsNumber = count;
     const time = formatClockTime(player.position().timeUs);

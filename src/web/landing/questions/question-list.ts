@@ -3,98 +3,102 @@ import { findNearestInDirection, isArrowKey } from '../../../graphics/scene/draw
 import type { QuestionName, QuestionScreenName } from '../../../lessons/questions/names.ts';
 import { QUESTION_SUMMARIES, questionScreenTitle } from '../../../lessons/questions/words.ts';
 import landingStyles from '../simple.module.css';
-import { glyphOf } from './glyphs.ts';
+import { createQuestionGlyph } from './glyphs.ts';
 import styles from './question-list.module.css';
-import { referenceLinks } from './reference-links.ts';
+import { createReferenceLinks } from './reference-links.ts';
 
-interface ListActs {
+interface QuestionListCallbacks {
   open(name: QuestionScreenName): void;
   /** Called instead of `open` for the current question. */
-  stay?(): void;
+  onSelectCurrent?(): void;
   /** Opens one of the lists that the story has. */
-  read(page: 'chapters' | 'puzzles'): void;
+  openStoryList(page: 'chapters' | 'puzzles'): void;
 }
 
-const CROSS = 'M6 6l12 12M18 6L6 18';
+const CLOSE_ICON_PATH = 'M6 6l12 12M18 6L6 18';
 
 /** All questions in place of the stage: which were seen, and where somebody is. */
-export class QuestionList {
+export class QuestionListDialog {
   readonly root = createElement('dialog', styles['list']);
-  readonly #acts: ListActs;
+  readonly #callbacks: QuestionListCallbacks;
 
-  constructor(acts: ListActs) {
-    this.#acts = acts;
+  constructor(callbacks: QuestionListCallbacks) {
+    this.#callbacks = callbacks;
     this.root.ariaLabel = 'Questions';
-    this.root.addEventListener('keydown', (event) => this.#move(event));
+    this.root.addEventListener('keydown', (event) => this.#onArrowKey(event));
   }
 
   /** Where the browser gives the focus back when it closes is where it was. */
-  open(here: QuestionScreenName, seen: readonly QuestionScreenName[]): void {
+  open(current: QuestionScreenName, seen: readonly QuestionScreenName[]): void {
     const close = createButton(
       `${landingStyles['button']} ${styles['close']}`,
       () => this.root.close(),
-      createSvg('0 0 24 24', CROSS),
+      createSvg('0 0 24 24', CLOSE_ICON_PATH),
       createElement('span', undefined, 'Close'),
     );
     close.ariaLabel = 'Close';
     const rows = QUESTION_SUMMARIES.map(({ name }) =>
-      createElement('li', undefined, this.#row(name, name === here, seen.includes(name))),
+      createElement('li', undefined, this.#createRow(name, name === current, seen.includes(name))),
     );
-    this.root.replaceChildren(close, createElement('ol', undefined, ...rows), this.#more(here));
+    this.root.replaceChildren(
+      close,
+      createElement('ol', undefined, ...rows),
+      this.#createFooterNav(current),
+    );
     this.root.showModal();
     this.root.querySelector<HTMLElement>('[aria-current]')?.focus();
   }
 
-  #row(name: QuestionName, isHere: boolean, isSeen: boolean): HTMLElement {
-    const row = this.#leadsTo(name, isHere);
-    const glyph = glyphOf(name);
+  #createRow(name: QuestionName, isCurrent: boolean, isSeen: boolean): HTMLElement {
+    const row = this.#createQuestionButton(name, isCurrent);
+    const glyph = createQuestionGlyph(name);
     glyph.classList.add(styles['glyph'] ?? '');
     row.prepend(glyph);
-    if (isHere) row.append(createElement('small', undefined, 'current'));
+    if (isCurrent) row.append(createElement('small', undefined, 'current'));
     else if (isSeen) {
       const mark = createElement('small', undefined, createIcon('done'));
       mark.role = 'img';
       mark.ariaLabel = 'answered';
       row.append(mark);
     }
-    row.dataset['is'] = isHere ? 'here' : isSeen ? 'seen' : 'ahead';
+    row.dataset['is'] = isCurrent ? 'here' : isSeen ? 'seen' : 'ahead';
     return row;
   }
 
-  #leadsTo(name: QuestionScreenName, isHere: boolean): HTMLButtonElement {
-    const made = this.#closes(questionScreenTitle(name), () =>
-      isHere ? this.#acts.stay?.() : this.#acts.open(name),
+  #createQuestionButton(name: QuestionScreenName, isCurrent: boolean): HTMLButtonElement {
+    const control = this.#createClosingButton(questionScreenTitle(name), () =>
+      isCurrent ? this.#callbacks.onSelectCurrent?.() : this.#callbacks.open(name),
     );
-    if (isHere) made.ariaCurrent = 'step';
-    return made;
+    if (isCurrent) control.ariaCurrent = 'step';
+    return control;
   }
 
-  #closes(label: string, then: () => void): HTMLButtonElement {
+  #createClosingButton(label: string, callback: () => void): HTMLButtonElement {
     return createButton(
       undefined,
       () => {
         this.root.close();
-        then();
+        callback();
       },
       createElement('span', undefined, label),
     );
   }
 
   /** What else there is, quietly. */
-  #more(here: QuestionScreenName): HTMLElement {
+  #createFooterNav(current: QuestionScreenName): HTMLElement {
     const stops = ['answers', 'own'] as const;
     return createElement(
       'nav',
       undefined,
-      ...stops.map((name) => this.#leadsTo(name, name === here)),
-      this.#closes('Chapters', () => this.#acts.read('chapters')),
-      this.#closes('Puzzles', () => this.#acts.read('puzzles')),
-      ...referenceLinks(),
+      ...stops.map((name) => this.#createQuestionButton(name, name === current)),
+      this.#createClosingButton('Chapters', () => this.#callbacks.openStoryList('chapters')),
+      this.#createClosingButton('Puzzles', () => this.#callbacks.openStoryList('puzzles')),
+      ...createReferenceLinks(),
     );
   }
 
   /** Arrow keys go to the nearest button or link that way. */
-  #move(event: KeyboardEvent): void {
+  #onArrowKey(event: KeyboardEvent): void {
     const { key, target, altKey, ctrlKey, metaKey, shiftKey } = event;
     if (!isArrowKey(key) || altKey || ctrlKey || metaKey || shiftKey) return;
     if (!(target instanceof HTMLElement)) return;

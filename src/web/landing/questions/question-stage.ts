@@ -33,14 +33,14 @@ import type {
 } from '../../../lessons/questions/question.ts';
 import { parseStepRef } from '../../../lessons/steps/place.ts';
 import landingStyles from '../simple.module.css';
-import type { LandingPage, PageDisplayOptions, Surrounding } from '../simple-stage.ts';
+import type { LandingPage, PageDisplayOptions, PageShell } from '../simple-stage.ts';
 import { fallbackCaption } from './anything-told.ts';
-import { Camera } from './camera.ts';
-import { listenForClicker } from './clicker.ts';
-import { QuestionBar } from './question-bar.ts';
-import { QuestionList } from './question-list.ts';
+import { TransitionAnimator } from './camera.ts';
+import { listenForPresenterKeys } from './clicker.ts';
+import { QuestionNavBar } from './question-bar.ts';
+import { QuestionListDialog } from './question-list.ts';
 import styles from './questions.module.css';
-import { SqlLine } from './sql-line.ts';
+import { SqlInputForm } from './sql-line.ts';
 import { QuestionCaptionBox } from './telling-box.ts';
 import { listenForZoom } from './zoom-input.ts';
 
@@ -48,12 +48,12 @@ import { listenForZoom } from './zoom-input.ts';
 const SQL_GAP_PX = 12;
 
 /** A phone held sideways: words stand beside the picture. */
-const SIDEWAYS = { minWidthPx: 600, maxHeightPx: 480 };
+const LANDSCAPE_BREAKPOINT = { minWidthPx: 600, maxHeightPx: 480 };
 
 /** By then what the present question takes is there. */
-const PREPARE_MS = 1_000;
+const PRELOAD_DELAY_MS = 1_000;
 
-interface StageParts {
+interface QuestionPageDeps {
   readonly playing: PlayerHandle;
   readonly questions: QuestionController;
   readonly store: AppStore;
@@ -62,56 +62,60 @@ interface StageParts {
 }
 
 /** One question at a time: its picture, its sentence, what to do, and the way on. Knows no React. */
-export class QuestionStage {
+export class QuestionPage {
   readonly root: HTMLElement;
-  readonly #parts: StageParts;
+  readonly #deps: QuestionPageDeps;
   readonly #container: HTMLElement;
   readonly #host: PictureHost<HitTarget>;
   readonly #captionBox: QuestionCaptionBox;
-  readonly #sql: SqlLine;
-  readonly #bar: QuestionBar;
-  readonly #list: QuestionList;
+  readonly #sql: SqlInputForm;
+  readonly #bar: QuestionNavBar;
+  readonly #list: QuestionListDialog;
   readonly #fade = createElement('div', landingStyles['fade']);
   #isShown = false;
-  #isInHall = false;
+  #isPresenting = false;
   /** The question after which the next one was brought. */
-  #prepared: QuestionScreenName | null = null;
+  #preloadedAfter: QuestionScreenName | null = null;
   #viewport: QuestionViewport;
-  readonly #camera: Camera;
+  readonly #animator: TransitionAnimator;
   /** Moves on the first stage. */
-  #cameraHome: Camera | null = null;
+  #landingAnimator: TransitionAnimator | null = null;
   /** What was drawn last. */
   #lastFrame: DiagramFrame | null = null;
   /** The question that is drawn, and what draws it. */
-  #drawn: { readonly question: Question; readonly draw: QuestionRenderer } | null = null;
+  #renderer: { readonly question: Question; readonly draw: QuestionRenderer } | null = null;
 
-  constructor(container: HTMLElement, parts: StageParts, { header, stage, openMenu }: Surrounding) {
-    const { playing, questions, store, story } = parts;
+  constructor(
+    container: HTMLElement,
+    deps: QuestionPageDeps,
+    { header, stage, openMenu }: PageShell,
+  ) {
+    const { playing, questions, store, story } = deps;
     this.#container = container;
-    this.#parts = parts;
+    this.#deps = deps;
     this.#captionBox = new QuestionCaptionBox({
-      press: (action) => this.#press(action),
-      choose: (slider, step) => {
+      runAction: (action) => this.#runAction(action),
+      setSlider: (slider, step) => {
         // Where a slider leads is shown at once.
         this.#lastFrame = null;
         questions.setSlider(slider, step);
       },
       undo: () => playing.player.undo(),
-      readOn: (chapter) => {
+      openChapter: (chapter) => {
         questions.saveState();
         void story.open(parseStepRef(chapter));
       },
-      list: () => this.#list.open(store.getState().question, store.getState().settings.seen),
+      openList: () => this.#list.open(store.getState().question, store.getState().settings.seen),
     });
-    this.#list = new QuestionList({
+    this.#list = new QuestionListDialog({
       open: (name) => void questions.open(name),
-      read: (page) => {
+      openStoryList: (page) => {
         questions.saveState();
         openStoryList(store, story, page);
       },
     });
-    this.#bar = new QuestionBar(playing.player, {
-      go: (by) => this.#go(by),
+    this.#bar = new QuestionNavBar(playing.player, {
+      navigate: (direction) => this.#navigate(direction),
       skip: () => void questions.skipToNextEvent(),
     });
     stage.setAttribute('aria-labelledby', 'says');
@@ -125,15 +129,15 @@ export class QuestionStage {
     );
     container.append(this.root);
     this.#host = new PictureHost(stage, {
-      onInvalidate: () => this.#arrange(),
+      onInvalidate: () => this.#applyLayout(),
       // What has no power can be looked into.
       activate: ({ action, id }) =>
         void (action?.act ? questions.act(action.act) : questions.zoom(1, id)),
       openMenu,
     });
-    this.#camera = new Camera(this.#host.drawing, (on) => this.#host.setCovered(on));
+    this.#animator = new TransitionAnimator(this.#host.drawing, (on) => this.#host.setCovered(on));
     this.#host.drawing.after(this.#fade);
-    this.#sql = new SqlLine({ ...parts, player: playing.player });
+    this.#sql = new SqlInputForm({ ...deps, player: playing.player });
     stage.append(this.#sql.root, this.#captionBox.root);
     this.#viewport = createQuestionViewport(
       this.#host.viewport.widthPx,
@@ -143,33 +147,33 @@ export class QuestionStage {
     questions.subscribe(() => this.paint());
     listenForZoom(
       stage,
-      (by, at) => void questions.zoom(by, at && entityIdAt(this.#lastFrame, at)),
+      (direction, at) => void questions.zoom(direction, at && entityIdAt(this.#lastFrame, at)),
     );
-    listenForClicker({
-      isOn: () => this.#isShown && this.#isInHall,
-      onward: () => this.#onward(),
-      back: () => this.#backward(),
+    listenForPresenterKeys({
+      isOn: () => this.#isShown && this.#isPresenting,
+      onward: () => this.#presenterNext(),
+      back: () => this.#presenterBack(),
       leave: () => store.getState().setPresenting(false),
     });
   }
 
   /** For people who sit further away: the picture and its sentence alone. */
-  wear({ presents }: Pick<PageDisplayOptions, 'presents'>): void {
-    if (this.#isInHall === presents) return;
-    this.#isInHall = presents;
-    this.root.toggleAttribute('data-hall', presents);
-    this.#arrange();
+  setDisplayOptions({ isPresenting }: Pick<PageDisplayOptions, 'isPresenting'>): void {
+    if (this.#isPresenting === isPresenting) return;
+    this.#isPresenting = isPresenting;
+    this.root.toggleAttribute('data-hall', isPresenting);
+    this.#applyLayout();
   }
 
   /** Does what is proposed; where nothing is, or it was done, the next question comes. */
-  #onward(): void {
+  #presenterNext(): void {
     const { action, isAnswered } = this.#currentCaption();
-    if (action && !isAnswered) this.#press(action);
-    else this.#go(1);
+    if (action && !isAnswered) this.#runAction(action);
+    else this.#navigate(1);
   }
 
-  #backward(): void {
-    if (!this.#parts.playing.player.undo()) this.#go(-1);
+  #presenterBack(): void {
+    if (!this.#deps.playing.player.undo()) this.#navigate(-1);
   }
 
   /** Steps aside for another picture of the same run, or comes back. */
@@ -181,26 +185,27 @@ export class QuestionStage {
       return;
     }
     if (!this.root.isConnected) this.#container.append(this.root);
-    this.#arrange(from && landingDiagramFrame(from));
+    this.#applyLayout(from && landingDiagramFrame(from));
   }
 
   /** The first stage takes over: what both show goes to its place there. */
-  leadTo(first: Pick<LandingPage, 'root' | 'displayList'>): void {
+  animateToLanding(landingPage: Pick<LandingPage, 'root' | 'displayList'>): void {
     const from = this.#lastFrame;
-    const drawing = first.root.querySelector<HTMLElement>('[role=img]');
-    if (!from || !drawing || this.#parts.playing.reducedMotion()) return;
-    this.#cameraHome ??= new Camera(drawing);
-    this.#cameraHome.move(from, () => landingDiagramFrame(first.displayList()));
+    const drawing = landingPage.root.querySelector<HTMLElement>('[role=img]');
+    if (!from || !drawing || this.#deps.playing.reducedMotion()) return;
+    this.#landingAnimator ??= new TransitionAnimator(drawing);
+    this.#landingAnimator.animate(from, () => landingDiagramFrame(landingPage.displayList()));
   }
 
   /** Puts what lies upon the picture to where it has its place. */
-  #arrange(from: DiagramFrame | null = null): void {
+  #applyLayout(from: DiagramFrame | null = null): void {
     const { widthPx, heightPx } = this.#host.viewport;
     // Another size is no way to go.
     this.#lastFrame = from;
-    const isSideways =
-      this.root.clientWidth >= SIDEWAYS.minWidthPx && heightPx < SIDEWAYS.maxHeightPx;
-    const captionPlacement = this.#isInHall ? 'hall' : isSideways ? 'beside' : 'below';
+    const isLandscape =
+      this.root.clientWidth >= LANDSCAPE_BREAKPOINT.minWidthPx &&
+      heightPx < LANDSCAPE_BREAKPOINT.maxHeightPx;
+    const captionPlacement = this.#isPresenting ? 'hall' : isLandscape ? 'beside' : 'below';
     this.#viewport = createQuestionViewport(widthPx, heightPx, captionPlacement);
     const { narrow, captionY } = this.#viewport;
     this.root.toggleAttribute('data-narrow', narrow);
@@ -215,63 +220,69 @@ export class QuestionStage {
   }
 
   #currentCaption(): QuestionCaption {
-    const { questions } = this.#parts;
+    const { questions } = this.#deps;
     return questions.caption() ?? fallbackCaption(questions.moment());
   }
 
   /** Paints the present moment: called for every frame in which something moves. */
   paint(): void {
-    const { playing, questions, store } = this.#parts;
+    const { playing, questions, store } = this.#deps;
     const { question } = questions;
     if (!this.#isShown || !question) return;
     const { player } = playing;
-    if (this.#drawn?.question !== question) {
-      this.#drawn = { question, draw: question.createRenderer(this.#host.viewport.measure) };
+    if (this.#renderer?.question !== question) {
+      this.#renderer = { question, draw: question.createRenderer(this.#host.viewport.measure) };
     }
-    const { draw } = this.#drawn;
+    const { draw } = this.#renderer;
     const moment = questions.moment();
     const time = {
       shownUs: player.shownUs(),
       rateUs: player.rateUs(),
       reducedMotion: playing.reducedMotion(),
     };
-    this.#host.show(({ theme }) => this.#seen(draw(moment, this.#viewport, { ...time, theme })));
+    this.#host.show(({ theme }) =>
+      this.#animateLayoutChange(draw(moment, this.#viewport, { ...time, theme })),
+    );
     const { question: name } = store.getState();
     const caption = this.#currentCaption();
-    this.#captionBox.show(name, caption, player.canUndo());
-    this.#bar.show(name, caption);
+    this.#captionBox.render(name, caption, player.canUndo());
+    this.#bar.render(name, caption);
     if (caption.isAnswered) store.getState().markQuestionSeen(name);
-    this.#prepare(name);
+    this.#preloadNext(name);
     this.#sql.root.hidden = name !== 'own';
   }
 
   /** The next question is there before it is asked. */
-  #prepare(name: QuestionScreenName): void {
+  #preloadNext(name: QuestionScreenName): void {
     const next = adjacentQuestionScreen(name, 1);
-    if (this.#prepared === name || !next) return;
-    this.#prepared = name;
-    setTimeout(() => void this.#parts.questions.preload(next), PREPARE_MS);
+    if (this.#preloadedAfter === name || !next) return;
+    this.#preloadedAfter = name;
+    setTimeout(() => void this.#deps.questions.preload(next), PRELOAD_DELAY_MS);
   }
 
   /** What stands elsewhere now than a moment ago goes there. */
-  #seen(picture: QuestionPicture): QuestionPicture {
+  #animateLayoutChange(picture: QuestionPicture): QuestionPicture {
     const { scene, boxes } = picture;
-    const before = this.#lastFrame;
+    const previousFrame = this.#lastFrame;
     const { ground, actors, front } = scene;
     this.#lastFrame = { items: [...ground, ...actors, ...front], boxes };
-    if (before && !this.#parts.playing.reducedMotion() && hasLayoutMoved(before.boxes, boxes)) {
-      this.#camera.move(before, () => this.#lastFrame ?? before);
+    if (
+      previousFrame &&
+      !this.#deps.playing.reducedMotion() &&
+      hasLayoutMoved(previousFrame.boxes, boxes)
+    ) {
+      this.#animator.animate(previousFrame, () => this.#lastFrame ?? previousFrame);
     }
     return picture;
   }
 
-  #press(action: QuestionAction): void {
-    void this.#parts.questions.runAction(action);
+  #runAction(action: QuestionAction): void {
+    void this.#deps.questions.runAction(action);
   }
 
-  #go(by: 1 | -1): void {
-    const { questions, store } = this.#parts;
-    const next = adjacentQuestionScreen(store.getState().question, by);
+  #navigate(direction: 1 | -1): void {
+    const { questions, store } = this.#deps;
+    const next = adjacentQuestionScreen(store.getState().question, direction);
     if (next) void questions.open(next);
   }
 

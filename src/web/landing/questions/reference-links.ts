@@ -1,12 +1,12 @@
 import { createElement } from '../../../graphics/host/dom.ts';
 
-const PAGES = [
+const REFERENCE_PAGES = [
   ['glossary.html', 'Glossary'],
   ['papers.html', 'Guide to the papers'],
 ] as const;
 
 /** Links to the static pages beside the app. */
-export const referenceLinks = (): readonly HTMLAnchorElement[] =>
-  PAGES.map(([href, label]) =>
+export const createReferenceLinks = (): readonly HTMLAnchorElement[] =>
+  REFERENCE_PAGES.map(([href, label]) =>
     Object.assign(createElement('a', undefined, createElement('span', undefined, label)), { href }),
   );

@@ -2,35 +2,35 @@ import { createElement } from '../../../graphics/host/dom.ts';
 import type { QuestionInput } from '../../../lessons/questions/question.ts';
 import styles from './questions.module.css';
 
-export type FieldOf<Kind> = Extract<QuestionInput, { readonly kind: Kind }>;
+export type FieldOfKind<Kind> = Extract<QuestionInput, { readonly kind: Kind }>;
 
 /** What can be set. The slider that somebody moves stays under their hand. */
-export class Sliders {
+export class QuestionSliders {
   readonly root = createElement('div', styles['fields']);
-  readonly #choose: (slider: number, step: number) => void;
-  #labels = '';
+  readonly #onChange: (slider: number, step: number) => void;
+  #labelsKey = '';
 
-  constructor(choose: (slider: number, step: number) => void) {
-    this.#choose = choose;
+  constructor(onChange: (slider: number, step: number) => void) {
+    this.#onChange = onChange;
   }
 
-  show(sliders: readonly FieldOf<'slider'>[]): void {
+  render(sliders: readonly FieldOfKind<'slider'>[]): void {
     const labels = sliders.map(({ label }) => label).join();
-    if (labels !== this.#labels) {
-      this.#labels = labels;
-      this.root.replaceChildren(...sliders.map(({ label }, i) => this.#slider(label, i)));
+    if (labels !== this.#labelsKey) {
+      this.#labelsKey = labels;
+      this.root.replaceChildren(...sliders.map(({ label }, i) => this.#createSlider(label, i)));
     }
-    for (const [i, slider] of sliders.entries()) this.#set(i, slider);
+    for (const [i, slider] of sliders.entries()) this.#updateSlider(i, slider);
   }
 
-  #slider(label: string, i: number): HTMLElement {
+  #createSlider(label: string, i: number): HTMLElement {
     const input = createElement('input', undefined);
     Object.assign(input, { type: 'range', min: '0', step: '1' });
-    input.addEventListener('input', () => this.#choose(i, input.valueAsNumber));
+    input.addEventListener('input', () => this.#onChange(i, input.valueAsNumber));
     return createElement('label', undefined, label, createElement('b', undefined), input);
   }
 
-  #set(i: number, { steps, selectedIndex }: FieldOf<'slider'>): void {
+  #updateSlider(i: number, { steps, selectedIndex }: FieldOfKind<'slider'>): void {
     const [value, input] = this.root.children[i]?.children ?? [];
     const valueText = steps[selectedIndex] ?? '';
     if (!value || !(input instanceof HTMLInputElement) || value.textContent === valueText) return;

@@ -6,13 +6,13 @@ import { createElement } from '../../../graphics/host/dom.ts';
 import landingStyles from '../simple.module.css';
 import styles from './questions.module.css';
 
-interface SqlParts {
+interface SqlInputDeps {
   readonly player: RunPlayer;
   readonly store: AppStore;
   readonly sqlRunner: SqlRunner;
 }
 
-const EXAMPLE = "UPDATE shop.orders SET item = 'tea' WHERE id = 1000";
+const EXAMPLE_SQL = "UPDATE shop.orders SET item = 'tea' WHERE id = 1000";
 
 /** What became of a statement, short enough to stand beside it. */
 function summarizeOutcome(outcome: SqlOutcome | undefined): string {
@@ -31,31 +31,31 @@ function summarizeOutcome(outcome: SqlOutcome | undefined): string {
 }
 
 /** One line for SQL, where the client stands: its answer comes back there. */
-export class SqlLine {
+export class SqlInputForm {
   readonly root = createElement('form', styles['sql']);
   readonly #store: AppStore;
   readonly #input = createElement('input', undefined);
   readonly #result = createElement('output', undefined);
-  readonly #run: HTMLButtonElement;
+  readonly #runButton: HTMLButtonElement;
 
-  constructor(parts: SqlParts) {
-    const { store } = parts;
+  constructor(deps: SqlInputDeps) {
+    const { store } = deps;
     this.#store = store;
-    Object.assign(this.#input, { value: EXAMPLE, spellcheck: false, autocapitalize: 'none' });
+    Object.assign(this.#input, { value: EXAMPLE_SQL, spellcheck: false, autocapitalize: 'none' });
     this.#input.ariaLabel = 'SQL';
     this.#result.ariaLive = 'polite';
-    this.#run = createElement('button', landingStyles['link'], 'Run');
-    this.root.append(this.#input, this.#result, this.#run);
+    this.#runButton = createElement('button', landingStyles['link'], 'Run');
+    this.root.append(this.#input, this.#result, this.#runButton);
     this.root.addEventListener('submit', (event) => {
       event.preventDefault();
       const { activeSession, setDraft } = store.getState();
       setDraft(activeSession, this.#input.value);
-      void submitSqlDraft(parts, activeSession);
+      void submitSqlDraft(deps, activeSession);
     });
-    store.subscribe(() => this.#show());
+    store.subscribe(() => this.#render());
   }
 
-  #show(): void {
+  #render(): void {
     const { sessions, activeSession } = this.#store.getState();
     const last = sessions.find(({ id }) => id === activeSession)?.history.at(-1);
     const summary = summarizeOutcome(last?.outcome);

@@ -6,59 +6,59 @@ import { questionScreenTitle, relatedChapterId } from '../../../lessons/question
 import type { CaptionTerm } from '../../../text/terms.ts';
 import landingStyles from '../simple.module.css';
 import styles from './questions.module.css';
-import { type FieldOf, Sliders } from './sliders.ts';
+import { type FieldOfKind, QuestionSliders } from './sliders.ts';
 
 interface CaptionBoxCallbacks {
-  press(action: QuestionAction): void;
-  choose(slider: number, step: number): void;
+  runAction(action: QuestionAction): void;
+  setSlider(slider: number, step: number): void;
   undo(): void;
   /** Opens all questions. */
-  list(): void;
+  openList(): void;
   /** Opens what the story has about this one. */
-  readOn(chapter: string): void;
+  openChapter(chapter: string): void;
 }
 
-const LINES = 'M4 6h16M4 12h16M4 18h10';
+const LIST_ICON_PATH = 'M4 6h16M4 12h16M4 18h10';
 
 /** What figures rest on, over the picture until somebody presses elsewhere. */
-function assumptions(text: string): HTMLElement {
+function createAssumptionsPopup(text: string): HTMLElement {
   const link = createElement('summary', landingStyles['link'], 'Assumptions');
-  const made = createElement(
+  const details = createElement(
     'details',
     styles['assumes'],
     link,
     createElement('p', undefined, text),
   );
-  made.addEventListener('focusout', () => {
-    made.open = false;
+  details.addEventListener('focusout', () => {
+    details.open = false;
   });
-  return made;
+  return details;
 }
 
 /** The question, one sentence, one line of why, and what to do. */
 export class QuestionCaptionBox {
   readonly root = createElement('section', styles['telling']);
-  readonly #acts: CaptionBoxCallbacks;
+  readonly #callbacks: CaptionBoxCallbacks;
   readonly #number = createElement('b', undefined);
   readonly #title = new Text();
   readonly #headline = createElement('h2', styles['says']);
-  readonly #why = createElement('p', styles['why']);
-  readonly #does = createElement('form', styles['does']);
-  readonly #sliders: Sliders;
+  readonly #detail = createElement('p', styles['why']);
+  readonly #actionsForm = createElement('form', styles['does']);
+  readonly #sliders: QuestionSliders;
   readonly #rendered = new Map<HTMLElement, string>();
   #caption: QuestionCaption | null = null;
   /** What somebody types; null where there is nothing to type. */
   #input: HTMLInputElement | null = null;
-  #shown = '';
+  #renderedKey = '';
   #example: string | undefined;
 
-  constructor(acts: CaptionBoxCallbacks) {
-    this.#acts = acts;
-    this.#sliders = new Sliders(acts.choose);
+  constructor(callbacks: CaptionBoxCallbacks) {
+    this.#callbacks = callbacks;
+    this.#sliders = new QuestionSliders(callbacks.setSlider);
     const list = createButton(
       styles['asks'],
-      acts.list,
-      createSvg('0 0 24 24', LINES),
+      callbacks.openList,
+      createSvg('0 0 24 24', LIST_ICON_PATH),
       this.#number,
       this.#title,
     );
@@ -66,95 +66,96 @@ export class QuestionCaptionBox {
     this.#headline.id = 'says';
     this.#headline.tabIndex = -1;
     this.#headline.ariaLive = 'polite';
-    const lines = createElement('div', undefined, this.#headline, this.#why);
-    this.#does.addEventListener('submit', (event) => {
+    const lines = createElement('div', undefined, this.#headline, this.#detail);
+    this.#actionsForm.addEventListener('submit', (event) => {
       event.preventDefault();
-      this.#press();
+      this.#submit();
     });
-    this.root.append(list, lines, this.#sliders.root, this.#does);
+    this.root.append(list, lines, this.#sliders.root, this.#actionsForm);
   }
 
   get says(): string {
     return this.#headline.textContent;
   }
 
-  show(name: QuestionScreenName, caption: QuestionCaption, canUndo: boolean): void {
+  render(name: QuestionScreenName, caption: QuestionCaption, canUndo: boolean): void {
     const { headline, detail, action, inputs = [], assumptions, isAnswered } = caption;
     this.#caption = caption;
-    this.#sliders.show(inputs.filter((field) => field.kind === 'slider'));
-    const typed = inputs.find((field) => field.kind === 'text');
+    this.#sliders.render(inputs.filter((field) => field.kind === 'slider'));
+    const textField = inputs.find((field) => field.kind === 'text');
     const key = JSON.stringify([
       name,
       headline,
       detail,
       action?.label,
-      typed,
+      textField,
       assumptions,
       canUndo,
       isAnswered,
     ]);
-    if (key === this.#shown) return;
-    this.#shown = key;
+    if (key === this.#renderedKey) return;
+    this.#renderedKey = key;
     this.#number.textContent = String(questionNumber(name) ?? '');
     this.#title.data = questionScreenTitle(name);
-    this.#showCaption(headline, detail);
-    this.#offer(caption, canUndo, caption.isAnswered ? relatedChapterId(name) : null);
+    this.#renderCaption(headline, detail);
+    this.#renderActions(caption, canUndo, caption.isAnswered ? relatedChapterId(name) : null);
   }
 
   /** A line is rendered only when it changes, so a focused term keeps the focus and is not announced again. */
-  #showCaption(says: string, why: string): void {
-    const seen = new Set<CaptionTerm>();
+  #renderCaption(says: string, why: string): void {
+    const markedTerms = new Set<CaptionTerm>();
     for (const [line, text] of [
       [this.#headline, says],
-      [this.#why, why],
+      [this.#detail, why],
     ] as const) {
       // Each term is marked once, so the second line also depends on the terms of the first.
-      const key = JSON.stringify([text, ...seen]);
-      const content = markGlossaryTerms(text, seen);
+      const key = JSON.stringify([text, ...markedTerms]);
+      const content = markGlossaryTerms(text, markedTerms);
       if (this.#rendered.get(line) !== key) line.replaceChildren(...content);
       this.#rendered.set(line, key);
     }
   }
 
   /** Keys go on from the button that takes the place of the one that was pressed. */
-  #offer(
-    { action, inputs, assumptions: assumes, isAnswered }: QuestionCaption,
+  #renderActions(
+    { action, inputs, assumptions, isAnswered }: QuestionCaption,
     canUndo: boolean,
-    more: string | null,
+    chapter: string | null,
   ): void {
-    const had = this.#does.contains(document.activeElement);
-    const typed = inputs?.find((field) => field.kind === 'text');
-    this.#keepInput(typed);
+    const hadFocus = this.#actionsForm.contains(document.activeElement);
+    const textField = inputs?.find((field) => field.kind === 'text');
+    this.#syncInput(textField);
     // One button at a time is filled: once the answer is there, the way on.
     const className = `${landingStyles['button']} ${landingStyles[isAnswered ? 'line' : 'filled']} ${styles['deed']}`;
-    const does = action && createButton(className, () => this.#press(), action.label);
-    if (does) does.dataset['is'] = 'deed';
-    this.#does.replaceChildren(
+    const primary = action && createButton(className, () => this.#submit(), action.label);
+    if (primary) primary.dataset['is'] = 'deed';
+    this.#actionsForm.replaceChildren(
       ...(this.#input ? [this.#input] : []),
-      ...(does ? [does] : []),
-      ...(canUndo ? [createButton(landingStyles['link'], this.#acts.undo, 'Undo')] : []),
-      ...(assumes ? [assumptions(assumes)] : []),
-      ...(more ? [moreAbout(() => this.#acts.readOn(more))] : []),
+      ...(primary ? [primary] : []),
+      ...(canUndo ? [createButton(landingStyles['link'], this.#callbacks.undo, 'Undo')] : []),
+      ...(assumptions ? [createAssumptionsPopup(assumptions)] : []),
+      ...(chapter ? [createMoreButton(() => this.#callbacks.openChapter(chapter))] : []),
     );
-    if (had) (this.#does.querySelector('button') ?? this.#headline).focus();
+    if (hadFocus) (this.#actionsForm.querySelector('button') ?? this.#headline).focus();
   }
 
   /** What somebody has begun to type stays. */
-  #keepInput(typed: FieldOf<'text'> | undefined): void {
-    if (typed?.example !== this.#example) this.#input = typed ? inputFor(typed) : null;
-    this.#example = typed?.example;
+  #syncInput(textField: FieldOfKind<'text'> | undefined): void {
+    if (textField?.example !== this.#example)
+      this.#input = textField ? createTextInput(textField) : null;
+    this.#example = textField?.example;
   }
 
-  #press(): void {
+  #submit(): void {
     const { action, inputs } = this.#caption ?? {};
-    const typed = inputs?.find((field) => field.kind === 'text');
-    const does = typed && this.#input ? typed.actionFor(this.#input.value) : action;
-    if (does) this.#acts.press(does);
+    const textField = inputs?.find((field) => field.kind === 'text');
+    const primary = textField && this.#input ? textField.actionFor(this.#input.value) : action;
+    if (primary) this.#callbacks.runAction(primary);
   }
 }
 
 /** A phone has room for one word of it. */
-const moreAbout = (open: () => void): HTMLButtonElement =>
+const createMoreButton = (open: () => void): HTMLButtonElement =>
   createButton(
     landingStyles['link'],
     open,
@@ -163,7 +164,7 @@ const moreAbout = (open: () => void): HTMLButtonElement =>
   );
 
 /** With an example, which goes with the first key. */
-function inputFor({ label, example }: FieldOf<'text'>): HTMLInputElement {
+function createTextInput({ label, example }: FieldOfKind<'text'>): HTMLInputElement {
   const input = createElement('input', styles['typed']);
   Object.assign(input, { value: example, maxLength: 40, spellcheck: false, autocomplete: 'off' });
   input.ariaLabel = label;

@@ -7,8 +7,8 @@ import { QUESTION_SUMMARIES } from '../../../lessons/questions/words.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { fallbackCaption } from './anything-told.ts';
-import { disagreements } from './truth/picture.testkit.ts';
-import { isTrue } from './truth.testkit.ts';
+import { findPictureMismatches } from './truth/picture.testkit.ts';
+import { isCaptionTrue } from './truth.testkit.ts';
 
 /** `SEEDS=100` tries more runs of each question. */
 const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 2) }, (_, i) => i + 1);
@@ -44,7 +44,7 @@ function expectTrue({ questions, player }: Asked, done: readonly string[]): void
   const own = questions.caption();
   const told = own ?? fallbackCaption(moment);
   const about = `“${told.headline} ${told.detail}” after ${done.join(', ')} (${player.position().timeUs} µs)`;
-  expect.soft(isTrue(told, moment), about).toBe(true);
+  expect.soft(isCaptionTrue(told, moment), about).toBe(true);
   const look = {
     theme: 'light',
     shownUs: player.shownUs(),
@@ -54,7 +54,7 @@ function expectTrue({ questions, player }: Asked, done: readonly string[]): void
   const draw = questions.question?.createRenderer(estimateTextWidth);
   if (!draw) throw new Error('no question is open');
   for (const room of ROOMS) {
-    const found = disagreements(told, own !== null, draw(moment, room, look), moment);
+    const found = findPictureMismatches(told, own !== null, draw(moment, room, look), moment);
     expect.soft(found, `${about} at ${room.widthPx} px: ${found.join('; ')}`).toEqual([]);
   }
 }

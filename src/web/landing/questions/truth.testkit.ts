@@ -2,32 +2,32 @@
  * What each caption claims about the run. A headline without an entry here fails the test, so a new caption needs one.
  */
 import type { QuestionCaption, QuestionMoment } from '../../../lessons/questions/question.ts';
-import { CLUSTER_CAPTIONS } from './truth/cluster-captions.testkit.ts';
+import { CLUSTER_CAPTION_CLAIMS } from './truth/cluster-captions.testkit.ts';
 import {
-  alive,
-  canWrite,
-  count,
-  dead,
-  type Fact,
+  activeWriters,
+  areAllCommitsPreserved,
+  areZoneHostsDown,
+  batchesSentForWrite,
+  type CaptionClaim,
+  canClusterWrite,
+  countLiveSegments,
+  countSegmentsReachableFrom,
+  countSegmentsWithWrite,
+  extractNodeIds,
   findNode,
-  hasMade,
-  holders,
-  hostOf,
-  keepsAll,
-  last,
-  living,
-  named,
-  namesIn,
-  notes,
-  reachedBy,
-  replacements,
-  sentFor,
-  six,
-  starts,
-  waits,
-  writers,
-  writes,
-  zoneOff,
+  hasServedPage,
+  hostOfSegment,
+  isClientWaiting,
+  isNodeAlive,
+  isNodeDown,
+  isNodeStarting,
+  isWriterActive,
+  lastNoteOfType,
+  memberSegments,
+  notesNewestFirst,
+  parseCount,
+  parseInstanceId,
+  pendingReplacements,
 } from './truth/run-facts.testkit.ts';
 
 /** Sentences that ask or propose something and claim nothing. */
@@ -37,28 +37,35 @@ const HEADLINES_WITHOUT_CLAIMS = [
   /^Both are writing the update/,
 ];
 
-const received = (
+const hasReceivedFromPeer = (
   m: QuestionMoment,
   type: 'copied' | 'gossip-filled',
   host?: string,
   peer?: string,
 ): boolean =>
-  notes(m).some(
+  notesNewestFirst(m).some(
     (note) =>
       note.type === type &&
-      hostOf(m, note.segment) === host &&
-      hostOf(m, note.type === 'copied' ? note.source : note.peer) === peer,
+      hostOfSegment(m, note.segment) === host &&
+      hostOfSegment(m, note.type === 'copied' ? note.source : note.peer) === peer,
   );
 
-const FACTS: readonly Fact[] = [
-  [/^(\w+) of 6 storage nodes are up\.$/, (m, [, n]) => living(m) === count(n)],
-  [/^You update one row on a 16 KB page\.$/, (m) => living(m) === 6],
-  [/^Your UPDATE is on its way to the writer\.$/, (m) => waits(m)],
-  [/^The writer changes the page in its buffer cache\.$/, (m) => sentFor(m).length === 0],
-  [/^The writer sends redo records to all six storage nodes\.$/, (m) => sentFor(m).length > 0],
+const HEADLINE_CLAIMS: readonly CaptionClaim[] = [
+  [/^(\w+) of 6 storage nodes are up\.$/, (m, [, n]) => countLiveSegments(m) === parseCount(n)],
+  [/^You update one row on a 16 KB page\.$/, (m) => countLiveSegments(m) === 6],
+  [/^Your UPDATE is on its way to the writer\.$/, (m) => isClientWaiting(m)],
+  [
+    /^The writer changes the page in its buffer cache\.$/,
+    (m) => batchesSentForWrite(m).length === 0,
+  ],
+  [
+    /^The writer sends redo records to all six storage nodes\.$/,
+    (m) => batchesSentForWrite(m).length > 0,
+  ],
   [
     /^(\w+) writes the records to disk, then acknowledges\.$/,
-    (m, [, id]) => six(m).some(({ host, scl }) => host === id && scl >= (m.write?.commitLsn ?? 0)),
+    (m, [, id]) =>
+      memberSegments(m).some(({ host, scl }) => host === id && scl >= (m.write?.commitLsn ?? 0)),
   ],
   [
     /^Four acks make a write quorum: the write is durable\.$/,
@@ -67,114 +74,137 @@ const FACTS: readonly Fact[] = [
   [
     /^Committed\. A write sends redo records, never pages\.$/,
     (m) =>
-      notes(m).some((note) => note.type === 'commit-returned' && note.lsn === m.write?.commitLsn),
+      notesNewestFirst(m).some(
+        (note) => note.type === 'commit-returned' && note.lsn === m.write?.commitLsn,
+      ),
   ],
 
   // The number of records is checked against the picture.
-  [/^(\w+) has an old page and \w+ newer redo records?\.$/, (m, [, id]) => !dead(m, id)],
-  [/^(\w+) has the latest version of this page\.$/, (m, [, id]) => !dead(m, id)],
-  [/^(\w+) is restarting with an empty cache\.$/, (m, [, id]) => starts(m, id)],
-  [/^(\w+) is down\./, (m, [, id]) => dead(m, id)],
+  [/^(\w+) has an old page and \w+ newer redo records?\.$/, (m, [, id]) => !isNodeDown(m, id)],
+  [/^(\w+) has the latest version of this page\.$/, (m, [, id]) => !isNodeDown(m, id)],
+  [/^(\w+) is restarting with an empty cache\.$/, (m, [, id]) => isNodeStarting(m, id)],
+  [/^(\w+) is down\./, (m, [, id]) => isNodeDown(m, id)],
   [
     /^(\w+) asks (\w+) for this page\.$/,
-    (m, [, who, whom]) =>
+    (m, [, requester, responder]) =>
       m.view.instances.some(
         ({ id, pendingReads }) =>
-          id === who && pendingReads.some(({ segment }) => hostOf(m, segment) === whom),
+          id === requester &&
+          pendingReads.some(({ segment }) => hostOfSegment(m, segment) === responder),
       ),
   ],
-  [/^(\w+) applies the redo records to its old page\.$/, (m, [, id]) => alive(m, id)],
-  [/^(\w+) does not respond\.$/, (m, [, id]) => !alive(m, id)],
+  [/^(\w+) applies the redo records to its old page\.$/, (m, [, id]) => isNodeAlive(m, id)],
+  [/^(\w+) does not respond\.$/, (m, [, id]) => !isNodeAlive(m, id)],
   [
     /^(\w+) was destroyed, along with its disk\.$/,
     (m, [, id]) => findNode(m, id)?.state === 'lost',
   ],
-  [/^(\w+) reconstructed this page from its redo log\.$/, (m, [, id]) => hasMade(m, id, true)],
-  [/^(\w+) already had the latest version of this page\.$/, (m, [, id]) => hasMade(m, id, false)],
+  [
+    /^(\w+) reconstructed this page from its redo log\.$/,
+    (m, [, id]) => hasServedPage(m, id, true),
+  ],
+  [
+    /^(\w+) already had the latest version of this page\.$/,
+    (m, [, id]) => hasServedPage(m, id, false),
+  ],
 
   [
     /^Read replica (\w+) shares the writer’s storage\.$/,
     (m, [, id]) => m.view.instances.some((each) => each.id === id && each.role === 'replica'),
   ],
-  [/^Replica lag grows, and the writer does not wait\.$/, (m) => canWrite(m)],
-  [/^(\w+) is catching up\.$/, (m, [, id]) => alive(m, id)],
-  [/^(\w+) has caught up: replica lag is [\d.]+ ms\.$/, (m, [, id]) => alive(m, id)],
+  [/^Replica lag grows, and the writer does not wait\.$/, (m) => canClusterWrite(m)],
+  [/^(\w+) is catching up\.$/, (m, [, id]) => isNodeAlive(m, id)],
+  [/^(\w+) has caught up: replica lag is [\d.]+ ms\.$/, (m, [, id]) => isNodeAlive(m, id)],
 
   [
     /^(The writer|\w+) asks the storage nodes where the log ends\.$/,
-    (m, [, id]) => findNode(m, named(id))?.state === 'recovering',
+    (m, [, id]) => findNode(m, parseInstanceId(id))?.state === 'recovering',
   ],
   [
     /^(The writer|\w+) finds the end of the log: the volume complete LSN \(VCL\)\.$/,
     (m, [, id]) =>
-      findNode(m, named(id))?.state === 'recovering' &&
-      last(m, 'recovery-points')?.instance === named(id),
+      findNode(m, parseInstanceId(id))?.state === 'recovering' &&
+      lastNoteOfType(m, 'recovery-points')?.instance === parseInstanceId(id),
   ],
   [
     /^The writer is down\. The storage nodes still have the data\.$/,
-    (m) => writers(m).length === 0,
+    (m) => activeWriters(m).length === 0,
   ],
-  [/^Every write goes through one writer\.$/, (m) => writers(m).length === 1],
+  [/^Every write goes through one writer\.$/, (m) => activeWriters(m).length === 1],
   [
     /^Failover: (\w+) is promoted, and no commit is lost\.$/,
-    (m, [, id = '']) => writes(m, id) && keepsAll(m),
+    (m, [, id = '']) => isWriterActive(m, id) && areAllCommitsPreserved(m),
   ],
-  [/^(\w+) now writes to the same six storage nodes\.$/, (m, [, id = '']) => writes(m, id)],
-  [/^A committed (?:write|row) was lost\.$/, (m) => !keepsAll(m)],
+  [/^(\w+) now writes to the same six storage nodes\.$/, (m, [, id = '']) => isWriterActive(m, id)],
+  [/^A committed (?:write|row) was lost\.$/, (m) => !areAllCommitsPreserved(m)],
 
-  [/^Each Availability Zone \(AZ\) holds two of the six copies\.$/, (m) => living(m) === 6],
+  [
+    /^Each Availability Zone \(AZ\) holds two of the six copies\.$/,
+    (m) => countLiveSegments(m) === 6,
+  ],
   [
     /^Availability Zone (\w) is down\. Writes continue\.$/,
-    (m, [, az]) => zoneOff(m, az) && canWrite(m),
+    (m, [, az]) => areZoneHostsDown(m, az) && canClusterWrite(m),
   ],
   [
     /^Lose an AZ plus one node \(AZ\+1\): writes stop/,
-    (m) => living(m) === 3 && [...'ABC'].some((az) => zoneOff(m, az)),
+    (m) => countLiveSegments(m) === 3 && [...'ABC'].some((az) => areZoneHostsDown(m, az)),
   ],
-  [/^Three nodes left: writes stop, but the data survives\.$/, (m) => living(m) === 3],
-  [/^Reads continue\. Writes wait for one more node\.$/, (m) => living(m) === 3],
+  [/^Three nodes left: writes stop, but the data survives\.$/, (m) => countLiveSegments(m) === 3],
+  [/^Reads continue\. Writes wait for one more node\.$/, (m) => countLiveSegments(m) === 3],
   [
     /^(\w+) is back, and the write commits\.$/,
-    (m, [, id]) => alive(m, id) && m.write?.stages.length === 5,
+    (m, [, id]) => isNodeAlive(m, id) && m.write?.stages.length === 5,
   ],
-  [/^(\w+) is back, and writes continue\.$/, (m, [, id]) => alive(m, id) && canWrite(m)],
+  [
+    /^(\w+) is back, and writes continue\.$/,
+    (m, [, id]) => isNodeAlive(m, id) && canClusterWrite(m),
+  ],
 
   [
     /^(\w+) is copying the segment from (\w+)\.$/,
-    (m, [, id, source]) => replacements(m).some(({ host }) => host === id) && !dead(m, source),
+    (m, [, id, source]) =>
+      pendingReplacements(m).some(({ host }) => host === id) && !isNodeDown(m, source),
   ],
-  [/^(\w+) is replacing \w+\.$/, (m, [, id]) => replacements(m).some(({ host }) => host === id)],
+  [
+    /^(\w+) is replacing \w+\.$/,
+    (m, [, id]) => pendingReplacements(m).some(({ host }) => host === id),
+  ],
   [
     /^(\w+) copied the 10 GB segment from (.+) in \d+ seconds?\.$/,
     (m, [, id, sources]) =>
-      replacements(m).length === 0 &&
-      six(m).some(({ host }) => host === id) &&
-      namesIn(sources).every((source) => received(m, 'copied', id, source)),
+      pendingReplacements(m).length === 0 &&
+      memberSegments(m).some(({ host }) => host === id) &&
+      extractNodeIds(sources).every((source) => hasReceivedFromPeer(m, 'copied', id, source)),
   ],
   [
     /^(\w+) now holds the sixth segment\.$/,
-    (m, [, id]) => replacements(m).length === 0 && six(m).some(({ host }) => host === id),
+    (m, [, id]) =>
+      pendingReplacements(m).length === 0 && memberSegments(m).some(({ host }) => host === id),
   ],
-  [/^(\w+) is not responding, but is not replaced yet\.$/, (m, [, id]) => !alive(m, id)],
-  [/^No spare node can replace (\w+)\.$/, (m, [, id]) => !alive(m, id)],
-  [/^(\w+) is down too[,.]/, (m, [, id]) => dead(m, id)],
+  [/^(\w+) is not responding, but is not replaced yet\.$/, (m, [, id]) => !isNodeAlive(m, id)],
+  [/^No spare node can replace (\w+)\.$/, (m, [, id]) => !isNodeAlive(m, id)],
+  [/^(\w+) is down too[,.]/, (m, [, id]) => isNodeDown(m, id)],
   [
     /^(\w+) came back before (\w+) finished copying\.$/,
-    (m, [, id]) => !dead(m, id) && replacements(m).length > 0,
+    (m, [, id]) => !isNodeDown(m, id) && pendingReplacements(m).length > 0,
   ],
   [
     /^(\w+) is back and keeps its segment\.$/,
-    (m, [, id]) => six(m).some(({ host }) => host === id),
+    (m, [, id]) => memberSegments(m).some(({ host }) => host === id),
   ],
-  [/^Six segments with the same 10 GB form a protection group\.$/, (m) => living(m) === 6],
+  [
+    /^Six segments with the same 10 GB form a protection group\.$/,
+    (m) => countLiveSegments(m) === 6,
+  ],
 
   [
     /^The new protection group cannot be created yet\.$/,
-    (m) => m.view.hosts.some(({ id }) => !alive(m, id)),
+    (m) => m.view.hosts.some(({ id }) => !isNodeAlive(m, id)),
   ],
   [
     /^The new protection group waits for (\w+)\.$/,
-    (m, [, id = '']) => m.view.control.growing !== null && !alive(m, id),
+    (m, [, id = '']) => m.view.control.growing !== null && !isNodeAlive(m, id),
   ],
   [
     /^No page is free, so the write waits for a new protection group\.$/,
@@ -185,7 +215,8 @@ const FACTS: readonly Fact[] = [
   [/^Aurora adds a protection group for every 10 GB\.$/, (m) => m.view.groups.length === 2],
   [
     /^(\d+) protection groups hold up to ([\d,]+) GB\.$/,
-    ({ view }, [, n, gb]) => view.groups.length === count(n) && count(gb) === 10 * count(n),
+    ({ view }, [, n, gb]) =>
+      view.groups.length === parseCount(n) && parseCount(gb) === 10 * parseCount(n),
   ],
 
   [
@@ -193,15 +224,15 @@ const FACTS: readonly Fact[] = [
     (m, [, page, id, n]) =>
       m.view.groups.some(
         (each) =>
-          each.id === count(id) &&
-          each.firstPage <= count(page) &&
-          each.lastPage >= count(page) &&
-          each.segments.filter(({ scl, host }) => scl >= each.pgcl && alive(m, host)).length <=
-            count(n),
+          each.id === parseCount(id) &&
+          each.firstPage <= parseCount(page) &&
+          each.lastPage >= parseCount(page) &&
+          each.segments.filter(({ scl, host }) => scl >= each.pgcl && isNodeAlive(m, host))
+            .length <= parseCount(n),
       ),
   ],
-  [/^The row goes on page (\d+), in key order\.$/, (m) => waits(m)],
-  [/^The writer looks up the page for the new row\.$/, (m) => waits(m)],
+  [/^The row goes on page (\d+), in key order\.$/, (m) => isClientWaiting(m)],
+  [/^The writer looks up the page for the new row\.$/, (m) => isClientWaiting(m)],
 
   [/^With three copies, data is lost /, (m) => m.run.scenario.config.quorumModel === '2/3'],
   [
@@ -209,76 +240,101 @@ const FACTS: readonly Fact[] = [
     (m) => m.run.scenario.config.quorumModel !== '2/3',
   ],
 
-  [/^Aurora has committed\. MySQL is still waiting\.$/, (m) => !!last(m, 'commit-returned')],
+  [
+    /^Aurora has committed\. MySQL is still waiting\.$/,
+    (m) => !!lastNoteOfType(m, 'commit-returned'),
+  ],
   [
     /^One parallel round trip instead of \d+ sequential hops\.$/,
-    (m) => !!last(m, 'commit-returned'),
+    (m) => !!lastNoteOfType(m, 'commit-returned'),
   ],
   [/^With one slow disk, /, (m) => m.run.interventions.some(({ act }) => act.op === 'slow')],
 
   [
     /^With a write quorum of (\w+), this row is committed\.$/,
-    (m, [, n]) => holders(m) >= count(n) && !!last(m, 'commit-returned'),
+    (m, [, n]) =>
+      countSegmentsWithWrite(m) >= parseCount(n) && !!lastNoteOfType(m, 'commit-returned'),
   ],
-  [/^This commit had to wait for (\w+) acks\.$/, (m, [, n]) => holders(m) >= count(n)],
+  [
+    /^This commit had to wait for (\w+) acks\.$/,
+    (m, [, n]) => countSegmentsWithWrite(m) >= parseCount(n),
+  ],
   [
     /^(The writer|R1) can reach (\w+) storage nodes?\.$/,
-    (m, [, who, n]) => reachedBy(m, named(who)) === count(n),
+    (m, [, requester, n]) =>
+      countSegmentsReachableFrom(m, parseInstanceId(requester)) === parseCount(n),
   ],
-  [/^The writer is down\. Will the row survive\?$/, (m) => writers(m).length === 0],
-  [/^No commit was lost\.$/, (m) => keepsAll(m)],
-  [/^The committed row survived\.$/, (m) => keepsAll(m)],
+  [/^The writer is down\. Will the row survive\?$/, (m) => activeWriters(m).length === 0],
+  [/^No commit was lost\.$/, (m) => areAllCommitsPreserved(m)],
+  [/^The committed row survived\.$/, (m) => areAllCommitsPreserved(m)],
 
-  [/^(The writer|\w+) and all six storage nodes are up\.$/, (m) => canWrite(m) && living(m) === 6],
-  ...CLUSTER_CAPTIONS,
+  [
+    /^(The writer|\w+) and all six storage nodes are up\.$/,
+    (m) => canClusterWrite(m) && countLiveSegments(m) === 6,
+  ],
+  ...CLUSTER_CAPTION_CLAIMS,
 ];
 
 /** Figures in the second line. These patterns see both lines. */
-const WHYS: readonly Fact[] = [
-  [/(\w+) storage nodes are left, and/, (m, [, n]) => living(m) === count(n)],
-  [/(\w+) copies are a read quorum/, (m, [, n]) => living(m) === count(n)],
-  [/(\d) of 6 segments (?:is|are) available/, (m, [, n]) => living(m) === count(n)],
-  [/(\w+) other storage nodes? can reconstruct/, (m, [, n]) => living(m) >= count(n)],
+const DETAIL_CLAIMS: readonly CaptionClaim[] = [
+  [/(\w+) storage nodes are left, and/, (m, [, n]) => countLiveSegments(m) === parseCount(n)],
+  [/(\w+) copies are a read quorum/, (m, [, n]) => countLiveSegments(m) === parseCount(n)],
+  [/(\d) of 6 segments (?:is|are) available/, (m, [, n]) => countLiveSegments(m) === parseCount(n)],
+  [
+    /(\w+) other storage nodes? can reconstruct/,
+    (m, [, n]) => countLiveSegments(m) >= parseCount(n),
+  ],
   [
     /each storage node (\d+) bytes/,
     (m, [, n]) =>
-      count(n) === sentFor(m).reduce((sum, note) => sum + ('bytes' in note ? note.bytes : 0), 0),
+      parseCount(n) ===
+      batchesSentForWrite(m).reduce((sum, note) => sum + ('bytes' in note ? note.bytes : 0), 0),
   ],
   [
     /\(VDL\) advances to (\d+)/,
-    (m, [, lsn]) => notes(m).some((note) => note.type === 'vdl' && note.to === count(lsn)),
+    (m, [, lsn]) =>
+      notesNewestFirst(m).some((note) => note.type === 'vdl' && note.to === parseCount(lsn)),
   ],
-  [/raised the epoch to (\d+)/, (m, [, epoch]) => last(m, 'epoch-raised')?.epoch === count(epoch)],
+  [
+    /raised the epoch to (\d+)/,
+    (m, [, epoch]) => lastNoteOfType(m, 'epoch-raised')?.epoch === parseCount(epoch),
+  ],
   [
     /^(\w+) copied .+ from (\w+) by gossip/,
-    (m, [, id, peer]) => received(m, 'gossip-filled', id, peer),
+    (m, [, id, peer]) => hasReceivedFromPeer(m, 'gossip-filled', id, peer),
   ],
-  [/the row is on only (\w+) storage nodes?/, (m, [, n]) => holders(m) === count(n)],
+  [
+    /the row is on only (\w+) storage nodes?/,
+    (m, [, n]) => countSegmentsWithWrite(m) === parseCount(n),
+  ],
   [
     /the (\d+) TiB limit: ([\d,]+) groups/,
     (m, [, tib, n]) =>
-      count(n) === Math.ceil((count(tib) * 1_024) / 10) &&
-      count(n) === m.run.scenario.config.maxGroups,
+      parseCount(n) === Math.ceil((parseCount(tib) * 1_024) / 10) &&
+      parseCount(n) === m.run.scenario.config.maxGroups,
   ],
 ];
 
-const checked = (
-  facts: readonly Fact[],
+const evaluateClaims = (
+  claims: readonly CaptionClaim[],
   text: string,
   moment: QuestionMoment,
 ): readonly boolean[] =>
-  facts.flatMap(([pattern, check]) => {
-    const found = text.match(pattern);
-    return found ? [check(moment, found)] : [];
+  claims.flatMap(([pattern, check]) => {
+    const match = text.match(pattern);
+    return match ? [check(moment, match)] : [];
   });
 
 /** Whether what is said of a moment is so; null where nobody knows how to find out. */
-export function isTrue(
+export function isCaptionTrue(
   { headline, detail }: Pick<QuestionCaption, 'headline' | 'detail'>,
   moment: QuestionMoment,
 ): boolean | null {
-  const about = checked(FACTS, headline, moment);
-  if (about.length === 0 && !HEADLINES_WITHOUT_CLAIMS.some((each) => each.test(headline)))
+  const headlineResults = evaluateClaims(HEADLINE_CLAIMS, headline, moment);
+  if (headlineResults.length === 0 && !HEADLINES_WITHOUT_CLAIMS.some((each) => each.test(headline)))
     return null;
-  return [...about, ...checked(WHYS, `${headline} ${detail}`, moment)].every(Boolean);
+  return [
+    ...headlineResults,
+    ...evaluateClaims(DETAIL_CLAIMS, `${headline} ${detail}`, moment),
+  ].every(Boolean);
 }

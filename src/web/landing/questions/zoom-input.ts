@@ -1,49 +1,51 @@
 import type { Point } from '../../../graphics/scene/drawing/display.ts';
 
 /** Closer, or farther, at a place on the stage. */
-export type ZoomStep = (by: 1 | -1, at: Point | null) => void;
+export type ZoomHandler = (direction: 1 | -1, at: Point | null) => void;
 
 /** So much of a wheel's turn is one step; a trackpad sends it in many small parts. */
-const WHEEL_PX = 60;
+const WHEEL_STEP_PX = 60;
 /** Pinching sends a fraction of what a wheel does. */
-const PINCH = 8;
-const LINE_PX = 16;
+const PINCH_WHEEL_FACTOR = 8;
+const WHEEL_LINE_HEIGHT_PX = 16;
 /** A step takes time to be seen: what the wheel goes on turning meanwhile is the same gesture. */
-const REST_MS = 700;
+const ZOOM_COOLDOWN_MS = 700;
 /** Two fingers this much further apart than they began. */
-const APART = 1.35;
+const PINCH_STEP_RATIO = 1.35;
 
 /** Text scrolls, and in it two presses select a word. */
-const isOfText = ({ target }: Event): boolean =>
+const isOverText = ({ target }: Event): boolean =>
   target instanceof Element && target.closest('section') !== null;
 
-const turnOf = ({ deltaY, deltaMode, ctrlKey }: WheelEvent): number =>
-  deltaY * (deltaMode === WheelEvent.DOM_DELTA_LINE ? LINE_PX : 1) * (ctrlKey ? PINCH : 1);
+const wheelDeltaPx = ({ deltaY, deltaMode, ctrlKey }: WheelEvent): number =>
+  deltaY *
+  (deltaMode === WheelEvent.DOM_DELTA_LINE ? WHEEL_LINE_HEIGHT_PX : 1) *
+  (ctrlKey ? PINCH_WHEEL_FACTOR : 1);
 
-function listenForWheel(stage: HTMLElement, step: ZoomStep): void {
-  let turned = 0;
-  let steppedMs = -REST_MS;
+function listenForWheel(stage: HTMLElement, onZoom: ZoomHandler): void {
+  let accumulatedPx = 0;
+  let lastZoomMs = -ZOOM_COOLDOWN_MS;
   let lastWheelMs = 0;
   stage.addEventListener(
     'wheel',
     (event) => {
-      if (isOfText(event)) return;
+      if (isOverText(event)) return;
       event.preventDefault();
       const { timeStamp } = event;
-      if (timeStamp - lastWheelMs > REST_MS / 2) turned = 0;
+      if (timeStamp - lastWheelMs > ZOOM_COOLDOWN_MS / 2) accumulatedPx = 0;
       lastWheelMs = timeStamp;
-      if (timeStamp - steppedMs < REST_MS) return;
-      turned += turnOf(event);
-      if (Math.abs(turned) < WHEEL_PX) return;
-      step(turned < 0 ? 1 : -1, pointOf(stage, event));
-      steppedMs = timeStamp;
-      turned = 0;
+      if (timeStamp - lastZoomMs < ZOOM_COOLDOWN_MS) return;
+      accumulatedPx += wheelDeltaPx(event);
+      if (Math.abs(accumulatedPx) < WHEEL_STEP_PX) return;
+      onZoom(accumulatedPx < 0 ? 1 : -1, toLocalPoint(stage, event));
+      lastZoomMs = timeStamp;
+      accumulatedPx = 0;
     },
     { passive: false },
   );
 }
 
-function pointOf(
+function toLocalPoint(
   stage: HTMLElement,
   { clientX, clientY }: { clientX: number; clientY: number },
 ): Point {
@@ -51,38 +53,38 @@ function pointOf(
   return { x: clientX - left, y: clientY - top };
 }
 
-const apart = ([a, b]: readonly Touch[]): number =>
+const touchDistance = ([a, b]: readonly Touch[]): number =>
   a && b ? Math.hypot(a.clientX - b.clientX, a.clientY - b.clientY) : 0;
 
-function listenForPinch(stage: HTMLElement, step: ZoomStep): void {
-  let began = 0;
+function listenForPinch(stage: HTMLElement, onZoom: ZoomHandler): void {
+  let startDistance = 0;
   stage.addEventListener('touchstart', ({ touches }) => {
-    began = touches.length === 2 ? apart([...touches]) : 0;
+    startDistance = touches.length === 2 ? touchDistance([...touches]) : 0;
   });
   stage.addEventListener(
     'touchmove',
     (event) => {
       const touches = [...event.touches];
-      if (began === 0 || touches.length !== 2) return;
+      if (startDistance === 0 || touches.length !== 2) return;
       event.preventDefault();
-      const grown = apart(touches) / began;
-      if (grown < APART && grown > 1 / APART) return;
-      began = 0;
-      const [a, b] = touches.map((touch) => pointOf(stage, touch));
-      step(grown > 1 ? 1 : -1, a && b ? { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 } : null);
+      const scale = touchDistance(touches) / startDistance;
+      if (scale < PINCH_STEP_RATIO && scale > 1 / PINCH_STEP_RATIO) return;
+      startDistance = 0;
+      const [a, b] = touches.map((touch) => toLocalPoint(stage, touch));
+      onZoom(scale > 1 ? 1 : -1, a && b ? { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 } : null);
     },
     { passive: false },
   );
 }
 
 /** Wheel, pinch and double click lead from the volume down to a row, and up again. */
-export function listenForZoom(stage: HTMLElement, step: ZoomStep): void {
-  listenForWheel(stage, step);
-  listenForPinch(stage, step);
+export function listenForZoom(stage: HTMLElement, onZoom: ZoomHandler): void {
+  listenForWheel(stage, onZoom);
+  listenForPinch(stage, onZoom);
   stage.addEventListener('dblclick', (event) => {
     const { target, shiftKey } = event;
     // Two presses of a button are two presses.
     if (target instanceof Element && target.closest('button, a, input, section')) return;
-    step(shiftKey ? -1 : 1, pointOf(stage, event));
+    onZoom(shiftKey ? -1 : 1, toLocalPoint(stage, event));
   });
 }

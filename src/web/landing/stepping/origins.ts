@@ -17,51 +17,54 @@ import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 
 /** A row or a log: where its newest record came from can be asked. */
-export interface Origin extends HitTarget {
+export interface RecordOriginTarget extends HitTarget {
   readonly lsn: Lsn;
   /** The copy that has it; null for a row, which only one record wrote. */
-  readonly holder: SegmentView | null;
+  readonly segment: SegmentView | null;
 }
 
-function rows({ page, ...moment }: LandingMoment, layout: LandingLayout): readonly Origin[] {
+function rowTargets(
+  { page, ...moment }: LandingMoment,
+  layout: LandingLayout,
+): readonly RecordOriginTarget[] {
   const card = page && segmentCardRect(moment, layout, page.segment);
   if (!page || !card) return [];
-  const places = rowRects(layout, pageRect(layout, card, page.rows.length), page.rows.length);
+  const rects = rowRects(layout, pageRect(layout, card, page.rows.length), page.rows.length);
   return page.rows.flatMap(({ key }, k) => {
-    const [rect, lsn] = [places[k], page.lsnByKey.get(key)];
+    const [rect, lsn] = [rects[k], page.lsnByKey.get(key)];
     if (!rect || lsn === undefined) return [];
     const name = `Show which redo record wrote row ${key}`;
-    return { id: `row-${key}`, name, entity: null, ...rect, lsn, holder: null };
+    return { id: `row-${key}`, name, entity: null, ...rect, lsn, segment: null };
   });
 }
 
 /** The newest record that a copy holds. */
-const newestOf = ({ scl, ahead }: SegmentView, records: readonly Lsn[]): Lsn | undefined =>
+const latestHeldLsn = ({ scl, ahead }: SegmentView, records: readonly Lsn[]): Lsn | undefined =>
   records.findLast(
     (lsn) => lsn <= scl || ahead.some(({ first, last }) => lsn >= first && lsn <= last),
   );
 
-function logs(moment: LandingMoment, layout: LandingLayout): readonly Origin[] {
+function logTargets(moment: LandingMoment, layout: LandingLayout): readonly RecordOriginTarget[] {
   const segments = segmentsInSlotOrder(moment);
   const recentLsns = recentLsnsOf(segments);
-  return segments.flatMap((holder) => {
-    const card = segmentCardRect(moment, layout, holder.id);
-    const lsn = newestOf(holder, recentLsns);
+  return segments.flatMap((segment) => {
+    const card = segmentCardRect(moment, layout, segment.id);
+    const lsn = latestHeldLsn(segment, recentLsns);
     if (!card || lsn === undefined) return [];
-    const { host } = holder;
+    const { host } = segment;
     const name = `Show where ${host} got its latest redo record`;
-    return { id: `log-${host}`, name, entity: null, ...cardLogRect(card), lsn, holder };
+    return { id: `log-${host}`, name, entity: null, ...cardLogRect(card), lsn, segment };
   });
 }
 
 /** Rows and records that tell where they came from: while somebody goes step by step. */
-export const origins = (moment: LandingMoment, layout: LandingLayout): readonly Origin[] => [
-  ...logs(moment, layout),
-  ...rows(moment, layout),
-];
+export const recordOriginTargets = (
+  moment: LandingMoment,
+  layout: LandingLayout,
+): readonly RecordOriginTarget[] => [...logTargets(moment, layout), ...rowTargets(moment, layout)];
 
 /** Where a record came from. */
-export interface OriginQuestion {
+export interface RecordOriginCaption {
   readonly lsn: Lsn;
   readonly headline: string;
   /** The statement that it was written for. */
@@ -70,16 +73,20 @@ export interface OriginQuestion {
 
 /** Says where it came from. */
 export function describeRecordOrigin(
-  { lsn, holder }: Origin,
+  { lsn, segment }: RecordOriginTarget,
   { group }: LandingMoment,
-  reader: LifecycleTracker,
-): OriginQuestion {
+  tracker: LifecycleTracker,
+): RecordOriginCaption {
   const statement =
-    findStatementForRecord(reader.eventsNewestFirst(), lsn) ??
+    findStatementForRecord(tracker.eventsNewestFirst(), lsn) ??
     'The statement that wrote it is no longer in the history.';
-  if (!holder) return { lsn, headline: `Redo record ${lsn} wrote this row.`, statement };
-  const from = findRecordSource(reader.eventsNewestFirst(), holder.id, lsn)?.from ?? 'writer';
-  const other = group.segments.find(({ id }) => id === from)?.host ?? from;
-  const by = from === 'writer' ? 'the writer' : `${other}, by gossip`;
-  return { lsn, headline: `${holder.host} received redo record ${lsn} from ${by}.`, statement };
+  if (!segment) return { lsn, headline: `Redo record ${lsn} wrote this row.`, statement };
+  const from = findRecordSource(tracker.eventsNewestFirst(), segment.id, lsn)?.from ?? 'writer';
+  const peerHost = group.segments.find(({ id }) => id === from)?.host ?? from;
+  const source = from === 'writer' ? 'the writer' : `${peerHost}, by gossip`;
+  return {
+    lsn,
+    headline: `${segment.host} received redo record ${lsn} from ${source}.`,
+    statement,
+  };
 }

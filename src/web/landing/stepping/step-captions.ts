@@ -7,16 +7,16 @@ import {
   isActiveWriter,
 } from '../../../status/components/machines.ts';
 import { capitalize, plural, spellCount, spellNumber } from '../../../text/format.ts';
-import type { Read } from '../read-moment.ts';
+import type { LandingState } from '../read-moment.ts';
 import type { Caption } from '../sentence.ts';
-import { isOver } from '../steps.ts';
+import { isLifecycleComplete } from '../steps.ts';
 
-function statementName({ text }: WriteLifecycle): string {
+function statementKindText({ text }: WriteLifecycle): string {
   const verb = /^\s*(INSERT|UPDATE|DELETE)\b/i.exec(text)?.[1]?.toUpperCase() ?? 'write';
   return `${/^[IU]/.test(verb) ? 'an' : 'a'} ${verb}`;
 }
 
-function quorumCaption({ view, moment, quorumStatus }: Read): Caption {
+function quorumCaption({ view, moment, quorumStatus }: LandingState): Caption {
   const { acked } = tallyAcks(moment);
   const pending = quorumStatus.reachable - acked;
   const last = plural(pending, 'ack arrives', `${spellNumber(pending)} acks arrive`);
@@ -27,11 +27,11 @@ function quorumCaption({ view, moment, quorumStatus }: Read): Caption {
   };
 }
 
-function writeCaption(write: WriteLifecycle, read: Read): Caption {
+function writeCaption(write: WriteLifecycle, state: LandingState): Caption {
   switch (write.stages.length) {
     case 1:
       return {
-        headline: `A client sends ${statementName(write)} to the writer.`,
+        headline: `A client sends ${statementKindText(write)} to the writer.`,
         detail:
           'The writer changes the page in its buffer cache and logs the change as redo records.',
       };
@@ -46,7 +46,7 @@ function writeCaption(write: WriteLifecycle, read: Read): Caption {
         detail: 'The ack carries its segment complete LSN (SCL), up to which its log has no gaps.',
       };
     case 4:
-      return quorumCaption(read);
+      return quorumCaption(state);
     default:
       return {
         headline: 'The writer confirms the commit to the client.',
@@ -56,7 +56,7 @@ function writeCaption(write: WriteLifecycle, read: Read): Caption {
 }
 
 /** Several records may change one row, so the caption counts both. */
-function appliedRecords({ recordCount, rows, lsnByKey }: PageReadLifecycle): string {
+function describeAppliedRecords({ recordCount, rows, lsnByKey }: PageReadLifecycle): string {
   const count = recordCount ?? 0;
   const changed = rows.filter(({ key }) => lsnByKey.has(key)).length;
   const applied = `It applied ${spellCount(count, 'redo record')}${count > 1 ? ' in LSN order' : ''}`;
@@ -68,7 +68,7 @@ function appliedRecords({ recordCount, rows, lsnByKey }: PageReadLifecycle): str
   return changed > 0 ? `${applied}, which changed the ${highlighted}.` : `${applied}.`;
 }
 
-function pageCaption(page: PageReadLifecycle, { view, group }: Read): Caption {
+function pageCaption(page: PageReadLifecycle, { view, group }: LandingState): Caption {
   const { stages, instance, recordCount } = page;
   const host = group.segments.find(({ id }) => id === page.segment)?.host ?? page.segment;
   const isReplica = findInstanceView(view, instance)?.role === 'replica';
@@ -92,7 +92,7 @@ function pageCaption(page: PageReadLifecycle, { view, group }: Read): Caption {
           }
         : {
             headline: `${host} reconstructs the page from its redo log.`,
-            detail: appliedRecords(page),
+            detail: describeAppliedRecords(page),
           };
     default:
       return {
@@ -103,11 +103,11 @@ function pageCaption(page: PageReadLifecycle, { view, group }: Read): Caption {
 }
 
 /** The caption of the current step; null if a failure has stopped the write, which then needs explaining first. */
-export function stepCaption(read: Read): (Caption & { readonly isLast: boolean }) | null {
-  const { page, write, stepping, isStalled, group } = read.moment;
-  if (page) return { ...pageCaption(page, read), isLast: isOver(page) };
-  const writer = currentWriter(read.view);
+export function stepCaption(state: LandingState): (Caption & { readonly isLast: boolean }) | null {
+  const { page, write, stepping, isStalled, group } = state.moment;
+  if (page) return { ...pageCaption(page, state), isLast: isLifecycleComplete(page) };
+  const writer = currentWriter(state.view);
   const canProceed = group.writesOk && !isStalled && writer !== undefined && isActiveWriter(writer);
   if (!stepping || !write || !canProceed) return null;
-  return { ...writeCaption(write, read), isLast: isOver(write) };
+  return { ...writeCaption(write, state), isLast: isLifecycleComplete(write) };
 }

@@ -3,57 +3,59 @@
 import type { LifecycleTracker } from '../../../app/reading/tales.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { drawPage } from '../../../graphics/scene/landing/page.ts';
-import type { Read } from '../read-moment.ts';
-import { describeRecordOrigin, origins } from './origins.ts';
+import type { LandingState } from '../read-moment.ts';
+import { describeRecordOrigin, recordOriginTargets } from './origins.ts';
 import { stepCaption } from './step-captions.ts';
-import { isStuck, Walk } from './walk.ts';
+import { isWriteStuck, StepController } from './walk.ts';
 
 /** What the playback bar shows while the user steps. */
-export interface StepState {
+export interface StepProgress {
   /** All steps of the write or read, and how many of them have been reached. */
-  readonly names: readonly string[];
-  readonly reached: number;
+  readonly labels: readonly string[];
+  readonly reachedCount: number;
   /** The label of the step button. */
-  readonly next: string;
+  readonly nextLabel: string;
   readonly status: 'ready' | 'stuck' | 'done';
 }
 
-const PAGE_STEPS = ['Request', 'Old version', 'Redo applied', 'Page returned'];
+const PAGE_READ_STEP_LABELS = ['Request', 'Old version', 'Redo applied', 'Page returned'];
 
-function statusOf(read: Read): StepState['status'] {
-  if (!read.moment.page && isStuck(read.quorumStatus, read.view)) return 'stuck';
-  return stepCaption(read)?.isLast ? 'done' : 'ready';
+function stepStatus(state: LandingState): StepProgress['status'] {
+  if (!state.moment.page && isWriteStuck(state.quorumStatus, state.view)) return 'stuck';
+  return stepCaption(state)?.isLast ? 'done' : 'ready';
 }
 
-/** `modeChanged` is called when the user starts or stops stepping, or moves between the write and the read. */
-export function createStepping(
+/** `onModeChange` is called when the user starts or stops stepping, or moves between the write and the read. */
+export function createStepper(
   player: RunPlayer,
-  reader: LifecycleTracker,
-  modeChanged: () => void,
+  tracker: LifecycleTracker,
+  onModeChange: () => void,
 ) {
-  const walk = new Walk(player, reader, modeChanged);
+  const controller = new StepController(player, tracker, onModeChange);
   return {
-    walk,
+    controller,
     describeRecordOrigin,
-    origins,
+    recordOriginTargets,
     drawPage,
     stepCaption,
-    forward(read: Read): void {
-      if (statusOf(read) === 'stuck') walk.inspect();
-      else walk.forward(read.quorumStatus.isWriteStalled);
+    forward(state: LandingState): void {
+      if (stepStatus(state) === 'stuck') controller.pauseOnStuckWrite();
+      else controller.forward(state.quorumStatus.isWriteStalled);
     },
-    stepState(read: Read, narrow: boolean): StepState {
-      const { page, write } = read.moment;
-      const { writeQuorum, copies } = read.quorumStatus;
+    stepProgress(state: LandingState, narrow: boolean): StepProgress {
+      const { page, write } = state.moment;
+      const { writeQuorum, copies } = state.quorumStatus;
       const quorum = narrow ? 'Quorum' : `Quorum (${writeQuorum} of ${copies})`;
       return {
-        names: page ? PAGE_STEPS : ['Query', 'Redo sent', 'Persisted', quorum, 'Commit'],
-        reached: (page ?? write)?.stages.length ?? 0,
-        next: walk.next,
-        status: statusOf(read),
+        labels: page
+          ? PAGE_READ_STEP_LABELS
+          : ['Query', 'Redo sent', 'Persisted', quorum, 'Commit'],
+        reachedCount: (page ?? write)?.stages.length ?? 0,
+        nextLabel: controller.nextLabel,
+        status: stepStatus(state),
       };
     },
   };
 }
 
-export type Stepping = ReturnType<typeof createStepping>;
+export type Stepper = ReturnType<typeof createStepper>;

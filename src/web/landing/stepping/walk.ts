@@ -10,13 +10,13 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { isNodeRestarting } from '../../../status/components/machines.ts';
-import { isOver, previousStagePosition } from '../steps.ts';
+import { isLifecycleComplete, previousStagePosition } from '../steps.ts';
 
 /** Whether time runs, or somebody goes through a write or a page station by station. */
-type Mode = 'play' | 'write' | 'page';
+type StepMode = 'play' | 'write' | 'page';
 
 /** A write that waits can be stepped on only when a copy is on its way back. */
-export const isStuck = (quorumStatus: GroupQuorumStatus, { hosts }: ClusterView): boolean =>
+export const isWriteStuck = (quorumStatus: GroupQuorumStatus, { hosts }: ClusterView): boolean =>
   quorumStatus.isWriteStalled && !quorumStatus.writesOk && !hosts.some(isNodeRestarting);
 
 /** A replica learns that a commit may be read. */
@@ -26,62 +26,68 @@ const replicaReceivesCommit =
     notes.some((note) => note.type === 'stream-received' && note.vdl >= commit);
 
 /** Goes through a write, then through a page that is made of it, by what matters in them; and back. */
-export class Walk {
+export class StepController {
   readonly #player: RunPlayer;
-  readonly #reader: LifecycleTracker;
+  readonly #tracker: LifecycleTracker;
   /** Called whenever it is about something else. */
-  readonly #turned: () => void;
-  mode: Mode = 'play';
+  readonly #onModeChange: () => void;
+  mode: StepMode = 'play';
 
-  constructor(player: RunPlayer, reader: LifecycleTracker, turned: () => void) {
+  constructor(player: RunPlayer, tracker: LifecycleTracker, onModeChange: () => void) {
     this.#player = player;
-    this.#reader = reader;
-    this.#turned = turned;
+    this.#tracker = tracker;
+    this.#onModeChange = onModeChange;
   }
 
-  #turn(mode: Mode): void {
+  #setMode(mode: StepMode): void {
     if (mode === this.mode) return;
     this.mode = mode;
-    this.#turned();
+    this.#onModeChange();
   }
 
   /** Time runs: nobody steps any more. */
-  watch(): void {
-    this.#turn('play');
+  stopStepping(): void {
+    this.#setMode('play');
   }
 
   /** What the next step is called. */
-  get next(): string {
-    const { write, page } = this.#reader.current();
-    if (this.mode === 'page') return isOver(page) ? 'Resume' : 'Next step';
-    return isOver(write) && findRowUncachedOnReplica(this.#player) ? 'Read it back' : 'Next step';
+  get nextLabel(): string {
+    const { write, page } = this.#tracker.current();
+    if (this.mode === 'page') return isLifecycleComplete(page) ? 'Resume' : 'Next step';
+    return isLifecycleComplete(write) && findRowUncachedOnReplica(this.#player)
+      ? 'Read it back'
+      : 'Next step';
   }
 
   /** Pauses on a write that cannot proceed, to show the step at which it is stuck. */
-  inspect(): void {
+  pauseOnStuckWrite(): void {
     this.#player.pause();
-    this.#turn('write');
+    this.#setMode('write');
   }
 
-  /** To the next station; who has only watched begins with the next write, unless the present one `waits`. */
-  forward(waits: boolean): void {
-    const { write, page } = this.#reader.current();
-    if (this.mode === 'play' && !waits) {
-      void this.#begin();
+  /** To the next station; who has only watched begins with the next write, unless the present one `isWriteStalled`. */
+  forward(isWriteStalled: boolean): void {
+    const { write, page } = this.#tracker.current();
+    if (this.mode === 'play' && !isWriteStalled) {
+      void this.#startNextWrite();
     } else if (this.mode === 'page') {
-      if (isOver(page)) this.#player.play();
+      if (isLifecycleComplete(page)) this.#player.play();
       else this.#player.stepTo(stopAtNextPageReadStage(page));
-    } else if (this.mode === 'write' && isOver(write) && findRowUncachedOnReplica(this.#player)) {
+    } else if (
+      this.mode === 'write' &&
+      isLifecycleComplete(write) &&
+      findRowUncachedOnReplica(this.#player)
+    ) {
       void this.#startPageRead(write?.commitLsn ?? 0);
     } else {
-      this.#turn('write');
+      this.#setMode('write');
       this.#player.stepTo(stopAtNextWriteStage(write));
     }
   }
 
   /** Nobody asked to see what is left of the write before. */
-  async #begin(): Promise<void> {
-    this.#turn('write');
+  async #startNextWrite(): Promise<void> {
+    this.#setMode('write');
     this.#player.stepTo(stopAtNextWriteStage(null));
     if (await this.#player.settled()) this.#player.finishStep();
   }
@@ -89,7 +95,7 @@ export class Walk {
   /** Reads at a replica what has just been written, once the replica has heard of it. */
   async #startPageRead(commit: Lsn): Promise<void> {
     const player = this.#player;
-    this.#turn('page');
+    this.#setMode('page');
     const isBehind = player
       .view()
       .instances.some(({ role, readPoint }) => role === 'replica' && readPoint < commit);
@@ -100,17 +106,17 @@ export class Walk {
     }
     const row = findRowUncachedOnReplica(player);
     if (row) player.intervene(row.readAct);
-    player.stepTo(stopAtNextPageReadStage(this.#reader.current().page));
+    player.stepTo(stopAtNextPageReadStage(this.#tracker.current().page));
     // Until the request leaves, the picture would show the previous read.
     if (await player.settled()) player.finishStep();
   }
 
   back(): void {
-    const { page } = this.#reader.current();
-    const inPage =
+    const { page } = this.#tracker.current();
+    const pageStage =
       this.mode === 'page' ? previousStagePosition(page, this.#player.position()) : null;
-    const to = inPage ?? this.#reader.previousStagePosition();
-    this.#turn(inPage ? 'page' : 'write');
+    const to = pageStage ?? this.#tracker.previousStagePosition();
+    this.#setMode(pageStage ? 'page' : 'write');
     if (to) this.#player.seek(to);
   }
 }

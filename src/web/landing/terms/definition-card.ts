@@ -10,35 +10,39 @@ import styles from './definition-card.module.css';
 export { isTermKey } from '../../../lessons/glossary/glossary.ts';
 
 /** Where the links of a definition lead. */
-export interface TermLinks {
+export interface TermLinkOptions {
   /** The URL of the app, without a fragment; null if this page cannot link to it. */
   readonly appUrl: string | null;
   /** True in an embedded or exported run, which must not navigate away. */
   readonly opensNewTab: boolean;
 }
 
-export const DEFINITION_ID = 'term-definition';
+export const DEFINITION_ELEMENT_ID = 'term-definition';
 
-function link(text: string, href: string, opensNewTab: boolean): HTMLAnchorElement {
+function createLink(text: string, href: string, opensNewTab: boolean): HTMLAnchorElement {
   const target = opensNewTab ? { target: '_blank', rel: 'noopener noreferrer' } : {};
   return Object.assign(createElement('a', undefined, text), { href, ...target });
 }
 
-function footer(key: TermKey, { appUrl, opensNewTab }: TermLinks): HTMLElement {
+function createFooter(key: TermKey, { appUrl, opensNewTab }: TermLinkOptions): HTMLElement {
   const { source, demoLink }: GlossaryEntry = GLOSSARY[key];
-  const cited = source.url ? link(source.label, source.url, true) : source.label;
-  const row = createElement('p', styles['footer'], createElement('span', styles['source'], cited));
+  const citation = source.url ? createLink(source.label, source.url, true) : source.label;
+  const row = createElement(
+    'p',
+    styles['footer'],
+    createElement('span', styles['source'], citation),
+  );
   if (appUrl === null) return row;
   const glossaryUrl = new URL(`glossary.html#${glossaryAnchor(key)}`, appUrl).href;
   row.append(
-    link('Show me', appUrl + demoLink, opensNewTab),
-    link('Glossary', glossaryUrl, opensNewTab),
+    createLink('Show me', appUrl + demoLink, opensNewTab),
+    createLink('Glossary', glossaryUrl, opensNewTab),
   );
   return row;
 }
 
 /** A term's glossary entry as a popover that has not been shown yet. */
-export function definitionCard(key: TermKey, links: TermLinks): HTMLElement {
+export function createDefinitionCard(key: TermKey, links: TermLinkOptions): HTMLElement {
   const { term, definition: says }: GlossaryEntry = GLOSSARY[key];
   const definition = createElement(
     'p',
@@ -47,8 +51,8 @@ export function definitionCard(key: TermKey, links: TermLinks): HTMLElement {
     ' ',
     says,
   );
-  Object.assign(definition, { id: DEFINITION_ID, role: 'tooltip' });
-  return Object.assign(createElement('div', styles['card'], definition, footer(key, links)), {
+  Object.assign(definition, { id: DEFINITION_ELEMENT_ID, role: 'tooltip' });
+  return Object.assign(createElement('div', styles['card'], definition, createFooter(key, links)), {
     popover: 'manual',
     role: 'dialog',
     ariaLabel: `Definition: ${term}`,
@@ -60,7 +64,7 @@ const GAP_PX = 6;
 const MARGIN_PX = 8;
 
 /** Shows the card below its term, or above it if there is no room. */
-export function showCard(card: HTMLElement, term: HTMLElement): void {
+export function showDefinitionCard(card: HTMLElement, term: HTMLElement): void {
   // A modal dialog blocks the pointer and the focus outside itself.
   (term.closest('[role=dialog], dialog') ?? document.body).append(card);
   card.showPopover();

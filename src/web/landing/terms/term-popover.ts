@@ -4,18 +4,18 @@
  * does not change under the reader.
  */
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import type { TermLinks } from './definition-card.ts';
+import type { TermLinkOptions } from './definition-card.ts';
 
 /** Long enough to move the pointer across a term, and from a term to its definition. */
 const OPEN_DELAY_MS = 150;
 const CLOSE_DELAY_MS = 250;
 
-const termAt = (target: EventTarget | null): HTMLElement | null =>
+const closestTerm = (target: EventTarget | null): HTMLElement | null =>
   target instanceof Element ? target.closest<HTMLElement>('[data-term]') : null;
 
 class TermPopover {
   readonly #player: RunPlayer;
-  readonly #links: TermLinks;
+  readonly #links: TermLinkOptions;
   #term: HTMLElement | null = null;
   #card: HTMLElement | null = null;
   /** A pinned definition stays open when the pointer leaves. */
@@ -23,11 +23,11 @@ class TermPopover {
   /** The term that the mouse is on, or whose definition it is on. */
   #hovered: HTMLElement | null = null;
   #timer = 0;
-  readonly #removal = new MutationObserver(() => {
+  readonly #removalObserver = new MutationObserver(() => {
     if (this.#term?.isConnected === false) this.close();
   });
 
-  constructor(player: RunPlayer, links: TermLinks) {
+  constructor(player: RunPlayer, links: TermLinkOptions) {
     this.#player = player;
     this.#links = links;
   }
@@ -38,18 +38,17 @@ class TermPopover {
     if (term === this.#term && this.#card) return;
     this.#hide();
     this.#term = term;
-    const { DEFINITION_ID, definitionCard, isTermKey, showCard } = await import(
-      './definition-card.ts'
-    );
+    const { DEFINITION_ELEMENT_ID, createDefinitionCard, isTermKey, showDefinitionCard } =
+      await import('./definition-card.ts');
     if (term !== this.#term || this.#card || !term.isConnected) return;
     const key = term.dataset['term'] ?? '';
     if (!isTermKey(key)) throw new Error(`The glossary has no entry "${key}".`);
     this.#player.suspend();
-    this.#card = definitionCard(key, this.#links);
-    showCard(this.#card, term);
-    term.setAttribute('aria-describedby', DEFINITION_ID);
+    this.#card = createDefinitionCard(key, this.#links);
+    showDefinitionCard(this.#card, term);
+    term.setAttribute('aria-describedby', DEFINITION_ELEMENT_ID);
     term.ariaExpanded = 'true';
-    this.#removal.observe(document.body, { childList: true, subtree: true });
+    this.#removalObserver.observe(document.body, { childList: true, subtree: true });
   }
 
   close(): void {
@@ -60,7 +59,7 @@ class TermPopover {
 
   #hide(): void {
     if (this.#isInCard(document.activeElement)) this.#term?.focus();
-    this.#removal.disconnect();
+    this.#removalObserver.disconnect();
     this.#card?.remove();
     this.#term?.removeAttribute('aria-describedby');
     this.#term?.removeAttribute('aria-expanded');
@@ -74,7 +73,7 @@ class TermPopover {
   /** Not `pointerover`, which also fires when a new caption appears under a resting pointer. */
   onPointerMove({ pointerType, target, buttons }: PointerEvent): void {
     if (pointerType !== 'mouse' || buttons !== 0) return;
-    const term = this.#isInCard(target) ? this.#term : termAt(target);
+    const term = this.#isInCard(target) ? this.#term : closestTerm(target);
     if (term === this.#hovered) return;
     this.#hovered = term;
     clearTimeout(this.#timer);
@@ -84,7 +83,7 @@ class TermPopover {
 
   /** Runs after the clicked control's own handler, so that a click on Play does not pause again. */
   onClick({ target }: MouseEvent): void {
-    const term = termAt(target);
+    const term = closestTerm(target);
     const isLink = target instanceof Element && target.closest('a') !== null;
     if (term && !(term === this.#term && this.#isPinned)) void this.open(term, true);
     else if (!this.#isInCard(target)) this.close();
@@ -95,17 +94,17 @@ class TermPopover {
   onFocus({ target }: FocusEvent): void {
     const isByKeyboard = target instanceof Element && target.matches(':focus-visible');
     if (!isByKeyboard || target === this.#term || this.#isInCard(target)) return;
-    const term = termAt(target);
+    const term = closestTerm(target);
     if (term) void this.open(term, false);
     else this.close();
   }
 
   onKeyDown(event: KeyboardEvent): void {
     const { key, target } = event;
-    const term = termAt(target);
+    const term = closestTerm(target);
     if (term && (key === 'Enter' || key === ' '))
       void this.open(term, true).then(() => this.#card?.focus());
-    else if (this.#card && (key === 'Escape' || this.#tabsOut(event))) this.close();
+    else if (this.#card && (key === 'Escape' || this.#isTabbingOut(event))) this.close();
     else return;
     // The key must not also play, step or close a dialog.
     event.preventDefault();
@@ -113,7 +112,7 @@ class TermPopover {
   }
 
   /** The card is at the end of the document, so tabbing out of it has to return to the term. */
-  #tabsOut({ key, shiftKey, target }: KeyboardEvent): boolean {
+  #isTabbingOut({ key, shiftKey, target }: KeyboardEvent): boolean {
     if (key !== 'Tab' || !this.#card || !this.#isInCard(target)) return false;
     const stops = [this.#card, ...this.#card.querySelectorAll('a')];
     return target === (shiftKey ? stops[0] : stops.at(-1)) || (shiftKey && target === stops[1]);
@@ -131,7 +130,7 @@ class TermPopover {
 }
 
 /** Makes every glossary term on the page explain itself. */
-export function explainTerms(player: RunPlayer, links: TermLinks): void {
+export function installTermPopover(player: RunPlayer, links: TermLinkOptions): void {
   const popover = new TermPopover(player, links);
   addEventListener('pointermove', (event) => popover.onPointerMove(event));
   addEventListener('click', (event) => popover.onClick(event));
@@ -140,6 +139,6 @@ export function explainTerms(player: RunPlayer, links: TermLinks): void {
   addEventListener('scroll', (event) => popover.onScroll(event), true);
   addEventListener('resize', () => popover.close());
   // The first screen shows its terms before this module has loaded.
-  const early = termAt(document.activeElement);
-  if (early) void popover.open(early, true);
+  const focusedTerm = closestTerm(document.activeElement);
+  if (focusedTerm) void popover.open(focusedTerm, true);
 }

@@ -8,10 +8,12 @@ export function segmentStatusText(view: ClusterView, segment: SegmentView): stri
   return segment.percent === null ? label : `${label}, ${segment.percent}%`;
 }
 
-export function segmentOf(view: ClusterView, id: string): SegmentView | undefined {
+export function findSegment(view: ClusterView, id: string): SegmentView | undefined {
   const group = view.groups[Number(id.slice(0, id.indexOf('/')))];
   return group?.segments.find((segment) => segment.id === id);
 }
 
-export const segmentsOf = (view: ClusterView, ids: readonly SegmentId[]): readonly SegmentView[] =>
-  ids.flatMap((id) => segmentOf(view, id) ?? []);
+export const findSegments = (
+  view: ClusterView,
+  ids: readonly SegmentId[],
+): readonly SegmentView[] => ids.flatMap((id) => findSegment(view, id) ?? []);

@@ -3,7 +3,7 @@ import { Dialog } from '../kit/dialog.tsx';
 import styles from './about.module.css';
 import { ReferenceLinks } from './reference-links.tsx';
 
-const SIMPLIFIED: readonly string[] = [
+const SIMPLIFICATIONS: readonly string[] = [
   'There is one cluster in one region. Clones, Backtrack, Global Database, and Serverless are not modeled.',
   'A page holds about eight rows, and a few pages represent a protection group’s 10 GB.',
   'Latencies are sampled from estimated distributions, because AWS does not publish the time of each hop.',
@@ -41,7 +41,7 @@ export function AboutDialog() {
       <section className={styles['simplified']}>
         <h3>Simplifications</h3>
         <ul>
-          {SIMPLIFIED.map((each) => (
+          {SIMPLIFICATIONS.map((each) => (
             <li key={each}>{each}</li>
           ))}
         </ul>

@@ -1,40 +1,40 @@
 import type { ComponentType } from 'react';
 import { ErrorBoundary } from 'react-error-boundary';
 import type { DialogName } from '../../../app/store/app-store.ts';
-import { useApp, usePage } from '../hooks/page.ts';
-import { loadedLater } from '../kit/later.tsx';
+import { useAppState, usePage } from '../hooks/page.ts';
+import { lazyComponent } from '../kit/later.tsx';
 
 const DIALOGS: Readonly<Record<DialogName, ComponentType>> = {
-  help: loadedLater(async () => (await import('./help.tsx')).HelpDialog),
-  settings: loadedLater(async () => (await import('./settings.tsx')).SettingsDialog),
-  scenario: loadedLater(
-    async () => (await import('../scenario-settings/scenario-settings.tsx')).ScenarioSettings,
+  help: lazyComponent(async () => (await import('./help.tsx')).HelpDialog),
+  settings: lazyComponent(async () => (await import('./settings.tsx')).SettingsDialog),
+  scenario: lazyComponent(
+    async () => (await import('../scenario-settings/scenario-settings.tsx')).ScenarioSettingsDialog,
   ),
-  scenarios: loadedLater(async () => (await import('../header/scenarios.tsx')).ScenariosDialog),
-  share: loadedLater(async () => (await import('./share/share.tsx')).ShareDialog),
-  history: loadedLater(async () => (await import('./history.tsx')).HistoryDialog),
-  about: loadedLater(async () => (await import('./about.tsx')).AboutDialog),
-  palette: loadedLater(async () => (await import('./palette/palette.tsx')).PaletteDialog),
-  chart: loadedLater(
+  scenarios: lazyComponent(async () => (await import('../header/scenarios.tsx')).ScenariosDialog),
+  share: lazyComponent(async () => (await import('./share/share.tsx')).ShareDialog),
+  history: lazyComponent(async () => (await import('./history.tsx')).HistoryDialog),
+  about: lazyComponent(async () => (await import('./about.tsx')).AboutDialog),
+  palette: lazyComponent(async () => (await import('./palette/palette.tsx')).PaletteDialog),
+  chart: lazyComponent(
     async () => (await import('../inspector/chart/whole-chart.tsx')).FullChartDialog,
   ),
-  'raw-link': loadedLater(async () => (await import('./raw-link.tsx')).RawLinkDialog),
+  'raw-link': lazyComponent(async () => (await import('./raw-link.tsx')).RawLinkDialog),
 };
 
 /** The dialog that is open, if any; its code comes when it is first asked for. */
-export function Dialogs() {
+export function ActiveDialog() {
   const { store } = usePage();
-  const name = useApp((state) => state.dialog);
+  const name = useAppState((state) => state.dialog);
   if (!name) return null;
-  const Open = DIALOGS[name];
-  const giveUp = (): void => {
+  const DialogComponent = DIALOGS[name];
+  const onLoadError = (): void => {
     const { openDialog, toast } = store.getState();
     openDialog(null);
     toast('The dialog could not be opened. Reload the page and try again.', { tone: 'problem' });
   };
   return (
-    <ErrorBoundary key={name} fallback={null} onError={giveUp}>
-      <Open />
+    <ErrorBoundary key={name} fallback={null} onError={onLoadError}>
+      <DialogComponent />
     </ErrorBoundary>
   );
 }

@@ -1,5 +1,5 @@
 import type { Command, CommandGroup } from '../../../app/commands/command.ts';
-import { useApp, usePage } from '../hooks/page.ts';
+import { useAppState, usePage } from '../hooks/page.ts';
 import { Dialog } from '../kit/dialog.tsx';
 import styles from './help.module.css';
 import { ReferenceLinks } from './reference-links.tsx';
@@ -17,7 +17,7 @@ const GROUPS: readonly (readonly [CommandGroup, heading: string])[] = [
 /** Every key there is, read from the registry that the keys themselves read. */
 export function HelpDialog() {
   const { commands } = usePage();
-  const singleKeys = useApp((state) => state.settings.singleKeys);
+  const singleKeys = useAppState((state) => state.settings.singleKeys);
   return (
     <Dialog title="Keyboard shortcuts" wide>
       {singleKeys ? null : (
@@ -29,7 +29,11 @@ export function HelpDialog() {
       <ReferenceLinks />
       <div className={styles['groups']}>
         {GROUPS.map(([group, heading]) => (
-          <Group key={group} name={heading} commands={commands.filter((c) => c.group === group)} />
+          <ShortcutGroup
+            key={group}
+            name={heading}
+            commands={commands.filter((c) => c.group === group)}
+          />
         ))}
       </div>
       <p className={styles['note']}>
@@ -40,12 +44,12 @@ export function HelpDialog() {
   );
 }
 
-interface GroupProps {
+interface ShortcutGroupProps {
   readonly name: string;
   readonly commands: readonly Command[];
 }
 
-function Group({ name, commands }: GroupProps) {
+function ShortcutGroup({ name, commands }: ShortcutGroupProps) {
   return (
     <section className={styles['group']}>
       <h3>{name}</h3>

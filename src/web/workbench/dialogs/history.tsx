@@ -2,9 +2,9 @@ import type { ReactNode } from 'react';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
 import { capitalize, formatCount } from '../../../text/format.ts';
-import { usePage, useSummary } from '../hooks/page.ts';
+import { usePage, useRunSummary } from '../hooks/page.ts';
 import { Dialog } from '../kit/dialog.tsx';
-import { momentsOf } from '../playback/track-words.ts';
+import { listTimelineLandmarks } from '../playback/track-words.ts';
 import styles from './history.module.css';
 
 /** The ways this run has gone: futures that were left, what was done and undone, and its moments to go to. */
@@ -13,7 +13,7 @@ export function HistoryDialog() {
     <Dialog title="Run history">
       <Branches />
       <UndoHistory />
-      <Moments />
+      <Incidents />
     </Dialog>
   );
 }
@@ -21,27 +21,27 @@ export function HistoryDialog() {
 interface SectionProps {
   readonly title: string;
   /** Said in place of the list when there is nothing. */
-  readonly nothing: string;
+  readonly emptyText: string;
   readonly children: readonly ReactNode[];
 }
 
-function Section({ title, nothing, children }: SectionProps) {
+function Section({ title, emptyText, children }: SectionProps) {
   return (
     <section className={styles['section']} aria-label={title}>
       <h3>{title}</h3>
-      {children.length > 0 ? <ul>{children}</ul> : <p>{nothing}</p>}
+      {children.length > 0 ? <ul>{children}</ul> : <p>{emptyText}</p>}
     </section>
   );
 }
 
 interface EntryProps {
-  readonly what: string;
-  readonly when: string;
-  onChoose(): void;
+  readonly label: string;
+  readonly detail: string;
+  onSelect(): void;
 }
 
 /** One line. The dialog closes before anything is done, so that focus is back where it was. */
-function Entry({ what, when, onChoose }: EntryProps) {
+function Entry({ label, detail, onSelect }: EntryProps) {
   const { store } = usePage();
   return (
     <li>
@@ -50,11 +50,11 @@ function Entry({ what, when, onChoose }: EntryProps) {
         className={styles['entry']}
         onClick={() => {
           store.getState().openDialog(null);
-          onChoose();
+          onSelect();
         }}
       >
-        <span>{what}</span>
-        <span className={styles['when']}>{when}</span>
+        <span>{label}</span>
+        <span className={styles['when']}>{detail}</span>
       </button>
     </li>
   );
@@ -62,7 +62,7 @@ function Entry({ what, when, onChoose }: EntryProps) {
 
 function Branches() {
   const { player, store } = usePage();
-  const branches = useSummary((summary) => summary.branches);
+  const branches = useRunSummary((summary) => summary.branches);
   const switchTo = (id: number): void => {
     player.switchToBranch(id);
     store.getState().dismissActions();
@@ -70,14 +70,14 @@ function Branches() {
   return (
     <Section
       title="Other branches"
-      nothing="None yet. If you rewind and take an action, the run branches and the previous branch is kept here (up to eight)."
+      emptyText="None yet. If you rewind and take an action, the run branches and the previous branch is kept here (up to eight)."
     >
       {branches.map(({ id, title, leftAt }) => (
         <Entry
           key={id}
-          what={`Switch to: ${title}`}
-          when={`left at ${formatClockTime(leftAt.timeUs)}`}
-          onChoose={() => switchTo(id)}
+          label={`Switch to: ${title}`}
+          detail={`left at ${formatClockTime(leftAt.timeUs)}`}
+          onSelect={() => switchTo(id)}
         />
       ))}
     </Section>
@@ -86,37 +86,37 @@ function Branches() {
 
 interface UndoEntry {
   readonly key: string;
-  readonly what: string;
-  readonly times: number;
+  readonly label: string;
+  readonly steps: number;
 }
 
 const toUndoEntries = (verb: 'Undo' | 'Redo', list: readonly string[]): readonly UndoEntry[] =>
-  list.map((label, i) => ({ key: `${verb} ${i}`, what: `${verb}: ${label}`, times: i + 1 }));
+  list.map((label, i) => ({ key: `${verb} ${i}`, label: `${verb}: ${label}`, steps: i + 1 }));
 
 function UndoHistory() {
   const { player, store } = usePage();
-  const undone = toUndoEntries('Undo', player.undoLabels()).map(({ key, what, times }) => (
+  const undoItems = toUndoEntries('Undo', player.undoLabels()).map(({ key, label, steps }) => (
     <Entry
       key={key}
-      what={what}
-      when={times > 1 ? `and ${formatCount(times - 1, 'later action')}` : ''}
-      onChoose={() => {
-        player.undo(times);
+      label={label}
+      detail={steps > 1 ? `and ${formatCount(steps - 1, 'later action')}` : ''}
+      onSelect={() => {
+        player.undo(steps);
         store.getState().dismissActions();
       }}
     />
   ));
-  const redone = toUndoEntries('Redo', player.redoLabels()).map(({ key, what, times }) => (
+  const redoItems = toUndoEntries('Redo', player.redoLabels()).map(({ key, label, steps }) => (
     <Entry
       key={key}
-      what={what}
-      when={times > 1 ? `and ${formatCount(times - 1, 'earlier action')}` : ''}
-      onChoose={() => player.redo(times)}
+      label={label}
+      detail={steps > 1 ? `and ${formatCount(steps - 1, 'earlier action')}` : ''}
+      onSelect={() => player.redo(steps)}
     />
   ));
   return (
-    <Section title="Actions" nothing="No actions yet.">
-      {[...redone.toReversed(), ...undone]}
+    <Section title="Actions" emptyText="No actions yet.">
+      {[...redoItems.toReversed(), ...undoItems]}
     </Section>
   );
 }
@@ -124,24 +124,24 @@ function UndoHistory() {
 /** More are not listed; older ones are on the track. */
 const MAX_INCIDENTS = 100;
 
-function Moments() {
+function Incidents() {
   const { player, timelineFeed: feed } = usePage();
   const track = feed.data();
-  const moments = track ? momentsOf(track) : [];
+  const incidents = track ? listTimelineLandmarks(track) : [];
   return (
     <Section
       title="Outages and recoveries"
-      nothing="None so far. Reads and writes have not been interrupted."
+      emptyText="None so far. Reads and writes have not been interrupted."
     >
-      {moments
+      {incidents
         .slice(-MAX_INCIDENTS)
         .toReversed()
         .map(({ key, atUs, text }) => (
           <Entry
             key={key}
-            what={capitalize(text)}
-            when={formatClockTime(atUs)}
-            onChoose={() => player.seek(endOfInstant(atUs))}
+            label={capitalize(text)}
+            detail={formatClockTime(atUs)}
+            onSelect={() => player.seek(endOfInstant(atUs))}
           />
         ))}
     </Section>

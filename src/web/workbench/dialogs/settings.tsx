@@ -8,7 +8,7 @@ import {
   type PaletteName,
   paletteTitles,
 } from '../../../graphics/scene/theme/palettes.ts';
-import { useApp, usePage } from '../hooks/page.ts';
+import { useAppState, usePage } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import { Dialog } from '../kit/dialog.tsx';
 import styles from './settings.module.css';
@@ -54,48 +54,48 @@ const SCALES = [
 /** Choices that stay with this browser. */
 export function SettingsDialog() {
   const { store } = usePage();
-  const settings = useApp((state) => state.settings);
-  const blocked = useApp((state) => state.storageBlocked);
+  const settings = useAppState((state) => state.settings);
+  const blocked = useAppState((state) => state.storageBlocked);
   const { updateSettings, resetLayout } = store.getState();
   return (
     <Dialog title="Settings">
-      <Choice
+      <RadioGroup
         name="Theme"
         options={THEMES}
         value={settings.theme}
         onChange={(theme) => updateSettings({ theme })}
       />
-      <Choice
+      <RadioGroup
         name="Colors"
         options={PALETTE_OPTIONS}
         value={settings.palette}
         onChange={(palette) => updateSettings({ palette })}
       />
-      <Choice
+      <RadioGroup
         name="Message labels in the Cluster and Space-time views"
         options={LABELS}
         value={settings.labels}
         onChange={(labels) => updateSettings({ labels })}
       />
-      <Choice
+      <RadioGroup
         name="Motion"
         options={MOTIONS}
         value={settings.motion}
         onChange={(motion) => updateSettings({ motion })}
       />
-      <Choice
+      <RadioGroup
         name="Playback pace"
         options={PACES}
         value={settings.pace}
         onChange={(pace) => updateSettings({ pace })}
       />
-      <Choice
+      <RadioGroup
         name="Timeline scale"
         options={SCALES}
         value={settings.timeScale}
         onChange={(timeScale) => updateSettings({ timeScale })}
       />
-      <Choice
+      <RadioGroup
         name="Screen reader announcements"
         options={VERBOSITIES}
         value={settings.verbosity}
@@ -121,14 +121,14 @@ export function SettingsDialog() {
   );
 }
 
-interface ChoiceProps<T extends string> {
+interface RadioGroupProps<T extends string> {
   readonly name: string;
   readonly options: readonly (readonly [T, string])[];
   readonly value: T;
   onChange(value: T): void;
 }
 
-function Choice<T extends string>({ name, options, value, onChange }: ChoiceProps<T>) {
+function RadioGroup<T extends string>({ name, options, value, onChange }: RadioGroupProps<T>) {
   return (
     <fieldset className={styles['choice']}>
       <legend>{name}</legend>

@@ -1,7 +1,7 @@
 import { Search } from 'lucide-react';
 import type { FilterChip } from '../../../app/store/app-store.ts';
 import type { NarrationLevel } from '../../../sim/aurora/narration/beats.ts';
-import { useApp, usePage } from '../hooks/page.ts';
+import { useAppState, usePage } from '../hooks/page.ts';
 import styles from './events.module.css';
 
 const LEVELS: readonly (readonly [NarrationLevel, string])[] = [
@@ -19,13 +19,13 @@ const CHIPS: readonly (readonly [FilterChip, string])[] = [
 ];
 
 /** One line to filter by; what else there is to choose comes with the focus, and stays while something is chosen. */
-export function EventFilterLine() {
+export function EventFilterBar() {
   const { store } = usePage();
-  const { text, chips, level } = useApp((state) => state.filter);
-  const isSet = text !== '' || chips.length > 0 || level !== 'beat';
+  const { text, chips, level } = useAppState((state) => state.filter);
+  const isFiltered = text !== '' || chips.length > 0 || level !== 'beat';
   return (
     // It takes the focus of a press where buttons get none, so that they are still there to be pressed.
-    <div className={styles['filter']} data-set={isSet || undefined} tabIndex={-1}>
+    <div className={styles['filter']} data-set={isFiltered || undefined} tabIndex={-1}>
       <label className={styles['search']}>
         <Search aria-hidden="true" />
         <span className="visually-hidden">Filter events</span>
@@ -39,7 +39,7 @@ export function EventFilterLine() {
         <span aria-hidden="true">/</span>
       </label>
       <div className={styles['choices']}>
-        <LevelChoice level={level} />
+        <LevelPicker level={level} />
         <div role="group" aria-label="Filter by category">
           {CHIPS.map(([chip, label]) => (
             <button
@@ -58,7 +58,7 @@ export function EventFilterLine() {
 }
 
 /** How much is told: moments worth stopping at, or all of it. */
-function LevelChoice({ level }: { readonly level: NarrationLevel }) {
+function LevelPicker({ level }: { readonly level: NarrationLevel }) {
   const { store } = usePage();
   return (
     <div role="group" aria-label="Level of detail">

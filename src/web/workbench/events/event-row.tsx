@@ -7,20 +7,20 @@ import { Button } from '../kit/button.tsx';
 import { EventGlyph } from '../kit/glyphs/event-glyph.tsx';
 import styles from './events.module.css';
 
-interface EventItemProps {
+interface EventRowProps {
   readonly event: EventListRow;
   /** The newest event that has happened. */
   readonly current: boolean;
   readonly open: boolean;
   /** Whether Tab stops here: it does at one row, arrows go to the others. */
-  readonly stop: boolean;
+  readonly isTabStop: boolean;
   onToggle(key: string): void;
 }
 
 /** One sentence. A press goes there, and the next one tells why, by which rule, and who says so. */
-export const EventItem = memo(function EventItem(props: EventItemProps) {
-  const { event, current, open, stop, onToggle } = props;
-  const tabIndex = stop ? 0 : -1;
+export const EventRow = memo(function EventItem(props: EventRowProps) {
+  const { event, current, open, isTabStop, onToggle } = props;
+  const tabIndex = isTabStop ? 0 : -1;
   const { player } = usePage();
   const { position, glyph, beat, sentence, key } = event;
   const seekOrToggle = (): void => {
@@ -59,13 +59,13 @@ export const EventItem = memo(function EventItem(props: EventItemProps) {
           onClick={() => onToggle(key)}
         />
       </div>
-      {open ? <Why event={event} /> : null}
+      {open ? <EventDetails event={event} /> : null}
     </li>
   );
 });
 
 /** The rest of an account, and what can be taken away from it. */
-function Why({ event }: { readonly event: EventListRow }) {
+function EventDetails({ event }: { readonly event: EventListRow }) {
   const { player, store } = usePage();
   const copyLink = useCommand('copy-link');
   const { key, sentence, why, rule, source, position } = event;

@@ -1,6 +1,6 @@
-import { useApp, useCommand, usePage, useSummary } from '../hooks/page.ts';
+import { useAppState, useCommand, usePage, useRunSummary } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
-import { EventFilterLine } from './event-filter-line.tsx';
+import { EventFilterBar } from './event-filter-line.tsx';
 import { EventList } from './event-list.tsx';
 import styles from './events.module.css';
 
@@ -9,30 +9,30 @@ export function EventsPanel() {
   return (
     <div className={styles['panel']}>
       <h2 className="visually-hidden">Events</h2>
-      <EventFilterLine />
+      <EventFilterBar />
       <EventList />
-      <NothingToShow />
+      <EmptyState />
     </div>
   );
 }
 
 /** A command of the registry as a button with words; what is on already is not offered. */
-function Offer({ id }: { readonly id: string }) {
+function CommandButton({ id }: { readonly id: string }) {
   const command = useCommand(id);
   // What is on depends on the run.
-  useSummary((summary) => summary);
+  useRunSummary((summary) => summary);
   if (command.isPressed?.()) return null;
   return (
-    <Button keys={command.keys[0]} onClick={() => void command.run()}>
+    <Button shortcut={command.keys[0]} onClick={() => void command.run()}>
       {command.title()}
     </Button>
   );
 }
 
-function NothingToShow() {
+function EmptyState() {
   const { store } = usePage();
-  const empty = useSummary((summary) => summary.eventRows.length === 0);
-  const filtered = useApp(({ filter }) => filter.text !== '' || filter.chips.length > 0);
+  const empty = useRunSummary((summary) => summary.eventRows.length === 0);
+  const filtered = useAppState(({ filter }) => filter.text !== '' || filter.chips.length > 0);
   if (!empty) return null;
   return filtered ? (
     <div className={styles['nothing']}>
@@ -42,8 +42,8 @@ function NothingToShow() {
   ) : (
     <div className={styles['nothing']}>
       <p>No events yet.</p>
-      <Offer id="write" />
-      <Offer id="workload" />
+      <CommandButton id="write" />
+      <CommandButton id="workload" />
     </div>
   );
 }

@@ -6,29 +6,29 @@ import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../text/format.ts';
 import type { ExportedTable } from './table-text.ts';
 
-const ACKS = [1, 2, 3, 4, 5, 6] as const;
+const ACK_NUMBERS = [1, 2, 3, 4, 5, 6] as const;
 
 const COLUMNS: ExportedTable['columns'] = [
-  { key: 'transaction', head: 'Transaction (number)' },
-  { key: 'lsn', head: 'Commit record (LSN)' },
-  { key: 'group', head: 'Protection group (number)' },
-  { key: 'queuedUs', head: 'Began to wait (µs, simulated)' },
-  { key: 'answeredUs', head: 'Answered (µs, simulated)' },
-  { key: 'waitedUs', head: 'Waited (µs, simulated)' },
-  { key: 'quorumUs', head: 'Write quorum after (µs, simulated)' },
-  ...ACKS.flatMap((n) => [
-    { key: `ack${n}Us`, head: `Acknowledgement ${n} after (µs, simulated)` },
-    { key: `ack${n}Segment`, head: `Acknowledgement ${n} of (PG/slot)` },
+  { key: 'transaction', heading: 'Transaction (number)' },
+  { key: 'lsn', heading: 'Commit record (LSN)' },
+  { key: 'group', heading: 'Protection group (number)' },
+  { key: 'queuedUs', heading: 'Began to wait (µs, simulated)' },
+  { key: 'answeredUs', heading: 'Answered (µs, simulated)' },
+  { key: 'waitedUs', heading: 'Waited (µs, simulated)' },
+  { key: 'quorumUs', heading: 'Write quorum after (µs, simulated)' },
+  ...ACK_NUMBERS.flatMap((n) => [
+    { key: `ack${n}Us`, heading: `Acknowledgement ${n} after (µs, simulated)` },
+    { key: `ack${n}Segment`, heading: `Acknowledgement ${n} of (PG/slot)` },
   ]),
-  { key: 'writesSent', head: 'Redo messages so far (number)' },
-  { key: 'acksSent', head: 'Acknowledgements so far (number)' },
-  { key: 'streamsSent', head: 'Stream messages so far (number)' },
-  { key: 'otherSent', head: 'Other messages so far (number)' },
-  { key: 'redoBytes', head: 'Redo sent so far, each copy counted (bytes)' },
+  { key: 'writesSent', heading: 'Redo messages so far (number)' },
+  { key: 'acksSent', heading: 'Acknowledgements so far (number)' },
+  { key: 'streamsSent', heading: 'Stream messages so far (number)' },
+  { key: 'otherSent', heading: 'Other messages so far (number)' },
+  { key: 'redoBytes', heading: 'Redo sent so far, each copy counted (bytes)' },
 ];
 
 /** What was measured of every commit answered up to the present moment, as far back as it is kept. */
-export function commitsTable(player: RunPlayer, link: string): ExportedTable {
+export function buildCommitsTable(player: RunPlayer, link: string): ExportedTable {
   const { scenario, seed } = player.run();
   const reader = new IncrementalRunReader(() => new MetricsHistory(scenario.config));
   const { commits, fromUs } = reader.readToPlayhead(player);
@@ -38,7 +38,7 @@ export function commitsTable(player: RunPlayer, link: string): ExportedTable {
   return {
     name: 'commits',
     columns: COLUMNS,
-    rows: commits.map(rowOf),
+    rows: commits.map(commitRow),
     link,
     range: `${formatCount(commits.length, 'commit')}, ${since} to ${until}.${evictedNote}`,
     scenario: scenario.title,
@@ -46,9 +46,9 @@ export function commitsTable(player: RunPlayer, link: string): ExportedTable {
   };
 }
 
-function rowOf(commit: AckedCommit): ExportedTable['rows'][number] {
+function commitRow(commit: AckedCommit): ExportedTable['rows'][number] {
   const { txn, lsn, group, queuedUs, returned, waitedUs, quorumUs, acks, sent } = commit;
-  const after = (atUs: number | null | undefined): number | null =>
+  const sinceQueuedUs = (atUs: number | null | undefined): number | null =>
     atUs === null || atUs === undefined ? null : atUs - queuedUs;
   return [
     txn,
@@ -57,8 +57,8 @@ function rowOf(commit: AckedCommit): ExportedTable['rows'][number] {
     queuedUs,
     returned.timeUs,
     waitedUs,
-    after(quorumUs),
-    ...ACKS.flatMap((n) => [after(acks[n - 1]?.atUs), acks[n - 1]?.segment ?? null]),
+    sinceQueuedUs(quorumUs),
+    ...ACK_NUMBERS.flatMap((n) => [sinceQueuedUs(acks[n - 1]?.atUs), acks[n - 1]?.segment ?? null]),
     sent.writes,
     sent.acks,
     sent.streams,

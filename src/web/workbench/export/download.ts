@@ -1,20 +1,20 @@
 /** Hands something over as a file. */
-export function download(name: string, content: Blob): void {
-  const address = URL.createObjectURL(content);
+export function downloadBlob(name: string, content: Blob): void {
+  const url = URL.createObjectURL(content);
   const link = document.createElement('a');
-  link.href = address;
+  link.href = url;
   link.download = name;
   link.click();
   // Some browsers begin to read only after the click.
-  setTimeout(() => URL.revokeObjectURL(address), 10_000);
+  setTimeout(() => URL.revokeObjectURL(url), 10_000);
 }
 
 /** A text as a file. */
 export const downloadText = (name: string, text: string, type: string): void =>
-  download(name, new Blob([text], { type: `${type};charset=utf-8` }));
+  downloadBlob(name, new Blob([text], { type: `${type};charset=utf-8` }));
 
 /** What all files of a moment are called: letters, digits and dashes only. */
-export const fileName = (...parts: readonly (string | number)[]): string =>
+export const exportFileName = (...parts: readonly (string | number)[]): string =>
   ['redoscope', ...parts]
     .join('-')
     .toLowerCase()

@@ -6,25 +6,25 @@ import { formatNumber } from '../../../text/format.ts';
 import type { ExportedTable } from './table-text.ts';
 
 const COLUMNS: ExportedTable['columns'] = [
-  { key: 'event', head: 'Event (number in the run)' },
-  { key: 'timeUs', head: 'Time (µs, simulated)' },
-  { key: 'n', head: 'Event within that µs (number)' },
-  { key: 'at', head: 'At (actor)' },
-  { key: 'beat', head: 'Beat (kind; empty: none)' },
-  { key: 'sentence', head: 'What happened' },
-  { key: 'why', head: 'Why' },
-  { key: 'source', head: 'Rule published in' },
-  { key: 'lsns', head: 'Records (LSN)' },
-  { key: 'groups', head: 'Protection groups (number)' },
-  { key: 'segments', head: 'Segments (PG/slot)' },
-  { key: 'hosts', head: 'Storage nodes (name)' },
-  { key: 'transactions', head: 'Transactions (number)' },
+  { key: 'event', heading: 'Event (number in the run)' },
+  { key: 'timeUs', heading: 'Time (µs, simulated)' },
+  { key: 'n', heading: 'Event within that µs (number)' },
+  { key: 'at', heading: 'At (actor)' },
+  { key: 'beat', heading: 'Beat (kind; empty: none)' },
+  { key: 'sentence', heading: 'What happened' },
+  { key: 'why', heading: 'Why' },
+  { key: 'source', heading: 'Rule published in' },
+  { key: 'lsns', heading: 'Records (LSN)' },
+  { key: 'groups', heading: 'Protection groups (number)' },
+  { key: 'segments', heading: 'Segments (PG/slot)' },
+  { key: 'hosts', heading: 'Storage nodes (name)' },
+  { key: 'transactions', heading: 'Transactions (number)' },
 ];
 
 type EventsTableSource = Pick<RunPlayer, 'run' | 'count' | 'cachedRange' | 'eventAt' | 'writerAt'>;
 
 /** Everything told of the run up to the present moment: as far back as accounts of events are kept. */
-export function eventsTable(player: EventsTableSource, link: string): ExportedTable {
+export function buildEventsTable(player: EventsTableSource, link: string): ExportedTable {
   const { scenario, seed } = player.run();
   const narrator = new EventNarrator(narrateEvent, player);
   const last = player.count();
@@ -44,18 +44,18 @@ export function eventsTable(player: EventsTableSource, link: string): ExportedTa
         row.sentence,
         row.why,
         row.source,
-        ...[lsns.map(rangeText), groups, segments, hosts, txns].map((list) => list.join(' ')),
+        ...[lsns.map(formatLsnRange), groups, segments, hosts, txns].map((list) => list.join(' ')),
       ]);
     }
   }
-  const range = rangeOf(first, last);
+  const range = describeEventRange(first, last);
   return { name: 'events', columns: COLUMNS, rows, range, link, scenario: scenario.title, seed };
 }
 
-const rangeText = ({ first, last }: LsnRange): string =>
+const formatLsnRange = ({ first, last }: LsnRange): string =>
   first === last ? `${first}` : `${first}..${last}`;
 
-function rangeOf(first: number, last: number): string {
+function describeEventRange(first: number, last: number): string {
   if (last < first) return 'No events yet.';
   const all = `Events ${formatNumber(first)} to ${formatNumber(last)}, up to this moment.`;
   if (first === 1) return all;

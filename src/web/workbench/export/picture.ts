@@ -3,8 +3,8 @@ import { renderPng } from '../../../graphics/render/png.ts';
 import { renderFigureSvg } from '../../../graphics/render/svg-painter.ts';
 import { buildExportFigure, type ExportFigure } from '../../../graphics/scene/drawing/plate.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
-import type { PageParts } from '../hooks/page.ts';
-import { legendOf } from './legend-of.ts';
+import type { PageServices } from '../hooks/page.ts';
+import { buildLegendRows } from './legend-of.ts';
 import { currentExportCaption } from './words-now.ts';
 
 interface PictureExportOptions {
@@ -24,19 +24,19 @@ export interface ExportedPicture {
 }
 
 /** The view on screen at the present moment, with its words around it; null when it is no picture. */
-export function pictureNow(
-  page: PageParts,
+export function captureCurrentPicture(
+  page: PageServices,
   { theme, transparent, link }: PictureExportOptions,
 ): ExportedPicture | null {
-  const scene = page.showing.snapshot({ theme, size: null });
+  const scene = page.viewExports.snapshot({ theme, size: null });
   if (!scene) return null;
-  const { tab, view, moment, title, caption, facts } = currentExportCaption(page);
+  const { tab, viewTitle, timeLabel, title, caption, facts } = currentExportCaption(page);
   const annotations = {
     title,
     caption,
     facts,
     link,
-    legend: legendOf(tab, theme, page.showing.overrides?.marks),
+    legend: buildLegendRows(tab, theme, page.viewExports.overrides?.marks),
   };
   const card: ExportFigure = buildExportFigure(
     scene,
@@ -46,7 +46,7 @@ export function pictureNow(
   );
   const description = `${caption} ${facts.join(', ')}.`;
   return {
-    title: `${view} view, ${moment}`,
+    title: `${viewTitle} view, ${timeLabel}`,
     width: card.width,
     height: card.height,
     svg: () => renderFigureSvg(card, { title, description, source: link }),

@@ -3,20 +3,20 @@ import { buildStandalonePage } from '../../../scenario/files/file.ts';
 import { findPublicBaseUrl } from '../../../scenario/files/run-page.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { err } from '../../../sim/engine/result.ts';
-import { versionOnScreen } from '../offline/keep-offline.ts';
-import { downloadText, fileName } from './download.ts';
+import { currentBuildVersion } from '../offline/keep-offline.ts';
+import { downloadText, exportFileName } from './download.ts';
 
-const NOT_LOADED = 'The web page could not be created. Check your connection and try again.';
+const LOAD_FAILED_TEXT = 'The web page could not be created. Check your connection and try again.';
 
 /** The page that plays one run alone, of the same build as this one: whatever is kept in the browser has it, too. */
-async function emptyPage(): Promise<string> {
-  const response = await fetch(`./standalone.html?${versionOnScreen()}`);
+async function fetchPageTemplate(): Promise<string> {
+  const response = await fetch(`./standalone.html?${currentBuildVersion()}`);
   if (!response.ok) throw new Error(response.statusText);
   return response.text();
 }
 
 /** Saves the present moment as a web page that needs nothing else. */
-export async function savePage({
+export async function saveStandalonePage({
   player,
   store,
 }: Pick<AppServices, 'player' | 'store'>): Promise<void> {
@@ -24,15 +24,15 @@ export async function savePage({
   const run = player.run();
   const at = player.position();
   const viewState = { at, rateUs: player.rateUs(), page: findPublicBaseUrl(location.href) };
-  const page = await emptyPage().then(
-    (empty) => buildStandalonePage(empty, run, viewState),
-    () => err(NOT_LOADED),
+  const page = await fetchPageTemplate().then(
+    (template) => buildStandalonePage(template, run, viewState),
+    () => err(LOAD_FAILED_TEXT),
   );
   if (!page.ok) {
     toast(page.problem, { tone: 'problem' });
     return;
   }
-  const name = fileName(run.scenario.id, run.seed, formatClockTime(at.timeUs));
+  const name = exportFileName(run.scenario.id, run.seed, formatClockTime(at.timeUs));
   downloadText(`${name}.html`, page.value, 'text/html');
   toast('Web page saved. Open the file in a browser to play it.');
 }

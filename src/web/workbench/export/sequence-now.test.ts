@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createPausedTestApp } from '../../../app/app.testkit.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
-import { sequenceNow } from './sequence-now.ts';
+import { exportSequenceDiagram } from './sequence-now.ts';
 
 const LINK = 'https://example.test/#v1';
 /** More events than are kept. */
@@ -11,7 +11,7 @@ async function desk() {
   const { app, api } = await createPausedTestApp();
   await api.seek(millis(12));
   const { player, store } = app;
-  return { player, store, drawn: () => sequenceNow({ player, store, link: LINK }) };
+  return { player, store, drawn: () => exportSequenceDiagram({ player, store, link: LINK }) };
 }
 
 describe('the sequence diagram at hand', () => {

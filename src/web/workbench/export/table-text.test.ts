@@ -6,8 +6,8 @@ const LINK = 'https://example.test/#v1.d.abc&t=1ms';
 const table = (rows: ExportedTable['rows']): ExportedTable => ({
   name: 'events',
   columns: [
-    { key: 'atUs', head: 'Time (µs, simulated)' },
-    { key: 'says', head: 'What happened' },
+    { key: 'atUs', heading: 'Time (µs, simulated)' },
+    { key: 'says', heading: 'What happened' },
   ],
   rows,
   range: 'Events 1 to 2 of 2.',
@@ -21,7 +21,7 @@ const BOM = '\ufeff';
 describe('a table as CSV', () => {
   it('says that it is UTF-8 where spreadsheets would take its letters for others', () => {
     expect(toCsv(table([[1, 'a']])).startsWith(BOM)).toBe(true);
-    const columns = [{ key: 'n', head: 'Number' }];
+    const columns = [{ key: 'n', heading: 'Number' }];
     expect(toCsv({ ...table([[1]]), columns }).startsWith(BOM)).toBe(false);
     expect(toCsv({ ...table([['R1 → A1']]), columns }).lastIndexOf(BOM)).toBe(0);
   });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { createPausedTestApp } from '../../../app/app.testkit.ts';
-import { billTable } from './bill-table.ts';
-import { commitsTable } from './commits-table.ts';
-import { eventsTable } from './events-table.ts';
+import { buildCostTable } from './bill-table.ts';
+import { buildCommitsTable } from './commits-table.ts';
+import { buildEventsTable } from './events-table.ts';
 import type { ExportedTable } from './table-text.ts';
 
 const LINK = 'https://example.test/#v1';
@@ -21,7 +21,7 @@ async function desk(timeUs: number) {
 describe('events as a table', () => {
   it('are those up to the present moment, each of them, in order', async () => {
     const player = await desk(12_850);
-    const table = eventsTable(player, LINK);
+    const table = buildEventsTable(player, LINK);
     const events = columnOf(table, 'event').map(Number);
     expect(events).toEqual(events.toSorted((a, b) => a - b));
     expect(new Set(events).size).toBe(player.count());
@@ -34,7 +34,7 @@ describe('events as a table', () => {
   it('say which are not kept any more', async () => {
     const player = await desk(5_000);
     const late = { ...player, cachedRange: () => ({ from: 11, to: player.count() }) };
-    const table = eventsTable({ ...late, run: player.run, eventAt: player.eventAt }, LINK);
+    const table = buildEventsTable({ ...late, run: player.run, eventAt: player.eventAt }, LINK);
     expect(columnOf(table, 'event')[0]).toBe(11);
     expect(table.range).toMatch(
       /^Events 11 to \d+, up to this moment\. Earlier events are no longer/,
@@ -44,7 +44,7 @@ describe('events as a table', () => {
   it('say so when there is none', async () => {
     const player = await desk(0);
     const none = { ...player, count: () => 0, cachedRange: () => ({ from: 1, to: 0 }) };
-    const { rows, range } = eventsTable({ ...none, run: player.run }, LINK);
+    const { rows, range } = buildEventsTable({ ...none, run: player.run }, LINK);
     expect([rows, range]).toEqual([[], 'No events yet.']);
   });
 });
@@ -52,7 +52,7 @@ describe('events as a table', () => {
 describe('metrics as a table', () => {
   it('have a row for every commit that was answered', async () => {
     const player = await desk(60_000);
-    const table = commitsTable(player, LINK);
+    const table = buildCommitsTable(player, LINK);
     expect(table.rows).toHaveLength(player.view().counters.commits);
     expect(table.range).toMatch(/^\d+ commits, from the beginning to 60\.000 ms\.$/);
     const [queued, answered, waited] = ['queuedUs', 'answeredUs', 'waitedUs'].map((key) =>
@@ -65,14 +65,17 @@ describe('metrics as a table', () => {
 
   it('are as wide in every row as their heads', async () => {
     const player = await desk(20_000);
-    for (const { columns, rows } of [eventsTable(player, LINK), commitsTable(player, LINK)])
+    for (const { columns, rows } of [
+      buildEventsTable(player, LINK),
+      buildCommitsTable(player, LINK),
+    ])
       expect(new Set(rows.map((row) => row.length))).toEqual(new Set([columns.length]));
   });
 });
 
 it('the bill as a table has what was used so far, and a month at the prices that were typed', async () => {
   const player = await desk(60_000);
-  const table = billTable(player, LINK, { ios: 1_000 });
+  const table = buildCostTable(player, LINK, { ios: 1_000 });
   const [writes, reads, storage] = table.rows;
   const [, , used, month, standard] = writes ?? [];
   expect(Number(used)).toBeGreaterThan(10);

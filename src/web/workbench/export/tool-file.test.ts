@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { createPausedTestApp } from '../../../app/app.testkit.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import { toolFile } from './tool-file.ts';
+import { buildTraceFile } from './tool-file.ts';
 
 const LINK = 'https://example.test/#v1';
 
@@ -13,7 +13,7 @@ const desk = async (ms: number) => {
 
 describe('a file for another tool', () => {
   it('has what happened up to this moment', async () => {
-    const file = toolFile(await desk(12), LINK, 'shiviz');
+    const file = buildTraceFile(await desk(12), LINK, 'shiviz');
     expect(file?.description).toMatch(
       /^Saved for ShiViz: all events from 0\.000 ms to 1[01]\.\d+ ms\.$/,
     );
@@ -21,7 +21,8 @@ describe('a file for another tool', () => {
   });
 
   it('has the newest where not everything fits', async () => {
-    const { description = '', content = '' } = toolFile(await desk(400), LINK, 'shiviz') ?? {};
+    const { description = '', content = '' } =
+      buildTraceFile(await desk(400), LINK, 'shiviz') ?? {};
     expect(description).toMatch(/from [1-9]\d+\.\d+ ms to 39\d\.\d+ ms\.$/);
     expect(String(content).trimEnd().split('\n')).toHaveLength(2_004);
   });
@@ -29,7 +30,7 @@ describe('a file for another tool', () => {
   it('has the loop where there is one', async () => {
     const player = await desk(12);
     player.setLoop({ fromUs: millis(2), toUs: millis(4) });
-    expect(toolFile(player, LINK, 'perfetto')?.description).toMatch(
+    expect(buildTraceFile(player, LINK, 'perfetto')?.description).toMatch(
       /from 3\.\d+ ms to 3\.\d+ ms\.$/,
     );
   });
@@ -42,7 +43,7 @@ describe('a file for another tool', () => {
       to: player.count(),
     });
     const [all, one] = [vi.spyOn(player, 'events'), vi.spyOn(player, 'eventAt')];
-    expect(toolFile(player, LINK, 'shiviz')?.description).toMatch(/to (1\.99\d|2\.000) s\.$/);
+    expect(buildTraceFile(player, LINK, 'shiviz')?.description).toMatch(/to (1\.99\d|2\.000) s\.$/);
     const read = all.mock.results.flatMap(({ value }) => value).length + one.mock.calls.length;
     expect(read).toBeLessThan(player.count() / 2);
   });
@@ -50,7 +51,7 @@ describe('a file for another tool', () => {
   it('is there however far somebody has gone back in a long run', async () => {
     const player = await desk(12);
     vi.spyOn(player, 'cachedRange').mockReturnValue({ from: 1_000_000, to: 1_032_000 });
-    expect(toolFile(player, LINK, 'shiviz')?.description).toMatch(
+    expect(buildTraceFile(player, LINK, 'shiviz')?.description).toMatch(
       /from 0\.000 ms to 1[01]\.\d+ ms\.$/,
     );
   });
@@ -58,6 +59,6 @@ describe('a file for another tool', () => {
   it('is none where nothing happens', async () => {
     const player = await desk(12);
     player.setLoop({ fromUs: 10, toUs: 200 });
-    expect(toolFile(player, LINK, 'perfetto')).toBeNull();
+    expect(buildTraceFile(player, LINK, 'perfetto')).toBeNull();
   });
 });

@@ -1,13 +1,13 @@
 import { VIEW_TABS, type ViewTab } from '../../../app/store/views.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../text/format.ts';
-import type { PageParts } from '../hooks/page.ts';
+import type { PageServices } from '../hooks/page.ts';
 
 interface ExportCaption {
   readonly tab: ViewTab;
   /** What the view is called. */
-  readonly view: string;
-  readonly moment: string;
+  readonly viewTitle: string;
+  readonly timeLabel: string;
   readonly title: string;
   /** How to read the view. */
   readonly caption: string;
@@ -19,26 +19,26 @@ interface ExportCaption {
 export function currentExportCaption({
   player,
   store,
-  showing,
-}: Pick<PageParts, 'player' | 'store' | 'showing'>): ExportCaption {
+  viewExports,
+}: Pick<PageServices, 'player' | 'store' | 'viewExports'>): ExportCaption {
   const state = store.getState();
   const tab = state.isLanding ? 'cluster' : state.tab;
-  const { title: view = '', description = '' } = VIEW_TABS.find(({ id }) => id === tab) ?? {};
+  const { title: viewTitle = '', description = '' } = VIEW_TABS.find(({ id }) => id === tab) ?? {};
   const { scenario, seed, interventions } = player.run();
-  const moment = formatClockTime(player.position().timeUs);
-  const verdict = showing.verdict?.();
-  const named = `scenario “${scenario.title}”`;
+  const timeLabel = formatClockTime(player.position().timeUs);
+  const verdict = viewExports.verdict?.();
+  const scenarioLabel = `scenario “${scenario.title}”`;
   return {
     tab,
-    view,
-    moment,
-    caption: verdict?.summary ?? showing.overrides?.caption() ?? description,
-    title: `${scenario.title}: ${view}`,
+    viewTitle,
+    timeLabel,
+    caption: verdict?.summary ?? viewExports.overrides?.caption() ?? description,
+    title: `${scenario.title}: ${viewTitle}`,
     facts: verdict
-      ? [verdict.note, named]
+      ? [verdict.note, scenarioLabel]
       : [
-          `${moment}, simulated`,
-          named,
+          `${timeLabel}, simulated`,
+          scenarioLabel,
           `seed ${seed}`,
           formatCount(interventions.length, 'action'),
         ],

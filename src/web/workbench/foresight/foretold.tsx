@@ -3,7 +3,7 @@ import { formatDuration } from '../../../sim/aurora/narration/words.ts';
 import styles from './foretold.module.css';
 
 /** What would come of an act: sentences, and how far ahead they were seen. */
-export function Foretold({ result }: Pick<ActionPreviewState, 'result'>) {
+export function PreviewText({ result }: Pick<ActionPreviewState, 'result'>) {
   const sentences = result?.sentences ?? [];
   return (
     <>

@@ -1,9 +1,9 @@
 import { type FocusEvent, type PointerEvent, useEffect, useId, useRef } from 'react';
 import type { Act } from '../../../sim/aurora/intervention.ts';
-import { useApp, usePage } from '../hooks/page.ts';
+import { useAppState, usePage } from '../hooks/page.ts';
 
 /** What would be done is said here, wherever that is: there is one of it. */
-export const FORESEEN_ID = 'foreseen';
+export const PREVIEW_ELEMENT_ID = 'foreseen';
 
 /**
  * Where the answer stands: in the line above the drawing, so that nothing of it is covered; at the foot of
@@ -12,10 +12,11 @@ export const FORESEEN_ID = 'foreseen';
 export type PreviewPlacement = 'stage' | 'menu' | 'palette' | 'beside';
 
 /** Where the answer to a control's question stands, as its name says. */
-export const previewPlacementOf = (asker: string): string => asker.slice(0, asker.indexOf(' '));
+export const previewPlacementOf = (requester: string): string =>
+  requester.slice(0, requester.indexOf(' '));
 
 /** Time to reach what is said, and to point at it. */
-const CLOSE_MS = 250;
+const CLOSE_DELAY_MS = 250;
 
 interface PreviewTriggerProps {
   readonly 'data-asks': string;
@@ -27,19 +28,19 @@ interface PreviewTriggerProps {
 }
 
 /** What a control needs so that pointing at it, or going to it, tells what it would do; null for what does nothing to the run. */
-export function useForesight(act: Act | null, place: PreviewPlacement = 'beside') {
+export function useActionPreview(act: Act | null, placement: PreviewPlacement = 'beside') {
   const { actionPreview } = usePage();
   const id = useId();
-  const requesterId = `${place} ${id}`;
+  const requesterId = `${placement} ${id}`;
   const isActive = useRef(false);
   const timer = useRef(0);
-  const described = useApp(({ preview }) => preview?.controlId === requesterId);
+  const isDescribed = useAppState(({ preview }) => preview?.controlId === requesterId);
   const requestPreview = (shouldAnnounce: boolean): void => {
     clearTimeout(timer.current);
     isActive.current = true;
     if (act) actionPreview.request({ requesterId, act, shouldAnnounce });
   };
-  const leave = (): void => {
+  const cancelPreview = (): void => {
     isActive.current = false;
     actionPreview.cancel(requesterId);
   };
@@ -47,7 +48,7 @@ export function useForesight(act: Act | null, place: PreviewPlacement = 'beside'
   const key = JSON.stringify(act);
   // biome-ignore lint/correctness/useExhaustiveDependencies: an act that says the same is the same.
   useEffect(() => {
-    if (isActive.current) leave();
+    if (isActive.current) cancelPreview();
   }, [key]);
   useEffect(
     () => () => {
@@ -58,7 +59,7 @@ export function useForesight(act: Act | null, place: PreviewPlacement = 'beside'
   );
   const props: PreviewTriggerProps = {
     'data-asks': requesterId,
-    'aria-describedby': described ? FORESEEN_ID : undefined,
+    'aria-describedby': isDescribed ? PREVIEW_ELEMENT_ID : undefined,
     onPointerEnter: ({ pointerType }) => {
       if (pointerType !== 'touch') requestPreview(false);
     },
@@ -67,19 +68,20 @@ export function useForesight(act: Act | null, place: PreviewPlacement = 'beside'
       clearTimeout(timer.current);
       // What stands in its own place is not to be reached, and the next answer comes there.
       timer.current = window.setTimeout(
-        () => isPointedAt() || leave(),
-        place === 'beside' ? CLOSE_MS : 0,
+        () => isPreviewHovered() || cancelPreview(),
+        placement === 'beside' ? CLOSE_DELAY_MS : 0,
       );
     },
     onFocus: ({ currentTarget }) => {
       // In a menu pointing moves the focus as well.
-      if (place === 'menu') requestPreview(false);
+      if (placement === 'menu') requestPreview(false);
       else if (currentTarget.matches(':focus-visible')) requestPreview(true);
     },
-    onBlur: leave,
+    onBlur: cancelPreview,
   };
   return props;
 }
 
 /** Whoever reads what is said may rest the pointer on it. */
-const isPointedAt = (): boolean => document.querySelector(`#${FORESEEN_ID}:hover`) !== null;
+const isPreviewHovered = (): boolean =>
+  document.querySelector(`#${PREVIEW_ELEMENT_ID}:hover`) !== null;

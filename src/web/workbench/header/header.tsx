@@ -1,22 +1,24 @@
 import { ChevronDown, Columns3, Search, Share2 } from 'lucide-react';
 import type { MouseEvent } from 'react';
 import { VIEW_TABS } from '../../../app/store/views.ts';
-import { useApp, useCommand, usePage, useSummary } from '../hooks/page.ts';
-import { useMedia } from '../hooks/use-media.ts';
+import { useAppState, useCommand, usePage, useRunSummary } from '../hooks/page.ts';
+import { useMediaQuery } from '../hooks/use-media.ts';
 import { Button, IconButton } from '../kit/button.tsx';
 import { Logo } from '../kit/glyphs/mark.tsx';
-import { OpensLater, openedLater } from '../kit/opens-later.tsx';
+import { LazyPopupTrigger, lazyPopup } from '../kit/opens-later.tsx';
 import { Tab, TabList } from '../kit/tabs.tsx';
 import styles from './header.module.css';
 
-const Scenarios = openedLater(async () => (await import('./scenarios.tsx')).Scenarios);
-const Views = openedLater(async () => (await import('./views-menu.tsx')).ViewsMenu);
+const LazyScenarioPopover = lazyPopup(
+  async () => (await import('./scenarios.tsx')).ScenarioPopover,
+);
+const LazyViewsMenu = lazyPopup(async () => (await import('./views-menu.tsx')).ViewsMenu);
 
 /** The run, the ways to look at it, and what leads elsewhere. */
 export function PageHeader() {
-  const fitsViews = useMedia('(min-width: 1000px)');
-  const fitsName = useMedia('(min-width: 1100px), (min-width: 620px) and (max-width: 999px)');
-  const fitsRun = useMedia('(min-width: 480px)');
+  const fitsViews = useMediaQuery('(min-width: 1000px)');
+  const fitsName = useMediaQuery('(min-width: 1100px), (min-width: 620px) and (max-width: 999px)');
+  const fitsScenario = useMediaQuery('(min-width: 480px)');
   const share = useCommand('share');
   const palette = useCommand('palette');
   return (
@@ -25,17 +27,17 @@ export function PageHeader() {
       <SkipLink region="playback" />
       <Logo />
       <h1 className={fitsName ? styles['name'] : 'visually-hidden'}>Redoscope</h1>
-      {fitsRun ? <ScenarioButton /> : null}
+      {fitsScenario ? <ScenarioButton /> : null}
       {fitsViews ? <ViewTabs /> : <ViewButton />}
       <IconButton
         id="search"
         label="Search"
         icon={Search}
-        keys="Ctrl+K"
+        shortcut="Ctrl+K"
         onClick={() => void palette.run()}
       />
-      <IconButton label="Share" icon={Share2} keys="S" onClick={() => void share.run()} />
-      <SimpleButton short={!fitsRun} />
+      <IconButton label="Share" icon={Share2} shortcut="S" onClick={() => void share.run()} />
+      <SimpleViewButton iconOnly={!fitsScenario} />
     </header>
   );
 }
@@ -47,8 +49,8 @@ export function PageHeader() {
 function SkipLink({ region }: { readonly region: 'stage' | 'playback' }) {
   const skip = (event: MouseEvent): void => {
     event.preventDefault();
-    const found = document.getElementById(region);
-    (found?.querySelector<HTMLElement>('[role=grid] [tabindex="0"]') ?? found)?.focus();
+    const element = document.getElementById(region);
+    (element?.querySelector<HTMLElement>('[role=grid] [tabindex="0"]') ?? element)?.focus();
   };
   return (
     <a className={styles['skip']} href={`#${region}`} onClick={skip}>
@@ -60,11 +62,11 @@ function SkipLink({ region }: { readonly region: 'stage' | 'playback' }) {
 /** Where the run starts from: opens all others. */
 function ScenarioButton() {
   const { player } = usePage();
-  useSummary((summary) => summary.scenarioId);
+  useRunSummary((summary) => summary.scenarioId);
   const { title, says } = player.run().scenario;
   return (
-    <OpensLater
-      what={Scenarios}
+    <LazyPopupTrigger
+      popup={LazyScenarioPopover}
       trigger={
         <button
           type="button"
@@ -83,7 +85,7 @@ function ScenarioButton() {
 
 function ViewTabs() {
   const { store } = usePage();
-  const tab = useApp((state) => state.tab);
+  const tab = useAppState((state) => state.tab);
   return (
     <div className={styles['views']}>
       <TabList label="Views">
@@ -105,12 +107,12 @@ function ViewTabs() {
 
 /** All views in one, where there is no room for a row of them. */
 function ViewButton() {
-  const tab = useApp((state) => state.tab);
+  const tab = useAppState((state) => state.tab);
   const title = VIEW_TABS.find(({ id }) => id === tab)?.title;
   return (
     <div className={styles['views']}>
-      <OpensLater
-        what={Views}
+      <LazyPopupTrigger
+        popup={LazyViewsMenu}
         trigger={
           <button
             type="button"
@@ -129,13 +131,13 @@ function ViewButton() {
 }
 
 /** Back to the stage that everybody begins with. */
-function SimpleButton({ short }: { readonly short: boolean }) {
+function SimpleViewButton({ iconOnly }: { readonly iconOnly: boolean }) {
   const command = useCommand('simple');
-  const press = (): void => void command.run();
-  return short ? (
-    <IconButton id="show-simple" label="Simple view" icon={Columns3} onClick={press} />
+  const onClick = (): void => void command.run();
+  return iconOnly ? (
+    <IconButton id="show-simple" label="Simple view" icon={Columns3} onClick={onClick} />
   ) : (
-    <Button id="show-simple" onClick={press}>
+    <Button id="show-simple" onClick={onClick}>
       Simple view
     </Button>
   );

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { useApp, usePage } from '../hooks/page.ts';
+import { useAppState, usePage } from '../hooks/page.ts';
 import { useElementSize } from '../hooks/use-element-size.ts';
 import { IconButton } from '../kit/button.tsx';
 import { TermText } from '../kit/term-text.tsx';
@@ -10,8 +10,8 @@ import styles from './scenario-description.module.css';
 /** The description of the scenario that was just opened. The picture shrinks to make room, so nothing is covered. */
 export function ScenarioDescription() {
   const { store, announce } = usePage();
-  const scenario = useApp((state) => state.describedScenario);
-  const simple = useApp((state) => state.isLanding);
+  const scenario = useAppState((state) => state.describedScenario);
+  const simple = useAppState((state) => state.isLanding);
   const strip = useRef<HTMLElement>(null);
   const height = useElementSize(strip)?.height ?? 0;
   // The simple view is positioned outside React's layout, so it needs the height.

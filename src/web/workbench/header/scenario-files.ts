@@ -5,28 +5,28 @@ import { parseScenarioFile, serializeScenarioFile } from '../../../scenario/file
 import { decodeFileText, MAX_FILE_BYTES } from '../../../scenario/files/file-text.ts';
 import { newerEngineWarning } from '../../../scenario/links/link.ts';
 import { downloadText } from '../export/download.ts';
-import { LINK_HEAD } from '../export/table-text.ts';
+import { LINK_COLUMN_HEADER } from '../export/table-text.ts';
 
-type Around = Pick<AppServices, 'player' | 'store' | 'sqlRunner' | 'questions'>;
+type FileOpenContext = Pick<AppServices, 'player' | 'store' | 'sqlRunner' | 'questions'>;
 
-const TABLES = /\.(?:sql|csv|tsv)$/i;
+const TABLE_FILE_PATTERN = /\.(?:sql|csv|tsv)$/i;
 
 /** Opens a scenario file, an export or tables, or says in a sentence why it cannot be opened. */
-export async function openUserFile(page: Around, file: File): Promise<void> {
+export async function openUserFile(page: FileOpenContext, file: File): Promise<void> {
   const { player, store } = page;
   const { toast, setLinkProblem } = store.getState();
   const bytes = new Uint8Array(await file.slice(0, MAX_FILE_BYTES).arrayBuffer());
   const { text, adjusted } = decodeFileText(bytes);
   // What Redoscope has saved as CSV carries its run.
-  if (TABLES.test(file.name) && !text.includes(LINK_HEAD))
-    return openTables(page, file, { text, adjusted });
-  const opened = parseScenarioFile(text);
-  if (!opened.ok) {
-    toast(opened.problem, { tone: 'problem' });
+  if (TABLE_FILE_PATTERN.test(file.name) && !text.includes(LINK_COLUMN_HEADER))
+    return importTableFile(page, file, { text, adjusted });
+  const parsed = parseScenarioFile(text);
+  if (!parsed.ok) {
+    toast(parsed.problem, { tone: 'problem' });
     return;
   }
   setLinkProblem(null);
-  const { run, lab, at, rateUs, madeWith } = opened.value;
+  const { run, lab, at, rateUs, madeWith } = parsed.value;
   if (rateUs !== null) player.setRate(rateUs);
   // A moment that somebody saved does not run away.
   if (at) player.open(run, at);
@@ -39,15 +39,15 @@ export async function openUserFile(page: Around, file: File): Promise<void> {
     store.getState().setTab('lab');
   }
   toast(`Opened ${file.name}`);
-  notifyAdjustedSettings(store, [...adjusted, ...opened.value.adjusted]);
+  notifyAdjustedSettings(store, [...adjusted, ...parsed.value.adjusted]);
   const notice = newerEngineWarning(madeWith);
   if (notice !== null) toast(notice, { tone: 'problem' });
 }
 
-async function openTables(
-  page: Around,
+async function importTableFile(
+  page: FileOpenContext,
   file: File,
-  read: ReturnType<typeof decodeFileText>,
+  decoded: ReturnType<typeof decodeFileText>,
 ): Promise<void> {
   if (file.size >= MAX_FILE_BYTES) {
     page.store
@@ -56,26 +56,29 @@ async function openTables(
     return;
   }
   const { importTables } = await import('../sql-console/import-tables.ts');
-  await importTables(page, file.name, read.text);
-  notifyAdjustedSettings(page.store, read.adjusted);
+  await importTables(page, file.name, decoded.text);
+  notifyAdjustedSettings(page.store, decoded.adjusted);
 }
 
 /** Hands the run over as a download. */
-export function saveFile({ player, store }: Pick<Around, 'player' | 'store'>): void {
+export function downloadRunFile({
+  player,
+  store,
+}: Pick<FileOpenContext, 'player' | 'store'>): void {
   const run = player.run();
   const name = `${run.scenario.id}-${run.seed}.json`;
   const { tab, labQuery, toast } = store.getState();
   const file = serializeScenarioFile(run, tab === 'lab' ? labQuery : '');
   downloadText(name, file, 'application/json');
-  const opened = parseScenarioFile(file);
-  if (!opened.ok)
-    toast(`The file was saved, but Redoscope will not be able to open it. ${opened.problem}`, {
+  const parsed = parseScenarioFile(file);
+  if (!parsed.ok)
+    toast(`The file was saved, but Redoscope will not be able to open it. ${parsed.problem}`, {
       tone: 'problem',
     });
 }
 
 /** Asks for a scenario file and opens it. */
-export function openFile(page: Around): void {
+export function promptOpenFile(page: FileOpenContext): void {
   const chooser = document.createElement('input');
   chooser.type = 'file';
   chooser.accept =

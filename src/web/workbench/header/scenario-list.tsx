@@ -1,7 +1,7 @@
 import { Command as Menu } from 'cmdk';
 import { openScenario } from '../../../app/browser/open-scenario.ts';
 import { formatCount } from '../../../text/format.ts';
-import { usePage, useSummary } from '../hooks/page.ts';
+import { usePage, useRunSummary } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import styles from './scenarios.module.css';
 import { SeedField } from './seed-field.tsx';
@@ -9,7 +9,7 @@ import { SeedField } from './seed-field.tsx';
 /** Where a run can start from. Choosing one begins it anew, and time runs on where it ran. */
 export function ScenarioList({ close }: { close(): void }) {
   const { player, store } = usePage();
-  const current = useSummary((summary) => summary.scenarioId);
+  const current = useRunSummary((summary) => summary.scenarioId);
   const presets = player.scenarios();
   const choose = (id: string): void => {
     player.keepPlayingAcross(() => openScenario(player, store, id));
@@ -43,7 +43,7 @@ export function ScenarioList({ close }: { close(): void }) {
         <SeedField />
         <Button
           kind="quiet"
-          keys="E"
+          shortcut="E"
           onClick={() => {
             close();
             store.getState().openDialog('scenario');

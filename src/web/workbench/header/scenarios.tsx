@@ -6,7 +6,7 @@ import { ScenarioList } from './scenario-list.tsx';
 import styles from './scenarios.module.css';
 
 /** All scenarios, below the name of the present one. */
-export function Scenarios({ trigger }: { readonly trigger: ReactElement }) {
+export function ScenarioPopover({ trigger }: { readonly trigger: ReactElement }) {
   const [open, setOpen] = useState(true);
   return (
     <Popover.Root open={open} onOpenChange={setOpen}>

@@ -1,6 +1,6 @@
 import { type FormEvent, useRef } from 'react';
 import { formatNumber } from '../../../text/format.ts';
-import { usePage, useSummary } from '../hooks/page.ts';
+import { usePage, useRunSummary } from '../hooks/page.ts';
 import styles from './scenarios.module.css';
 
 const MAX_SEED = 4_294_967_295;
@@ -8,7 +8,7 @@ const MAX_SEED = 4_294_967_295;
 /** The number every chance of the run comes from. Another one begins the run anew. */
 export function SeedField() {
   const { player, store } = usePage();
-  const seed = useSummary((summary) => summary.seed);
+  const seed = useRunSummary((summary) => summary.seed);
   const field = useRef<HTMLInputElement>(null);
   const apply = (event?: FormEvent): void => {
     event?.preventDefault();

@@ -1,19 +1,19 @@
 import { DropdownMenu } from 'radix-ui';
 import type { ReactElement } from 'react';
 import { isViewTab, VIEW_TABS } from '../../../app/store/views.ts';
-import { useApp, usePage } from '../hooks/page.ts';
-import { useMedia } from '../hooks/use-media.ts';
+import { useAppState, usePage } from '../hooks/page.ts';
+import { useMediaQuery } from '../hooks/use-media.ts';
 import styles from '../kit/menu.module.css';
-import { OpenedMenu } from '../kit/opened-menu.tsx';
+import { AutoOpenMenu } from '../kit/opened-menu.tsx';
 
 /** The ways to look at the run; on a phone also what it is. */
 export function ViewsMenu({ trigger }: { readonly trigger: ReactElement }) {
   const { player, store } = usePage();
-  const tab = useApp((state) => state.tab);
-  const isPhone = !useMedia('(min-width: 480px)');
+  const tab = useAppState((state) => state.tab);
+  const isPhone = !useMediaQuery('(min-width: 480px)');
   const { openDialog, setTab } = store.getState();
   return (
-    <OpenedMenu trigger={trigger} label="Views" region="header">
+    <AutoOpenMenu trigger={trigger} label="Views" region="header">
       <DropdownMenu.RadioGroup
         value={tab}
         onValueChange={(view) => isViewTab(view) && setTab(view)}
@@ -38,6 +38,6 @@ export function ViewsMenu({ trigger }: { readonly trigger: ReactElement }) {
           </DropdownMenu.Item>
         </>
       ) : null}
-    </OpenedMenu>
+    </AutoOpenMenu>
   );
 }

@@ -1,21 +1,24 @@
 import { useEffect, useRef } from 'react';
-import type { PictureMaker } from './offer.ts';
+import type { SceneSnapshotFn } from './offer.ts';
 import { usePage } from './page.ts';
 
-const always = (): boolean => true;
+const alwaysReady = (): boolean => true;
 
 /** Offers a view's picture for export and print as long as the view is on screen. */
-export function useShowing(snapshot: PictureMaker, isReady: () => boolean = always): void {
-  const { showing, store } = usePage();
+export function useViewExport(
+  snapshot: SceneSnapshotFn,
+  isReady: () => boolean = alwaysReady,
+): void {
+  const { viewExports, store } = usePage();
   const latest = useRef({ snapshot, isReady });
   latest.current = { snapshot, isReady };
   useEffect(
     () =>
-      showing.show({
+      viewExports.register({
         view: store.getState().tab,
-        snapshot: (how) => latest.current.snapshot(how),
+        snapshot: (options) => latest.current.snapshot(options),
         isReady: () => latest.current.isReady(),
       }),
-    [showing, store],
+    [viewExports, store],
   );
 }

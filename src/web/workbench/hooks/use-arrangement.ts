@@ -1,9 +1,9 @@
-import { type Arrangement, arrangementFor, QUERIES } from './arrangement.ts';
-import { useMedia } from './use-media.ts';
+import { LAYOUT_MEDIA_QUERIES, type LayoutMode, layoutModeFor } from './arrangement.ts';
+import { useMediaQuery } from './use-media.ts';
 
 /** How the regions stand now. */
-export function useArrangement(): Arrangement {
-  const short = useMedia(QUERIES.short);
-  const wide = useMedia(QUERIES.wide);
-  return arrangementFor({ short, wide });
+export function useLayoutMode(): LayoutMode {
+  const short = useMediaQuery(LAYOUT_MEDIA_QUERIES.short);
+  const wide = useMediaQuery(LAYOUT_MEDIA_QUERIES.wide);
+  return layoutModeFor({ short, wide });
 }

@@ -1,13 +1,13 @@
 import { type RefObject, useEffect, useState } from 'react';
 
-export interface Size {
+export interface ElementSize {
   readonly width: number;
   readonly height: number;
 }
 
 /** The size of an element's content box in CSS pixels; null until it is laid out. */
-export function useElementSize(element: RefObject<Element | null>): Size | null {
-  const [size, setSize] = useState<Size | null>(null);
+export function useElementSize(element: RefObject<Element | null>): ElementSize | null {
+  const [size, setSize] = useState<ElementSize | null>(null);
   useEffect(() => {
     if (!element.current) return;
     const observer = new ResizeObserver(([entry]) => {

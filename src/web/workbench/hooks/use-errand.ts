@@ -2,28 +2,28 @@ import { useEffect, useState } from 'react';
 import { type SlicedTask, TimeSlice } from '../../../app/clock/errand.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { Run } from '../../../scenario/run.ts';
-import { usePage, useSummary } from './page.ts';
+import { usePage, useRunSummary } from './page.ts';
 
 /** Somebody who looks something up in the run, a little at a time. */
-interface Knowing<T> {
+interface TaskSource<T> {
   read(): SlicedTask<T>;
 }
 
 /** Asks the same thing of one moment after another. */
-class Inquiry<T> {
+class SlicedTaskRunner<T> {
   readonly #player: RunPlayer;
-  readonly #knowing: Knowing<T>;
+  readonly #source: TaskSource<T>;
   #task: SlicedTask<T> | null = null;
   #run: Run | null = null;
   #count = 0;
 
-  constructor(player: RunPlayer, knowing: Knowing<T>) {
+  constructor(player: RunPlayer, source: TaskSource<T>) {
     this.#player = player;
-    this.#knowing = knowing;
+    this.#source = source;
   }
 
   /** Goes on until the slice is used up. True when there is nothing newer to find out. */
-  goOn(slice: TimeSlice, onResult: (found: T) => void): boolean {
+  runSlice(slice: TimeSlice, onResult: (result: T) => void): boolean {
     const task = this.#currentTask();
     slice.start();
     let step = task.next();
@@ -39,7 +39,7 @@ class Inquiry<T> {
   #currentTask(): SlicedTask<T> {
     const run = this.#player.run();
     if (this.#task === null || run !== this.#run) {
-      this.#task = this.#knowing.read();
+      this.#task = this.#source.read();
       this.#count = this.#player.count();
       this.#run = run;
     }
@@ -48,21 +48,22 @@ class Inquiry<T> {
 }
 
 /** What somebody finds out of the present moment, or has of the one before; null at first. Always ask the same. */
-export function useTimeSlicedTask<T>(knowing: Knowing<T>): T | null {
+export function useTimeSlicedTask<T>(source: TaskSource<T>): T | null {
   const { player, frames } = usePage();
-  const count = useSummary((summary) => summary.count);
-  const interventions = useSummary((summary) => summary.interventions);
-  const [found, setFound] = useState<T | null>(null);
-  const [inquiry] = useState(() => new Inquiry(player, knowing));
+  const count = useRunSummary((summary) => summary.count);
+  const interventions = useRunSummary((summary) => summary.interventions);
+  const [result, setResult] = useState<T | null>(null);
+  const [runner] = useState(() => new SlicedTaskRunner(player, source));
   // biome-ignore lint/correctness/useExhaustiveDependencies: it asks again whenever the run has moved.
   useEffect(() => {
     const slice = new TimeSlice(() => frames.now());
     let cancel = (): void => {};
-    const goOn = (): void => {
-      if (!inquiry.goOn(slice, (value) => setFound(() => value))) cancel = frames.after(0, goOn);
+    const resume = (): void => {
+      if (!runner.runSlice(slice, (value) => setResult(() => value)))
+        cancel = frames.after(0, resume);
     };
-    goOn();
+    resume();
     return () => cancel();
-  }, [inquiry, count, interventions]);
-  return found;
+  }, [runner, count, interventions]);
+  return result;
 }

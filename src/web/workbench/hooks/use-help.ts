@@ -1,11 +1,11 @@
 import type { ViewAction } from '../../../app/store/look.ts';
-import { useSummary } from './page.ts';
-import { useIntervene } from './use-perform.ts';
+import { useRunSummary } from './page.ts';
+import { useApplyAct } from './use-perform.ts';
 
 /** The deed that ends what the cluster waits for; null while nothing is amiss, or nothing helps. */
-export function useHelp(): ViewAction | null {
-  const action = useSummary((summary) => summary.status.action);
-  const intervene = useIntervene();
+export function useSuggestedAction(): ViewAction | null {
+  const action = useRunSummary((summary) => summary.status.action);
+  const intervene = useApplyAct();
   if (!action) return null;
   const run = (): void => {
     intervene(action.act);

@@ -1,5 +1,5 @@
 import { isClickToKillActive } from '../../../app/store/look.ts';
-import { useApp } from './page.ts';
+import { useAppState } from './page.ts';
 
 /** Whether a click on the picture in sight kills. */
-export const useKillMode = (): boolean => useApp(isClickToKillActive);
+export const useKillMode = (): boolean => useAppState(isClickToKillActive);

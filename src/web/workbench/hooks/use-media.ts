@@ -1,22 +1,22 @@
 import { useSyncExternalStore } from 'react';
 
 /** React asks at every rendering: each query is made once. */
-const lists = new Map<string, MediaQueryList>();
+const queryListCache = new Map<string, MediaQueryList>();
 
-function listOf(query: string): MediaQueryList {
-  const list = lists.get(query) ?? matchMedia(query);
-  lists.set(query, list);
+function getQueryList(query: string): MediaQueryList {
+  const list = queryListCache.get(query) ?? matchMedia(query);
+  queryListCache.set(query, list);
   return list;
 }
 
 /** Whether a media query holds now. */
-export function useMedia(query: string): boolean {
+export function useMediaQuery(query: string): boolean {
   return useSyncExternalStore(
-    (changed) => {
-      const list = listOf(query);
-      list.addEventListener('change', changed);
-      return () => list.removeEventListener('change', changed);
+    (onChange) => {
+      const list = getQueryList(query);
+      list.addEventListener('change', onChange);
+      return () => list.removeEventListener('change', onChange);
     },
-    () => listOf(query).matches,
+    () => getQueryList(query).matches,
   );
 }

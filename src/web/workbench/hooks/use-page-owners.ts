@@ -4,7 +4,7 @@ import { PageOwnersReader } from '../../../app/reading/page-owners-reader.ts';
 import { usePage } from './page.ts';
 
 /** Whose the pages of a group are. */
-export type PagesOf = (group: number) => GroupPages;
+export type GroupPagesLookup = (group: number) => GroupPages;
 
 /** Whose each page is at the present moment. */
 export function usePageOwners(): () => PageOwnerIndex {

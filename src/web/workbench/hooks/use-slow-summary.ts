@@ -1,19 +1,19 @@
 import { useRef } from 'react';
 import type { PlayerSummary } from '../../../app/store/app-store.ts';
-import { useSummary } from './page.ts';
+import { useRunSummary } from './page.ts';
 
-/** The run as React shows it, at most once in `ms` while it plays; what a person does to it, at once. */
-export function useSlowSummary(ms: number): PlayerSummary {
-  const shown = useRef<{ readonly summary: PlayerSummary; readonly atMs: number }>(null);
-  return useSummary((summary) => {
-    const { summary: before, atMs = 0 } = shown.current ?? {};
-    const goesOn =
+/** The run as React shows it, at most once in `intervalMs` while it plays; what a person does to it, at once. */
+export function useThrottledSummary(intervalMs: number): PlayerSummary {
+  const cached = useRef<{ readonly summary: PlayerSummary; readonly atMs: number }>(null);
+  return useRunSummary((summary) => {
+    const { summary: before, atMs = 0 } = cached.current ?? {};
+    const stillPlaying =
       summary.state === 'playing' &&
       before?.state === 'playing' &&
       before.interventions === summary.interventions;
-    const canReuse = before === summary || (goesOn && performance.now() - atMs < ms);
+    const canReuse = before === summary || (stillPlaying && performance.now() - atMs < intervalMs);
     if (before && canReuse) return before;
-    shown.current = { summary, atMs: performance.now() };
+    cached.current = { summary, atMs: performance.now() };
     return summary;
   });
 }

@@ -8,7 +8,7 @@ import { usePage } from './page.ts';
 import { useTimeSlicedTask } from './use-errand.ts';
 
 /** What became of a transaction up to the present moment; null while that is looked for. Always the same one. */
-export function useTransaction(txn: TxnId): TransactionLookup | null {
+export function useTransactionHistory(txn: TxnId): TransactionLookup | null {
   const { player } = usePage();
   const [reader] = useState(() => new TransactionReader(player, txn));
   return useTimeSlicedTask(reader);

@@ -3,23 +3,23 @@ import type { Zoomable } from '../../../app/store/look.ts';
 import { usePage } from './page.ts';
 
 /** Offers the picture in sight to the commands that look closer. */
-export function useZoomable(picture: Zoomable): void {
+export function useRegisterZoomTarget(picture: Zoomable): void {
   const { store } = usePage();
   const latest = useRef(picture);
   latest.current = picture;
-  const shows = picture.zoomTo !== undefined;
+  const canReveal = picture.zoomTo !== undefined;
   useEffect(() => {
-    const offered: Zoomable = {
+    const target: Zoomable = {
       zoomIn: () => latest.current.zoomIn(),
       zoomOut: () => latest.current.zoomOut(),
       fit: () => latest.current.fit(),
-      ...(shows ? { zoomTo: (selection) => latest.current.zoomTo?.(selection) ?? false } : {}),
+      ...(canReveal ? { zoomTo: (selection) => latest.current.zoomTo?.(selection) ?? false } : {}),
     };
     const { setZoomable } = store.getState();
-    setZoomable(offered);
+    setZoomable(target);
     return () => {
       // The next view may have offered itself already.
-      if (store.getState().zoomable === offered) setZoomable(null);
+      if (store.getState().zoomable === target) setZoomable(null);
     };
-  }, [store, shows]);
+  }, [store, canReveal]);
 }

@@ -1,38 +1,38 @@
-import type { Action } from '../actions/power-action.ts';
-import { foreseeable } from '../foresight/foreseeable.ts';
-import { useForesight } from '../foresight/use-foresight.ts';
-import { usePerform } from '../hooks/use-perform.ts';
+import type { MenuAction } from '../actions/power-action.ts';
+import { previewableAct } from '../foresight/foreseeable.ts';
+import { useActionPreview } from '../foresight/use-foresight.ts';
+import { useRunMenuAction } from '../hooks/use-perform.ts';
 import { Button } from '../kit/button.tsx';
 
 /** How much a button of an action stands out. */
-export const KINDS = {
+export const BUTTON_KIND_BY_GROUP = {
   ...({ Fault: 'danger', Heal: 'primary', Change: 'plain' } as const),
   ...({ Workload: 'plain', Inspect: 'plain' } as const),
 };
 
 interface ActionButtonProps {
-  readonly action: Action;
-  readonly kind?: (typeof KINDS)[keyof typeof KINDS];
+  readonly action: MenuAction;
+  readonly kind?: (typeof BUTTON_KIND_BY_GROUP)[keyof typeof BUTTON_KIND_BY_GROUP];
 }
 
 /** Does an action; pointed at or gone to, it says what that would do, or else what it is for. */
 export function ActionButton({ action, kind = 'plain' }: ActionButtonProps) {
-  const perform = usePerform();
-  const act = foreseeable(action);
-  const previewProps = useForesight(act);
-  const { blocked, description, label, short = label, keys } = action;
+  const perform = useRunMenuAction();
+  const act = previewableAct(action);
+  const previewProps = useActionPreview(act);
+  const { disabledReason, description, label, shortLabel = label, keys } = action;
   return (
     <Button
       kind={kind}
-      keys={keys}
-      title={act ? undefined : (blocked ?? description ?? label)}
+      shortcut={keys}
+      title={act ? undefined : (disabledReason ?? description ?? label)}
       // Read out alone it says to whom it is done, too.
-      aria-label={label.startsWith(short) ? label : undefined}
-      aria-disabled={blocked !== undefined}
+      aria-label={label.startsWith(shortLabel) ? label : undefined}
+      aria-disabled={disabledReason !== undefined}
       onClick={() => perform(action)}
       {...previewProps}
     >
-      {short}
+      {shortLabel}
     </Button>
   );
 }

@@ -1,25 +1,30 @@
-import { useApp, useView } from '../hooks/page.ts';
-import { loadedLater } from '../kit/later.tsx';
+import { useAppState, useClusterView } from '../hooks/page.ts';
+import { lazyComponent } from '../kit/later.tsx';
 import styles from './inspector.module.css';
-import { TheVolume } from './the-volume.tsx';
+import { VolumeSummary } from './the-volume.tsx';
 
-const Selected = loadedLater(async () => (await import('./selected.tsx')).Selected, TheVolume);
+const LazySelectionInspector = lazyComponent(
+  async () => (await import('./selected.tsx')).SelectionInspector,
+  VolumeSummary,
+);
 
 /** Everything known of what is selected at this moment; its code comes with the first selection. */
 export function Inspector() {
-  const view = useView();
-  const selection = useApp((state) => state.selection);
+  const view = useClusterView();
+  const selection = useAppState((state) => state.selection);
   // A view puts its own figures and tools here; of its tables only the laboratory's have any.
-  const isOfView = useApp(({ tab, asTable }) => tab === 'lab' || (tab !== 'cluster' && !asTable));
-  const place = useApp((state) => state.setViewPanel);
-  const isLeftBehind = useApp((state) => state.selectionBeforeLab === state.selection);
+  const hasViewPanel = useAppState(
+    ({ tab, asTable }) => tab === 'lab' || (tab !== 'cluster' && !asTable),
+  );
+  const setViewPanel = useAppState((state) => state.setViewPanel);
+  const isSelectionStale = useAppState((state) => state.selectionBeforeLab === state.selection);
   if (!view) return null;
-  if (isOfView && (!selection || isLeftBehind))
-    return <div ref={place} className={styles['inspector']} />;
-  if (!selection) return <TheVolume view={view} />;
+  if (hasViewPanel && (!selection || isSelectionStale))
+    return <div ref={setViewPanel} className={styles['inspector']} />;
+  if (!selection) return <VolumeSummary view={view} />;
   return (
-    <Selected view={view} selection={selection}>
-      {isOfView ? <div ref={place} className={styles['of-view']} /> : null}
-    </Selected>
+    <LazySelectionInspector view={view} selection={selection}>
+      {hasViewPanel ? <div ref={setViewPanel} className={styles['of-view']} /> : null}
+    </LazySelectionInspector>
   );
 }

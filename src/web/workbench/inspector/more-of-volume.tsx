@@ -1,19 +1,19 @@
 import { focusedGroup } from '../../../graphics/scene/machines/quorum-readings.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { useApp, useSummary } from '../hooks/page.ts';
-import { Pairs } from './facts/fact-list.tsx';
-import { moreVolumeFacts } from './facts/facts-of-volume.ts';
+import { useAppState, useRunSummary } from '../hooks/page.ts';
+import { FactDefinitionList } from './facts/fact-list.tsx';
+import { volumeDetailFacts } from './facts/facts-of-volume.ts';
 import styles from './inspector.module.css';
 import { QuorumMeter } from './quorum/quorum-meter.tsx';
 
 /** What experts look up: every point of the log by its name, the write quorum, and whether all rules hold. */
-export function MoreOfVolume({ view }: { readonly view: ClusterView }) {
-  const focus = useApp((state) => state.focusGroup);
-  const { invariantCount, violations } = useSummary((summary) => summary.checker);
+export function VolumeDetails({ view }: { readonly view: ClusterView }) {
+  const focus = useAppState((state) => state.focusGroup);
+  const { invariantCount, violations } = useRunSummary((summary) => summary.checker);
   const group = focusedGroup(view, focus);
   return (
     <div className={styles['unfolded']}>
-      <Pairs facts={moreVolumeFacts(view)} />
+      <FactDefinitionList facts={volumeDetailFacts(view)} />
       {group ? <QuorumMeter view={view} group={group} /> : null}
       {invariantCount > 0 ? (
         <p>

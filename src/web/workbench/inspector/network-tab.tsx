@@ -8,7 +8,7 @@ import styles from './network-tab.module.css';
 /** Beyond this many rows a table no longer helps; the caption says how many there are. */
 const MAX_ROWS = 40;
 
-function concerns(flight: FlightView, { kind, id }: EntityRef, view: ClusterView): boolean {
+function involvesEntity(flight: FlightView, { kind, id }: EntityRef, view: ClusterView): boolean {
   switch (kind) {
     case 'node':
     case 'instance':
@@ -74,7 +74,7 @@ const KIND_LABELS: Readonly<Record<FlightView['kind'], string>> = {
   order: 'control message',
 };
 
-function contents({ first, last, page }: FlightView): string {
+function describeContents({ first, last, page }: FlightView): string {
   if (first !== null)
     return first === last || last === null ? `LSN ${first}` : `LSN ${first}–${last}`;
   return page === null ? '–' : `page ${page}`;
@@ -82,7 +82,7 @@ function contents({ first, last, page }: FlightView): string {
 
 /** Messages on their way to and from the selection: the moving marks of the stage, as a table. */
 export function NetworkTab(props: { readonly view: ClusterView; readonly selection: EntityRef }) {
-  const flights = props.view.flights.filter((f) => concerns(f, props.selection, props.view));
+  const flights = props.view.flights.filter((f) => involvesEntity(f, props.selection, props.view));
   return (
     <table className={styles['network']}>
       <caption>{formatCount(flights.length, 'message')} in flight</caption>
@@ -105,7 +105,7 @@ export function NetworkTab(props: { readonly view: ClusterView; readonly selecti
             <td>
               {flight.fromHost} → {flight.toHost}
             </td>
-            <td>{contents(flight)}</td>
+            <td>{describeContents(flight)}</td>
             <td>{flight.lost ? `lost: ${flight.lost}` : formatClockTime(flight.dueUs)}</td>
           </tr>
         ))}

@@ -2,18 +2,18 @@ import type { PageNo } from '../../../sim/database/ids.ts';
 import { schemaVersionOf } from '../../../sim/database/statements/schema.ts';
 import { formatList } from '../../../text/format.ts';
 import { useLeafSchemas } from '../hooks/use-leaf-schemas.ts';
-import { Figures } from './facts/figures.tsx';
+import { KeyFigures } from './facts/figures.tsx';
 import styles from './inspector.module.css';
 
 /** Of a leaf of an altered table: whether it has followed, and how many others have. */
-export function PageSchema({ page }: { readonly page: PageNo }) {
+export function PageSchemaVersion({ page }: { readonly page: PageNo }) {
   const all = useLeafSchemas();
   const leaf = all.find((each) => each.page === page);
   if (!leaf) return null;
   const { table, version, missingColumns } = leaf;
   const newest = schemaVersionOf(table.schema);
   const leaves = all.filter((each) => each.table === table);
-  const forward = leaves.filter((each) => each.version === newest);
+  const upgraded = leaves.filter((each) => each.version === newest);
   return (
     <>
       <div className={styles['told']}>
@@ -23,10 +23,10 @@ export function PageSchema({ page }: { readonly page: PageNo }) {
             : `The ${table.name} rows on this page are stored without ${formatList(missingColumns)}. Reads fill in the missing values, and the next write upgrades the page to the latest schema.`}
         </p>
       </div>
-      <Figures
+      <KeyFigures
         facts={[
           { label: 'Schema version', value: `${version} of ${newest}` },
-          { label: `Pages at version ${newest}`, value: `${forward.length} of ${leaves.length}` },
+          { label: `Pages at version ${newest}`, value: `${upgraded.length} of ${leaves.length}` },
         ]}
       />
     </>

@@ -2,27 +2,27 @@ import { History } from 'lucide-react';
 import { type FormEvent, useId, useState } from 'react';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { ObjectStoreView } from '../../../sim/aurora/volume/view-change.ts';
-import { useIntervene } from '../hooks/use-perform.ts';
+import { useApplyAct } from '../hooks/use-perform.ts';
 import { Button } from '../kit/button.tsx';
 import styles from './restore-form.module.css';
 
 /** Whole microseconds that a person's milliseconds mean; null when they mean none that can be restored to. */
-function microsIn(text: string, latestUs: number): number | null {
+function parseRestoreTimeUs(text: string, latestUs: number): number | null {
   const us = Math.round(Number(text.trim().replace(',', '.')) * 1_000);
   return text.trim() !== '' && us >= 0 && us <= latestUs ? us : null;
 }
 
-const millisIn = (us: number): string => (us / 1_000).toFixed(3);
+const formatMillis = (us: number): string => (us / 1_000).toFixed(3);
 
 /** Restores to a moment of one's own choice, up to the latest that the backup covers. */
 export function RestoreForm({ store }: { readonly store: ObjectStoreView }) {
-  const intervene = useIntervene();
+  const intervene = useApplyAct();
   const id = useId();
   // Nothing chosen yet: the latest, which moves on with time.
   const [input, setInput] = useState<string | null>(null);
   const latestUs = store.restorableToUs;
-  const text = input ?? millisIn(latestUs);
-  const toUs = microsIn(text, latestUs);
+  const text = input ?? formatMillis(latestUs);
+  const toUs = parseRestoreTimeUs(text, latestUs);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     if (toUs !== null) intervene({ op: 'restore-volume', toUs });
@@ -37,7 +37,7 @@ export function RestoreForm({ store }: { readonly store: ObjectStoreView }) {
         min={0}
         max={Math.max(1, Math.floor(latestUs / 1_000))}
         value={Math.floor((toUs ?? latestUs) / 1_000)}
-        onChange={({ target }) => setInput(millisIn(Number(target.value) * 1_000))}
+        onChange={({ target }) => setInput(formatMillis(Number(target.value) * 1_000))}
       />
       <input
         id={id}
@@ -48,12 +48,12 @@ export function RestoreForm({ store }: { readonly store: ObjectStoreView }) {
         aria-describedby={`${id}-says`}
         onChange={({ target }) => setInput(target.value)}
       />
-      <Button icon={History} submits aria-disabled={toUs === null}>
+      <Button icon={History} isSubmit aria-disabled={toUs === null}>
         Restore
       </Button>
       <p id={`${id}-says`}>
         {toUs === null
-          ? `Enter a time from 0 to ${millisIn(latestUs)} ms. Later times are not backed up yet.`
+          ? `Enter a time from 0 to ${formatMillis(latestUs)} ms. Later times are not backed up yet.`
           : `Creates a new volume with the data as of ${formatClockTime(toUs)}.`}
       </p>
     </form>

@@ -1,37 +1,37 @@
 import { useEffect, useRef } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { loadedLater } from '../kit/later.tsx';
+import { lazyComponent } from '../kit/later.tsx';
 import { Tab, TabList } from '../kit/tabs.tsx';
-import type { Facts } from './facts/fact.ts';
+import type { EntityDetails } from './facts/fact.ts';
 import { FactList } from './facts/fact-list.tsx';
 import styles from './inspector.module.css';
 import { LogTab } from './log/log-tab.tsx';
 import { NetworkTab } from './network-tab.tsx';
 
 const TABS = ['Details', 'Statechart', 'Log', 'Network'] as const;
-export type TabName = (typeof TABS)[number];
+export type InspectorTabName = (typeof TABS)[number];
 
 /** What has a machine of its own. */
-const ACTORS: ReadonlySet<EntityRef['kind']> = new Set([
+const ACTOR_KINDS: ReadonlySet<EntityRef['kind']> = new Set([
   ...(['node', 'instance', 'segment', 'client', 'service'] as const),
 ]);
 
-const ChartTab = loadedLater(async () => (await import('./chart/chart-tab.tsx')).ChartTab);
+const ChartTab = lazyComponent(async () => (await import('./chart/chart-tab.tsx')).ChartTab);
 
-interface TabsProps {
+interface InspectorTabsProps {
   readonly view: ClusterView;
   readonly selection: EntityRef;
-  readonly facts: Facts;
-  readonly tab: TabName | null;
-  show(tab: TabName | null): void;
+  readonly facts: EntityDetails;
+  readonly tab: InspectorTabName | null;
+  onSelect(tab: InspectorTabName | null): void;
 }
 
 /** All else that is known, by its names; none is open before somebody asks. */
-export function Tabs({ view, selection, facts, tab, show }: TabsProps) {
+export function InspectorTabs({ view, selection, facts, tab, onSelect }: InspectorTabsProps) {
   const top = useRef<HTMLDivElement>(null);
   const names = TABS.filter((name) => {
-    if (name === 'Statechart') return ACTORS.has(selection.kind);
+    if (name === 'Statechart') return ACTOR_KINDS.has(selection.kind);
     // All of a transaction is told above.
     return name !== 'Details' || selection.kind !== 'transaction';
   });
@@ -49,8 +49,8 @@ export function Tabs({ view, selection, facts, tab, show }: TabsProps) {
             id={name}
             group="inspector"
             selected={name === open}
-            first={open === null && name === names[0]}
-            onSelect={() => show(name === open ? null : name)}
+            isFallbackTabStop={open === null && name === names[0]}
+            onSelect={() => onSelect(name === open ? null : name)}
           >
             {name}
           </Tab>

@@ -1,37 +1,37 @@
 import type { LucideIcon } from 'lucide-react';
 import { type ComponentProps, memo } from 'react';
 import styles from './button.module.css';
-import { classes } from './classes.ts';
+import { classNames } from './classes.ts';
 
-type Kind = 'plain' | 'primary' | 'danger' | 'quiet';
+type ButtonKind = 'plain' | 'primary' | 'danger' | 'quiet';
 
 interface ButtonProps extends Omit<ComponentProps<'button'>, 'type'> {
-  readonly kind?: Kind;
+  readonly kind?: ButtonKind;
   readonly icon?: LucideIcon;
   /** Shown at the right, never part of the name. */
-  readonly keys?: string | undefined;
-  readonly submits?: boolean;
+  readonly shortcut?: string | undefined;
+  readonly isSubmit?: boolean;
 }
 
 /** An icon is the same whatever its button says: it is not built again with every step of the run. */
-const Still = memo(function Still({ icon: Icon }: { readonly icon: LucideIcon }) {
+const MemoizedIcon = memo(function Still({ icon: Icon }: { readonly icon: LucideIcon }) {
   return <Icon className={styles['icon']} aria-hidden="true" />;
 });
 
 /** A button with words. */
 export function Button(props: ButtonProps) {
-  const { kind = 'plain', icon, keys, submits, className, children, ...rest } = props;
+  const { kind = 'plain', icon, shortcut, isSubmit, className, children, ...rest } = props;
   return (
     <button
       {...rest}
-      type={submits ? 'submit' : 'button'}
-      className={classes(styles['button'], styles[kind], className)}
+      type={isSubmit ? 'submit' : 'button'}
+      className={classNames(styles['button'], styles[kind], className)}
     >
-      {icon ? <Still icon={icon} /> : null}
+      {icon ? <MemoizedIcon icon={icon} /> : null}
       <span>{children}</span>
-      {keys ? (
+      {shortcut ? (
         <span className={styles['keys']} aria-hidden="true">
-          {keys}
+          {shortcut}
         </span>
       ) : null}
     </button>
@@ -41,22 +41,22 @@ export function Button(props: ButtonProps) {
 interface IconButtonProps extends Omit<ComponentProps<'button'>, 'type' | 'children'> {
   readonly label: string;
   readonly icon: LucideIcon;
-  readonly kind?: Kind;
-  readonly keys?: string | undefined;
+  readonly kind?: ButtonKind;
+  readonly shortcut?: string | undefined;
 }
 
 /** A button that is only an icon: its name is the label, which also shows when pointed at. */
 export function IconButton(props: IconButtonProps) {
-  const { label, icon, kind = 'quiet', keys, className, ...rest } = props;
+  const { label, icon, kind = 'quiet', shortcut, className, ...rest } = props;
   return (
     <button
       {...rest}
       type="button"
       aria-label={label}
-      title={keys ? `${label} (${keys})` : label}
-      className={classes(styles['button'], styles['only-icon'], styles[kind], className)}
+      title={shortcut ? `${label} (${shortcut})` : label}
+      className={classNames(styles['button'], styles['only-icon'], styles[kind], className)}
     >
-      <Still icon={icon} />
+      <MemoizedIcon icon={icon} />
     </button>
   );
 }

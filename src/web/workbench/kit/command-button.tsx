@@ -1,5 +1,5 @@
 import type { LucideIcon } from 'lucide-react';
-import { useApp, useCommand } from '../hooks/page.ts';
+import { useAppState, useCommand } from '../hooks/page.ts';
 import { IconButton } from './button.tsx';
 
 interface CommandButtonProps {
@@ -11,14 +11,14 @@ interface CommandButtonProps {
 export function CommandButton({ id, icon }: CommandButtonProps) {
   const command = useCommand(id);
   // Its name, whether it can run and whether it is on depend on the run and on settings: shown anew when one changes.
-  const enabled = useApp(() => command.enabled() === true);
-  const title = useApp(() => command.title());
-  const pressed = useApp(() => command.isPressed?.());
+  const enabled = useAppState(() => command.enabled() === true);
+  const title = useAppState(() => command.title());
+  const pressed = useAppState(() => command.isPressed?.());
   return (
     <IconButton
       icon={icon}
       label={title}
-      keys={command.keys[0]}
+      shortcut={command.keys[0]}
       aria-pressed={pressed}
       aria-disabled={!enabled}
       onClick={() => void command.run()}

@@ -4,7 +4,7 @@ import { Button } from './button.tsx';
 import styles from './copy-details.module.css';
 
 /** Takes a report along; where the browser does not allow that, the text is there, selected. */
-export function CopyDetails({
+export function CopyTextButton({
   text,
   label = 'Copy details',
 }: {

@@ -3,13 +3,13 @@ import { Dialog as Radix } from 'radix-ui';
 import { type ReactNode, useState } from 'react';
 import { usePage } from '../hooks/page.ts';
 import { IconButton } from './button.tsx';
-import { classes } from './classes.ts';
+import { classNames } from './classes.ts';
 import styles from './dialog.module.css';
 
 interface FrameProps {
   readonly className: string | undefined;
   /** What lies between the page and the dialog. */
-  readonly veil: string | undefined;
+  readonly overlayClassName: string | undefined;
   /** One `DialogTitle` among it. */
   readonly children: ReactNode;
 }
@@ -18,11 +18,11 @@ interface FrameProps {
 export const DialogTitle = Radix.Title;
 
 /** What lies over the page until it is closed, and gives the focus back to where it came from. */
-export function DialogFrame({ className, veil, children }: FrameProps) {
+export function DialogFrame({ className, overlayClassName, children }: FrameProps) {
   const { store } = usePage();
   // Before the dialog takes focus. What opened it from a menu is gone by the time it closes.
   const [opener] = useState(() => document.activeElement);
-  const giveBack = (event: Event): void => {
+  const restoreFocus = (event: Event): void => {
     event.preventDefault();
     // What was chosen in the dialog may have led the focus somewhere.
     if (document.activeElement !== document.body) return;
@@ -33,11 +33,11 @@ export function DialogFrame({ className, veil, children }: FrameProps) {
   return (
     <Radix.Root open onOpenChange={(open) => open || store.getState().openDialog(null)}>
       <Radix.Portal>
-        <Radix.Overlay className={veil} />
+        <Radix.Overlay className={overlayClassName} />
         <Radix.Content
           className={className}
           aria-describedby={undefined}
-          onCloseAutoFocus={giveBack}
+          onCloseAutoFocus={restoreFocus}
         >
           {children}
         </Radix.Content>
@@ -59,8 +59,8 @@ interface DialogProps {
 export function Dialog({ title, wide = false, children }: DialogProps) {
   return (
     <DialogFrame
-      className={classes(styles['dialog'], wide && styles['wide'])}
-      veil={styles['veil']}
+      className={classNames(styles['dialog'], wide && styles['wide'])}
+      overlayClassName={styles['veil']}
     >
       <div className={styles['head']}>
         <DialogTitle className={styles['title']}>{title}</DialogTitle>

@@ -1,19 +1,19 @@
 import { type ComponentType, useSyncExternalStore } from 'react';
 
 /**
- * A component whose code comes when it is first shown; `Meanwhile` stands in its place until then.
+ * A component whose code comes when it is first shown; `Fallback` stands in its place until then.
  * React's own `lazy` gives way to every other update once its code is there, and on a slow machine
  * a run that plays never stops updating: what was asked for would never appear.
  */
-export function loadedLater<P extends object>(
+export function lazyComponent<P extends object>(
   load: () => Promise<ComponentType<P>>,
-  Meanwhile: ComponentType<P> = () => null,
+  Fallback: ComponentType<P> = () => null,
 ): ComponentType<P> {
-  let current = Meanwhile;
+  let current = Fallback;
   let requested = false;
   let failed = false;
   const listeners = new Set<() => void>();
-  const arrive = (component: ComponentType<P>): void => {
+  const setComponent = (component: ComponentType<P>): void => {
     current = component;
     for (const listener of listeners) listener();
   };
@@ -22,13 +22,13 @@ export function loadedLater<P extends object>(
     if (!requested) {
       requested = true;
       // Thrown where it would have been shown, a failure reaches the boundary of its region.
-      load().then(arrive, (error: unknown) => {
+      load().then(setComponent, (error: unknown) => {
         if (listeners.size === 0) {
           requested = false;
           return;
         }
         failed = true;
-        arrive(() => {
+        setComponent(() => {
           throw error;
         });
       });
@@ -37,7 +37,7 @@ export function loadedLater<P extends object>(
       listeners.delete(listener);
       if (!failed || listeners.size > 0) return;
       // Whoever shows it again asks for its code again: there may be a network by then.
-      current = Meanwhile;
+      current = Fallback;
       requested = false;
       failed = false;
     };

@@ -2,7 +2,7 @@ import { DropdownMenu } from 'radix-ui';
 import type { ReactElement, ReactNode } from 'react';
 import styles from './menu.module.css';
 
-interface OpenedMenuProps {
+interface AutoOpenMenuProps {
   readonly trigger: ReactElement;
   readonly label: string;
   /** The landmark that it belongs to, by its id: from the header it opens below, elsewhere above. */
@@ -11,7 +11,7 @@ interface OpenedMenuProps {
 }
 
 /** A menu whose code came with the first press of its button: it is open from the start. */
-export function OpenedMenu({ trigger, label, region, children }: OpenedMenuProps) {
+export function AutoOpenMenu({ trigger, label, region, children }: AutoOpenMenuProps) {
   const isBelow = region === 'header';
   return (
     <DropdownMenu.Root defaultOpen modal={false}>

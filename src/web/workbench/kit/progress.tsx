@@ -1,30 +1,33 @@
 import type { ExperimentState } from '../../../analysis/experiments/study.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 
-interface StudyProgressProps {
+interface ExperimentProgressProps {
   /** What is counted: "run". */
-  readonly part: string;
+  readonly unit: string;
   /** What is done to them. */
-  readonly doing?: string;
-  readonly state: Pick<ExperimentState<unknown, unknown>, 'done' | 'size' | 'leftMs'>;
+  readonly verb?: string;
+  readonly state: Pick<
+    ExperimentState<unknown, unknown>,
+    'framesDone' | 'frameCount' | 'remainingMs'
+  >;
 }
 
 /** How far a study is, and how long it will take. */
-export function StudyProgress({ part, doing = 'Running', state }: StudyProgressProps) {
-  const { done, size, leftMs } = state;
-  const all = formatCount(size, part);
+export function ExperimentProgress({ unit, verb = 'Running', state }: ExperimentProgressProps) {
+  const { framesDone, frameCount, remainingMs } = state;
+  const total = formatCount(frameCount, unit);
   return (
     <>
-      <progress aria-label={`${doing} ${all}`} value={done} max={size} />
+      <progress aria-label={`${verb} ${total}`} value={framesDone} max={frameCount} />
       <span>
-        {formatNumber(done)} of {all}
-        {leftMs === null ? '' : `, ${leftText(leftMs)}`}
+        {formatNumber(framesDone)} of {total}
+        {remainingMs === null ? '' : `, ${formatTimeRemaining(remainingMs)}`}
       </span>
     </>
   );
 }
 
-const leftText = (ms: number): string => {
+const formatTimeRemaining = (ms: number): string => {
   const seconds = Math.ceil(ms / 1_000);
   return seconds < 90 ? `about ${seconds} s left` : `about ${Math.ceil(seconds / 60)} min left`;
 };

@@ -1,24 +1,24 @@
 import { RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { ErrorBoundary } from 'react-error-boundary';
-import { useApp, useCommand, usePage } from '../hooks/page.ts';
+import { useAppState, useCommand, usePage } from '../hooks/page.ts';
 import { Button } from './button.tsx';
 import styles from './region-boundary.module.css';
 
-interface RegionBoundaryProps {
+interface RegionErrorBoundaryProps {
   readonly name: string;
   readonly children: ReactNode;
 }
 
 /** Keeps one region's failure to itself: the rest of the page goes on. */
-export function RegionBoundary({ name, children }: RegionBoundaryProps) {
+export function RegionErrorBoundary({ name, children }: RegionErrorBoundaryProps) {
   const { player } = usePage();
-  const newer = useApp((state) => state.updateAvailable);
+  const hasUpdate = useAppState((state) => state.updateAvailable);
   return (
     <ErrorBoundary
       fallbackRender={({ error, resetErrorBoundary }) =>
-        newer ? (
-          <NeedsNewer name={name} />
+        hasUpdate ? (
+          <UpdateRequiredCard name={name} />
         ) : (
           <div className={styles['card']} role="alert">
             <p className={styles['title']}>
@@ -50,7 +50,7 @@ export function RegionBoundary({ name, children }: RegionBoundaryProps) {
 }
 
 /** Its code went with the version that is on the screen. */
-function NeedsNewer({ name }: Pick<RegionBoundaryProps, 'name'>) {
+function UpdateRequiredCard({ name }: Pick<RegionErrorBoundaryProps, 'name'>) {
   const reload = useCommand('reload');
   return (
     <div className={styles['card']} role="alert">

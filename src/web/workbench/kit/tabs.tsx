@@ -1,21 +1,26 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react';
 import styles from './tabs.module.css';
 
-const MOVES: Readonly<Record<string, (index: number, count: number) => number>> = {
+const KEY_NAVIGATION: Readonly<Record<string, (index: number, count: number) => number>> = {
   ArrowRight: (index, count) => (index + 1) % count,
   ArrowLeft: (index, count) => (index + count - 1) % count,
   Home: () => 0,
   End: (_, count) => count - 1,
 };
 
-const UPRIGHT: Readonly<Record<string, string>> = { ArrowUp: 'ArrowLeft', ArrowDown: 'ArrowRight' };
+const VERTICAL_KEY_MAP: Readonly<Record<string, string>> = {
+  ArrowUp: 'ArrowLeft',
+  ArrowDown: 'ArrowRight',
+};
 
 function onKeyDown(event: KeyboardEvent<HTMLElement>): void {
   const tabs = [...event.currentTarget.querySelectorAll<HTMLElement>('[role=tab]')];
   const at = tabs.indexOf(event.target as HTMLElement);
-  const isUpright = event.currentTarget.ariaOrientation === 'vertical';
+  const isVertical = event.currentTarget.ariaOrientation === 'vertical';
   const next =
-    at < 0 ? undefined : MOVES[(isUpright && UPRIGHT[event.key]) || event.key]?.(at, tabs.length);
+    at < 0
+      ? undefined
+      : KEY_NAVIGATION[(isVertical && VERTICAL_KEY_MAP[event.key]) || event.key]?.(at, tabs.length);
   const tab = next === undefined ? undefined : tabs[next];
   if (!tab) return;
   tab.focus();
@@ -50,12 +55,12 @@ export function TabList({
 }
 
 /** Only the list moves: what stands around it keeps its place. */
-function showInList(tab: HTMLElement): void {
+function scrollTabIntoView(tab: HTMLElement): void {
   const list = tab.parentElement;
   if (!list) return;
   const [tabRect, listRect] = [tab.getBoundingClientRect(), list.getBoundingClientRect()];
-  const ahead = Math.max(0, tabRect.right - listRect.right);
-  list.scrollLeft += tabRect.left < listRect.left ? tabRect.left - listRect.left : ahead;
+  const overflowPx = Math.max(0, tabRect.right - listRect.right);
+  list.scrollLeft += tabRect.left < listRect.left ? tabRect.left - listRect.left : overflowPx;
 }
 
 interface TabProps {
@@ -64,17 +69,24 @@ interface TabProps {
   readonly group: string;
   readonly selected: boolean;
   /** The keyboard comes in here while none is selected. */
-  readonly first?: boolean;
+  readonly isFallbackTabStop?: boolean;
   readonly children: ReactNode;
   onSelect(): void;
 }
 
-export function Tab({ id, group, selected, first = false, children, onSelect }: TabProps) {
+export function Tab({
+  id,
+  group,
+  selected,
+  isFallbackTabStop = false,
+  children,
+  onSelect,
+}: TabProps) {
   const tab = useRef<HTMLButtonElement>(null);
   // Where not all tabs fit, the one that counts is in sight. In the frame that lays the page out anyway.
   useEffect(() => {
     if (!selected) return;
-    const request = requestAnimationFrame(() => tab.current && showInList(tab.current));
+    const request = requestAnimationFrame(() => tab.current && scrollTabIntoView(tab.current));
     return () => cancelAnimationFrame(request);
   }, [selected]);
   return (
@@ -85,7 +97,7 @@ export function Tab({ id, group, selected, first = false, children, onSelect }: 
       id={`${group}-${id}-tab`}
       aria-selected={selected}
       aria-controls={selected ? `${group}-${id}-panel` : undefined}
-      tabIndex={selected || first ? 0 : -1}
+      tabIndex={selected || isFallbackTabStop ? 0 : -1}
       className={styles['tab']}
       onClick={onSelect}
     >

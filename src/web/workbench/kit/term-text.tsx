@@ -4,13 +4,13 @@ import { Term } from './term.tsx';
 interface TermTextProps {
   readonly text: string;
   /** An earlier line of the same caption. Its terms are not marked again. */
-  readonly after?: string;
+  readonly precedingText?: string;
 }
 
 /** Plain text in which the first occurrence of each glossary term explains itself. */
-export function TermText({ text, after = '' }: TermTextProps) {
+export function TermText({ text, precedingText = '' }: TermTextProps) {
   const seen = new Set<CaptionTerm>();
-  splitAtTerms(after, seen);
+  splitAtTerms(precedingText, seen);
   return splitAtTerms(text, seen).map(({ text, term }) =>
     term ? (
       <Term key={term} name={term}>

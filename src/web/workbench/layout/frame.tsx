@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
-import { useApp } from '../hooks/page.ts';
-import { useArrangement } from '../hooks/use-arrangement.ts';
-import { usePanel } from '../hooks/use-panel.ts';
-import { RegionBoundary } from '../kit/region-boundary.tsx';
+import { useAppState } from '../hooks/page.ts';
+import { useLayoutMode } from '../hooks/use-arrangement.ts';
+import { useOpenPanel } from '../hooks/use-panel.ts';
+import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
 import styles from './frame.module.css';
 
 interface PageFrameProps {
@@ -24,29 +24,29 @@ export function PageFrame({
   panels,
   playback,
 }: PageFrameProps) {
-  const arrangement = useArrangement();
-  const panel = usePanel();
-  const tab = useApp((state) => state.tab);
-  const share = useApp((state) => state.settings.panel.size);
+  const layoutMode = useLayoutMode();
+  const panel = useOpenPanel();
+  const tab = useAppState((state) => state.tab);
+  const panelPercent = useAppState((state) => state.settings.panel.size);
   return (
     <div
       className={styles['frame']}
-      data-arrangement={arrangement}
+      data-arrangement={layoutMode}
       data-tab={tab}
       data-panel={panel ?? undefined}
-      style={{ '--panel-share': `${share}vw` }}
+      style={{ '--panel-share': `${panelPercent}vw` }}
     >
       {header}
       <main className={styles['stage']} aria-label="Main view" id="stage" tabIndex={-1}>
         {description}
-        <RegionBoundary name="Main view">{stage}</RegionBoundary>
+        <RegionErrorBoundary name="Main view">{stage}</RegionErrorBoundary>
       </main>
       <section className={styles['telling']} aria-label="Caption" id="telling" tabIndex={-1}>
-        <RegionBoundary name="Caption">{caption}</RegionBoundary>
+        <RegionErrorBoundary name="Caption">{caption}</RegionErrorBoundary>
       </section>
       {panels}
       <section className={styles['playback']} aria-label="Playback" id="playback" tabIndex={-1}>
-        <RegionBoundary name="Playback">{playback}</RegionBoundary>
+        <RegionErrorBoundary name="Playback">{playback}</RegionErrorBoundary>
       </section>
     </div>
   );

@@ -1,5 +1,5 @@
 import { PANEL_PERCENT_RANGE } from '../../../app/store/storage.ts';
-import { useApp, useCommand, usePage } from '../hooks/page.ts';
+import { useAppState, useCommand, usePage } from '../hooks/page.ts';
 import styles from './panels.module.css';
 import { Splitter } from './splitter.tsx';
 
@@ -7,7 +7,7 @@ import { Splitter } from './splitter.tsx';
 export function PanelSplitter() {
   const { store } = usePage();
   const close = useCommand('panel');
-  const size = useApp((state) => state.settings.panel.size);
+  const size = useAppState((state) => state.settings.panel.size);
   const { min, max } = PANEL_PERCENT_RANGE;
   return (
     <div className={styles['edge']}>
@@ -17,7 +17,7 @@ export function PanelSplitter() {
         value={size}
         min={min}
         max={max}
-        onResize={(share) => store.getState().setPanelSize(share)}
+        onResize={(percent) => store.getState().setPanelSize(percent)}
         // The key for it brings the same panel back.
         onToggle={() => void close.run()}
       />

@@ -1,20 +1,20 @@
 import type { ComponentType } from 'react';
 import type { PanelName } from '../../../app/store/storage.ts';
 import { usePage } from '../hooks/page.ts';
-import { useArrangement } from '../hooks/use-arrangement.ts';
-import { usePanel } from '../hooks/use-panel.ts';
+import { useLayoutMode } from '../hooks/use-arrangement.ts';
+import { useOpenPanel } from '../hooks/use-panel.ts';
 import { Inspector } from '../inspector/inspector.tsx';
-import { loadedLater } from '../kit/later.tsx';
-import { RegionBoundary } from '../kit/region-boundary.tsx';
+import { lazyComponent } from '../kit/later.tsx';
+import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
 import { Tab, TabList } from '../kit/tabs.tsx';
 import { PanelSplitter } from './panel-splitter.tsx';
 import styles from './panels.module.css';
 
-const EventsPanel = loadedLater(async () => (await import('../events/events.tsx')).EventsPanel);
-const SqlConsole = loadedLater(
+const EventsPanel = lazyComponent(async () => (await import('../events/events.tsx')).EventsPanel);
+const SqlConsole = lazyComponent(
   async () => (await import('../sql-console/sql-console.tsx')).SqlConsole,
 );
-const Story = loadedLater(async () => (await import('../story/story.tsx')).Story);
+const Story = lazyComponent(async () => (await import('../story/story.tsx')).StoryPanel);
 
 interface Panel {
   readonly id: PanelName;
@@ -32,10 +32,10 @@ const PANELS: readonly Panel[] = [
 ];
 
 /** One panel beside the picture, and the names of all: what is it, what does it say, what happened, what does it mean. */
-export function Panels() {
+export function SidePanels() {
   const { store } = usePage();
-  const isPhone = useArrangement() === 'narrow';
-  const open = usePanel();
+  const isPhone = useLayoutMode() === 'narrow';
+  const open = useOpenPanel();
   const { openPanel } = store.getState();
   const panel = PANELS.find(({ id }) => id === open);
   return (
@@ -53,7 +53,7 @@ export function Panels() {
             id={id}
             group="panels"
             selected={id === open}
-            first={!panel && id === PANELS[0]?.id}
+            isFallbackTabStop={!panel && id === PANELS[0]?.id}
             // On a phone the picture comes back by the same press.
             onSelect={() => openPanel(isPhone && id === open ? null : id)}
           >
@@ -68,9 +68,9 @@ export function Panels() {
           id={`panels-${panel.id}-panel`}
           aria-labelledby={`panels-${panel.id}-tab`}
         >
-          <RegionBoundary name={panel.name} key={panel.id}>
+          <RegionErrorBoundary name={panel.name} key={panel.id}>
             <panel.Body />
-          </RegionBoundary>
+          </RegionErrorBoundary>
         </div>
       ) : null}
       {panel && !isPhone ? <PanelSplitter /> : null}

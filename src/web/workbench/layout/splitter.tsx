@@ -13,7 +13,7 @@ interface SplitterProps {
   onToggle(): void;
 }
 
-const STEP = 2;
+const KEY_STEP_PERCENT = 2;
 
 /** The line beside a panel at the right: drag it, or use the arrows; Enter or a double click closes the panel. */
 export function Splitter(props: SplitterProps) {
@@ -21,8 +21,8 @@ export function Splitter(props: SplitterProps) {
   const resize = (to: number): void => onResize(Math.min(max, Math.max(min, to)));
 
   const steps: Readonly<Record<string, number>> = {
-    ArrowRight: value - STEP,
-    ArrowLeft: value + STEP,
+    ArrowRight: value - KEY_STEP_PERCENT,
+    ArrowLeft: value + KEY_STEP_PERCENT,
     Home: min,
     End: max,
   };

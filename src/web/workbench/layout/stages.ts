@@ -3,15 +3,16 @@ import type { AppState } from '../../../app/store/app-store.ts';
 import type { Zoomable } from '../../../app/store/look.ts';
 import type { DisplayItem } from '../../../graphics/scene/drawing/display.ts';
 import type { AnswersCard } from '../../landing/questions/answers-card.ts';
-import type { QuestionStage } from '../../landing/questions/question-stage.ts';
+import type { QuestionPage } from '../../landing/questions/question-stage.ts';
 import {
   LandingPage,
   type PageDisplayOptions,
-  type Surrounding,
+  type PageShell,
 } from '../../landing/simple-stage.ts';
 
 /** What stands in place of the workbench. */
-export interface Stage extends Pick<LandingPage, 'root' | 'says' | 'snapshot' | 'displayList'> {
+export interface LandingStageView
+  extends Pick<LandingPage, 'root' | 'says' | 'snapshot' | 'displayList'> {
   /** `from`: what another stage showed last. */
   show(on: boolean, from?: readonly DisplayItem[]): void;
 }
@@ -22,8 +23,8 @@ const stageDisplayOptions = ({
   presenting,
   story,
 }: AppState): PageDisplayOptions => ({
-  reads: story !== null,
-  presents: presenting,
+  isReadingStory: story !== null,
+  isPresenting: presenting,
   group: focusPinned && focusGroup !== 'all' ? focusGroup : null,
 });
 
@@ -31,21 +32,21 @@ const showsLandingPage = ({ isLanding, linkProblem }: AppState): boolean =>
   isLanding && linkProblem === null;
 
 /** The first question has a stage of its own, which the story is read on, too; the others share one. */
-export class Stages {
+export class LandingStageSwitcher {
   readonly #app: AppServices;
   /** Each has a header of its own. */
-  readonly #surrounding: () => Surrounding;
-  readonly #turned: (stage: Stage | null) => void;
+  readonly #createShell: () => PageShell;
+  readonly #onChange: (stage: LandingStageView | null) => void;
   #landing: LandingPage | null;
-  #questions: QuestionStage | null = null;
+  #questions: QuestionPage | null = null;
   #answers: AnswersCard | null = null;
   /** A closer look at the first stage, and a lecturer's keys there, come a moment later. */
   #extrasLoaded: Promise<void> | null = null;
-  #shown: Stage | null | undefined;
+  #current: LandingStageView | null | undefined;
   /** Since which link the story is read in place of a question: a later one has the run that is meant. */
-  #readsSince: number | null = null;
+  #storyOpenedAt: number | null = null;
   /** What the first stage showed before another question was asked. */
-  #left: readonly DisplayItem[] | undefined;
+  #previousDisplayList: readonly DisplayItem[] | undefined;
 
   /** From the volume down to a row, and up again. */
   readonly #zoomable: Zoomable = {
@@ -57,40 +58,42 @@ export class Stages {
   constructor(
     app: AppServices,
     first: LandingPage | null,
-    surrounding: () => Surrounding,
-    turned: (stage: Stage | null) => void,
+    createShell: () => PageShell,
+    onChange: (stage: LandingStageView | null) => void,
   ) {
     this.#app = app;
     this.#landing = first;
-    this.#surrounding = surrounding;
-    this.#turned = turned;
-    app.questions.subscribe(() => void this.follow());
+    this.#createShell = createShell;
+    this.#onChange = onChange;
+    app.questions.subscribe(() => void this.sync());
   }
 
   /** Asks the second question: what both pictures show goes to its new place. */
-  async goOn(): Promise<void> {
+  async openSecondQuestion(): Promise<void> {
     // One that cannot be had is told when the question is asked.
     await import('../../landing/questions/question-stage.ts').catch(() => {});
-    this.#left = this.#landing?.displayList();
+    this.#previousDisplayList = this.#landing?.displayList();
     await this.#app.questions.open('write');
   }
 
   /** Lists the questions over the first stage, which is the first of them. */
   async openQuestions(): Promise<void> {
-    const { openList } = await import('../../landing/questions/first-ways.ts');
-    if (this.#landing) openList(this.#landing, this.#app, () => void this.goOn());
+    const { openQuestionList } = await import('../../landing/questions/first-ways.ts');
+    if (this.#landing)
+      openQuestionList(this.#landing, this.#app, () => void this.openSecondQuestion());
   }
 
   /** Shows what the store says. */
-  async follow(): Promise<void> {
+  async sync(): Promise<void> {
     const { store, questions } = this.#app;
     // One that cannot be had is told where it was asked for.
     await questions.pendingLoad?.catch(() => {});
     const state = store.getState();
     // Whoever has read on in the story comes back to the run of the question.
-    if (state.story !== null || state.puzzle !== null) this.#readsSince = questions.linkRequestId;
-    else if (this.#readsSince === questions.linkRequestId && showsLandingPage(state)) {
-      this.#readsSince = null;
+    if (state.story !== null || state.puzzle !== null)
+      this.#storyOpenedAt = questions.linkRequestId;
+    else if (this.#storyOpenedAt === questions.linkRequestId && showsLandingPage(state)) {
+      this.#storyOpenedAt = null;
       void this.#app.questions.open(state.question);
       return;
     }
@@ -98,61 +101,67 @@ export class Stages {
     const now = store.getState();
     // Something else may have been asked for meanwhile.
     if (now.question === state.question && showsLandingPage(now) === showsLandingPage(state))
-      this.#turn(next);
+      this.#switchTo(next);
     // Whoever sees that it is a lecture has its keys.
     if (now.presenting) await Promise.allSettled([this.#extrasLoaded]);
     const display = stageDisplayOptions(store.getState());
-    this.#landing?.wear(display);
-    this.#questions?.wear(display);
-    this.#answers?.wear(display);
-    if (this.#landing?.goesOn()) now.markQuestionSeen('copies');
+    this.#landing?.setDisplayOptions(display);
+    this.#questions?.setDisplayOptions(display);
+    this.#answers?.setDisplayOptions(display);
+    if (this.#landing?.isReadyToAdvance()) now.markQuestionSeen('copies');
   }
 
-  async #stageFor({ question, story }: AppState): Promise<Stage> {
+  async #stageFor({ question, story }: AppState): Promise<LandingStageView> {
     const { questions, playing } = this.#app;
     if ((question === 'copies' && questions.question === null) || story !== null) {
-      const first = this.#landing ?? new LandingPage(document.body, playing, this.#surrounding());
+      const first = this.#landing ?? new LandingPage(document.body, playing, this.#createShell());
       this.#landing = first;
       this.#extrasLoaded ??= this.#loadExtras(first);
       return first;
     }
     if (question === 'answers') {
       const { AnswersCard } = await import('../../landing/questions/answers-card.ts');
-      this.#answers ??= new AnswersCard(document.body, this.#app, this.#surrounding());
+      this.#answers ??= new AnswersCard(document.body, this.#app, this.#createShell());
       return this.#answers;
     }
-    const { QuestionStage } = await import('../../landing/questions/question-stage.ts');
-    this.#questions ??= new QuestionStage(document.body, this.#app, this.#surrounding());
+    const { QuestionPage } = await import('../../landing/questions/question-stage.ts');
+    this.#questions ??= new QuestionPage(document.body, this.#app, this.#createShell());
     return this.#questions;
   }
 
   /** What the first stage can do without for its first picture: a closer look, and a lecturer's keys. */
   async #loadExtras(first: LandingPage): Promise<void> {
     const { questions, player, store } = this.#app;
-    const { letZoom, lectureOn } = await import('../../landing/questions/first-ways.ts');
-    letZoom(first, questions);
-    lectureOn(first, { player, store, goOn: () => void this.goOn() });
+    const { enableLandingZoom, enableLandingPresenterKeys } = await import(
+      '../../landing/questions/first-ways.ts'
+    );
+    enableLandingZoom(first, questions);
+    enableLandingPresenterKeys(first, {
+      player,
+      store,
+      openSecondQuestion: () => void this.openSecondQuestion(),
+    });
     // The next question is there before it is asked.
     void questions.preload('write');
   }
 
-  #turn(next: Stage | null): void {
-    const before = this.#shown;
+  #switchTo(next: LandingStageView | null): void {
+    const before = this.#current;
     if (next === before) return;
-    const hadKeys = before?.root.contains(document.activeElement);
+    const hadFocus = before?.root.contains(document.activeElement);
     before?.show(false);
     // First: whoever hears of the rest comes back here.
-    this.#shown = next;
+    this.#current = next;
     const isPicture = next !== null && next !== this.#answers;
     const { zoomable, setZoomable } = this.#app.store.getState();
     // The workbench may have offered a picture of its own already.
     if (isPicture) setZoomable(this.#zoomable);
     else if (zoomable === this.#zoomable) setZoomable(null);
-    this.#turned(next);
-    next?.show(true, this.#left);
-    this.#left = undefined;
+    this.#onChange(next);
+    next?.show(true, this.#previousDisplayList);
+    this.#previousDisplayList = undefined;
     // The button that was pressed is gone.
-    if (hadKeys) next?.root.querySelector<HTMLElement>('#playback')?.focus();
-    if (next && next === this.#landing && before) this.#questions?.leadTo(next);
+    if (hadFocus) next?.root.querySelector<HTMLElement>('#playback')?.focus();
+    if (next && next === this.#landing && before) this.#questions?.animateToLanding(next);
   }
 }

@@ -2,16 +2,16 @@ import { RotateCcw, StepBack } from 'lucide-react';
 import type { EngineFault } from '../../../app/store/app-store.ts';
 import { usePage } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
-import { CopyDetails } from '../kit/copy-details.tsx';
+import { CopyTextButton } from '../kit/copy-details.tsx';
 import styles from './live-regions.module.css';
 
 /** What went wrong. */
-export interface FaultCardProps {
+export interface EngineFaultCardProps {
   readonly fault: EngineFault;
 }
 
 /** The engine contradicted itself: what it says, what to send us, and two ways on. */
-export function FaultCard({ fault }: FaultCardProps) {
+export function EngineFaultCard({ fault }: EngineFaultCardProps) {
   const { player, links } = usePage();
   const report = `${fault.message}\n${links.currentLink()}\nState hash ${player.hash()}\n${fault.details}`;
   const reset = (): void => {
@@ -22,7 +22,7 @@ export function FaultCard({ fault }: FaultCardProps) {
     <>
       <p>{fault.message}</p>
       <div className={styles['actions']}>
-        <CopyDetails label="Copy report" text={report} />
+        <CopyTextButton label="Copy report" text={report} />
         <Button icon={StepBack} onClick={() => player.step('event', -1)}>
           Step back
         </Button>

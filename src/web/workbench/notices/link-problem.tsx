@@ -1,16 +1,16 @@
 import { RotateCw } from 'lucide-react';
 import { browserUrl } from '../../../app/url/browser-address.ts';
-import { useApp, usePage } from '../hooks/page.ts';
+import { useAppState, usePage } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
-import { CopyDetails } from '../kit/copy-details.tsx';
+import { CopyTextButton } from '../kit/copy-details.tsx';
 import { Logo } from '../kit/glyphs/mark.tsx';
 import { reloadPage } from '../offline/reload-page.ts';
 import styles from './link-problem.module.css';
 
 /** A link that could not be opened: what is wrong, and where to go from here. */
-export function LinkProblem() {
+export function LinkErrorPage() {
   const { store, links } = usePage();
-  const problem = useApp((state) => state.linkProblem);
+  const problem = useAppState((state) => state.linkProblem);
   if (!problem) return null;
   const openDefault = (): void => {
     browserUrl.replace('', 'cluster');
@@ -35,7 +35,7 @@ export function LinkProblem() {
           Open the default scenario
         </Button>
         <Button onClick={() => store.getState().openDialog('raw-link')}>Show the raw data</Button>
-        <CopyDetails text={`${problem.message}\n${problem.raw}`} />
+        <CopyTextButton text={`${problem.message}\n${problem.raw}`} />
       </div>
     </main>
   );

@@ -1,21 +1,24 @@
 import { useEffect, useState } from 'react';
-import { usePage, useSummary } from '../hooks/page.ts';
-import { loadedLater } from '../kit/later.tsx';
-import type { FaultCardProps } from './fault-card.tsx';
+import { usePage, useRunSummary } from '../hooks/page.ts';
+import { lazyComponent } from '../kit/later.tsx';
+import type { EngineFaultCardProps } from './fault-card.tsx';
 import styles from './live-regions.module.css';
 
-const Sentence = ({ fault }: FaultCardProps) => <p>{fault.message}</p>;
+const FaultMessage = ({ fault }: EngineFaultCardProps) => <p>{fault.message}</p>;
 
 /** Replacing a sentence by itself is not always heard: the region is empty for a moment between. */
 const CLEAR_MS = 120;
 
-const FaultCard = loadedLater(async () => (await import('./fault-card.tsx')).FaultCard, Sentence);
+const EngineFaultCard = lazyComponent(
+  async () => (await import('./fault-card.tsx')).EngineFaultCard,
+  FaultMessage,
+);
 
 /** The two places screen readers listen to; both are there, empty, from the start. */
 export function LiveRegions() {
   const { onAnnouncement } = usePage();
   const [announcement, setAnnouncement] = useState('');
-  const fault = useSummary((summary) => summary.fault);
+  const fault = useRunSummary((summary) => summary.fault);
   useEffect(() => {
     let timer = 0;
     const stop = onAnnouncement((sentence) => {
@@ -34,7 +37,7 @@ export function LiveRegions() {
         {announcement}
       </p>
       <div role="alert" className={fault ? styles['fault'] : 'visually-hidden'}>
-        {fault ? <FaultCard fault={fault} /> : null}
+        {fault ? <EngineFaultCard fault={fault} /> : null}
       </div>
     </>
   );

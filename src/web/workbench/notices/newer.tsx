@@ -5,15 +5,15 @@ import { Button, IconButton } from '../kit/button.tsx';
 import styles from './toasts.module.css';
 
 /** A newer version of the page is here: whoever is in the middle of something can have it later. */
-export function Newer() {
+export function UpdateNotice() {
   const reload = useCommand('reload');
-  const [away, setAway] = useState(false);
-  if (away) return null;
+  const [isDismissed, setDismissed] = useState(false);
+  if (isDismissed) return null;
   return (
     <div className={styles['toast']} role="status">
       <span>A new version of Redoscope is available</span>
       <Button onClick={() => void reload.run()}>Reload</Button>
-      <IconButton label="Dismiss" icon={X} onClick={() => setAway(true)} />
+      <IconButton label="Dismiss" icon={X} onClick={() => setDismissed(true)} />
     </div>
   );
 }

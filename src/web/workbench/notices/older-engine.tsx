@@ -9,7 +9,7 @@ import { Button, IconButton } from '../kit/button.tsx';
 import styles from './toasts.module.css';
 
 /** Says that the run shows a fault of the engine that made it. It stays until the user replays or dismisses it. */
-export function OlderEngine({ notice }: { readonly notice: string }) {
+export function OlderEngineNotice({ notice }: { readonly notice: string }) {
   const { player, store } = usePage();
   const [isDismissed, setDismissed] = useState(false);
   if (isDismissed) return null;

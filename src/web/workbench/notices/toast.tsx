@@ -13,25 +13,25 @@ const ACTIONS = {
 } as const;
 
 /** Takes a notice away after a while, unless somebody is reading it: what it is shown in gets these. */
-export function useToastTime(id: number) {
+export function useToastAutoDismiss(id: number) {
   const { store } = usePage();
-  const [held, setHeld] = useState(false);
+  const [paused, setPaused] = useState(false);
   useEffect(() => {
-    if (held) return;
-    let left = TOAST_DURATION_SECONDS;
+    if (paused) return;
+    let secondsLeft = TOAST_DURATION_SECONDS;
     // Second by second: while a busy machine keeps the page from answering, nobody can press "Undo".
     const timer = setInterval(() => {
-      left -= 1;
-      if (left <= 0) store.getState().dismissToast(id);
+      secondsLeft -= 1;
+      if (secondsLeft <= 0) store.getState().dismissToast(id);
     }, 1_000);
     return () => clearInterval(timer);
-  }, [held, id, store]);
+  }, [paused, id, store]);
   return {
     // A finger that pressed something else may leave a notice beneath it.
-    onPointerEnter: ({ pointerType }: PointerEvent) => setHeld(pointerType === 'mouse'),
-    onPointerLeave: () => setHeld(false),
-    onFocus: () => setHeld(true),
-    onBlur: () => setHeld(false),
+    onPointerEnter: ({ pointerType }: PointerEvent) => setPaused(pointerType === 'mouse'),
+    onPointerLeave: () => setPaused(false),
+    onFocus: () => setPaused(true),
+    onBlur: () => setPaused(false),
   };
 }
 
@@ -42,14 +42,14 @@ export function ToastNotice({
   readonly toast: Toast;
 }) {
   const { store } = usePage();
-  const reading = useToastTime(id);
+  const pauseHandlers = useToastAutoDismiss(id);
   const dismiss = (): void => store.getState().dismissToast(id);
   return (
     <div
       className={styles['toast']}
       data-tone={tone}
       role={tone === 'problem' ? 'alert' : 'status'}
-      {...reading}
+      {...pauseHandlers}
     >
       {details.length === 0 ? (
         <span>{text}</span>
@@ -63,7 +63,7 @@ export function ToastNotice({
           </ul>
         </details>
       )}
-      {action ? <ActionButton action={action} after={dismiss} /> : null}
+      {action ? <ActionButton action={action} onDone={dismiss} /> : null}
       <IconButton label="Dismiss" icon={X} onClick={dismiss} />
     </div>
   );
@@ -71,17 +71,17 @@ export function ToastNotice({
 
 interface ActionButtonProps {
   readonly action: keyof typeof ACTIONS;
-  after(): void;
+  onDone(): void;
 }
 
-function ActionButton({ action, after }: ActionButtonProps) {
+function ActionButton({ action, onDone }: ActionButtonProps) {
   const [id, label] = ACTIONS[action];
   const command = useCommand(id);
   return (
     <Button
       onClick={() => {
         void command.run();
-        after();
+        onDone();
       }}
     >
       {label}

@@ -1,19 +1,21 @@
-import { useApp, useSummary } from '../hooks/page.ts';
-import { useDoneBelow } from '../hooks/use-done-below.ts';
-import { loadedLater } from '../kit/later.tsx';
-import { Newer } from './newer.tsx';
+import { useAppState, useRunSummary } from '../hooks/page.ts';
+import { useInlineUndoToast } from '../hooks/use-done-below.ts';
+import { lazyComponent } from '../kit/later.tsx';
+import { UpdateNotice } from './newer.tsx';
 import styles from './toasts.module.css';
 
-const Toast = loadedLater(async () => (await import('../panels.tsx')).ToastNotice);
-const OlderEngine = loadedLater(async () => (await import('./older-engine.tsx')).OlderEngine);
+const Toast = lazyComponent(async () => (await import('../panels.tsx')).ToastNotice);
+const OlderEngineNotice = lazyComponent(
+  async () => (await import('./older-engine.tsx')).OlderEngineNotice,
+);
 
 /** What was just done, for six seconds, with the way back. */
 export function Toasts() {
-  const toasts = useApp((state) => state.toasts);
-  const inlineToast = useDoneBelow();
-  const newer = useApp((state) => state.updateAvailable);
-  const olderEngine = useSummary((summary) => summary.checker.olderEngineNotice);
-  const simple = useApp((state) => state.isLanding);
+  const toasts = useAppState((state) => state.toasts);
+  const inlineToast = useInlineUndoToast();
+  const hasUpdate = useAppState((state) => state.updateAvailable);
+  const olderEngine = useRunSummary((summary) => summary.checker.olderEngineNotice);
+  const simple = useAppState((state) => state.isLanding);
   return (
     <div
       className={styles['toasts']}
@@ -21,11 +23,11 @@ export function Toasts() {
       role="region"
       aria-label="Notices"
     >
-      {olderEngine ? <OlderEngine notice={olderEngine} /> : null}
+      {olderEngine ? <OlderEngineNotice notice={olderEngine} /> : null}
       {toasts.map((toast) =>
         toast === inlineToast ? null : <Toast key={toast.id} toast={toast} />,
       )}
-      {newer ? <Newer /> : null}
+      {hasUpdate ? <UpdateNotice /> : null}
     </div>
   );
 }

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { type AppStore, createAppStore } from '../../../app/store/app-store.ts';
 import { createSettingsStorage } from '../../../app/store/storage.ts';
-import { keepOffline, reloadNewest } from './keep-offline.ts';
+import { activateUpdateAndReload, registerServiceWorker } from './keep-offline.ts';
 import { reloadPage } from './reload-page.ts';
 
 /** A service worker that waits: it answers which version it keeps, and takes over if it can. */
@@ -52,21 +52,21 @@ afterEach(() => {
 
 it('a version that waits is newer if it is another one than that on screen', async () => {
   browserWith(new Waiting('3'));
-  await keepOffline(store);
+  await registerServiceWorker(store);
   expect(store.getState().updateAvailable).toBe(true);
 });
 
 it('the version on screen is not newer than itself, although it waits to be kept', async () => {
   const waiting = new Waiting('2');
   browserWith(waiting);
-  await keepOffline(store);
+  await registerServiceWorker(store);
   expect(waiting.heard).toEqual(['which version']);
   expect(store.getState().updateAvailable).toBe(false);
 });
 
 it('reloads at once where nothing waits', async () => {
   browserWith(null);
-  await reloadNewest();
+  await activateUpdateAndReload();
   expect(reload).toHaveBeenCalledTimes(1);
 });
 
@@ -86,7 +86,7 @@ it.each([
   vi.useFakeTimers();
   const waiting = new Waiting('3');
   browserWith(waiting);
-  await reloadNewest();
+  await activateUpdateAndReload();
   waiting.becomes('activating');
   expect(waiting.heard).toEqual(['take over']);
   expect(reload).not.toHaveBeenCalled();

@@ -13,7 +13,7 @@ export function watchConnection(store: AppStore): () => void {
 }
 
 /** The first version that is kept is the one on screen; a later one is newer if it is another one. */
-export async function keepOffline(store: AppStore): Promise<void> {
+export async function registerServiceWorker(store: AppStore): Promise<void> {
   if (!('serviceWorker' in navigator)) return;
   const { serviceWorker } = navigator;
   try {
@@ -22,7 +22,7 @@ export async function keepOffline(store: AppStore): Promise<void> {
       const { waiting } = registration;
       if (!waiting || !serviceWorker.controller) return;
       // Where there is a network the page itself is always the newest, whatever is kept.
-      if ((await versionOf(waiting)) !== versionOnScreen())
+      if ((await requestWorkerVersion(waiting)) !== currentBuildVersion())
         store.getState().setUpdateAvailable(true);
     };
     const watch = (): void =>
@@ -36,7 +36,7 @@ export async function keepOffline(store: AppStore): Promise<void> {
 }
 
 /** Where code that comes later is not there any more, the page may have been built anew. Returns what ends that. */
-export function watchBuild(store: AppStore): () => void {
+export function watchForNewBuild(store: AppStore): () => void {
   const checkBuild = async (): Promise<void> => {
     // Without a network it is the network's fault, and who could not be loaded says so.
     const page = await fetch('./', { cache: 'no-store' }).then(
@@ -44,7 +44,7 @@ export function watchBuild(store: AppStore): () => void {
       () => '',
     );
     const [, build] = /<meta name="build" content="([^"]+)"/.exec(page) ?? [];
-    if (build !== undefined && build !== versionOnScreen())
+    if (build !== undefined && build !== currentBuildVersion())
       store.getState().setUpdateAvailable(true);
   };
   addEventListener('vite:preloadError', checkBuild);
@@ -52,11 +52,11 @@ export function watchBuild(store: AppStore): () => void {
 }
 
 /** Written into the page by the build. */
-export const versionOnScreen = (): string | undefined =>
+export const currentBuildVersion = (): string | undefined =>
   document.querySelector<HTMLMetaElement>('meta[name="build"]')?.content;
 
 /** Which version a worker keeps; of one that does not answer nothing is said. */
-const versionOf = (worker: ServiceWorker): Promise<unknown> =>
+const requestWorkerVersion = (worker: ServiceWorker): Promise<unknown> =>
   new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = ({ data }) => {
@@ -70,7 +70,7 @@ const versionOf = (worker: ServiceWorker): Promise<unknown> =>
 const ACTIVATION_TIMEOUT_MS = 4_000;
 
 /** Loads the page anew, with the newest version there is: once that answers for the page, or cannot. */
-export async function reloadNewest(): Promise<void> {
+export async function activateUpdateAndReload(): Promise<void> {
   const { serviceWorker } = navigator;
   const waiting = (await serviceWorker?.getRegistration())?.waiting;
   const reload = (): void => location.reload();

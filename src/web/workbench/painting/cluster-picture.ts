@@ -21,12 +21,12 @@ import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { DisplayOptionsReader, type UserDisplayOptions } from './look-reader.ts';
 
 /** The drawing that lives before the page around it does. */
-export interface FirstPicture {
+export interface PrerenderedPicture {
   /** Hands it over, once: whoever takes it owns it. */
   take(): ClusterPicture | null;
 }
 
-const NOTHING = (): void => {};
+const noop = (): void => {};
 
 /** The workbench's cluster on the picture host, anew whenever the run or the way of looking changes. Knows no React. */
 export class ClusterPicture {
@@ -34,17 +34,17 @@ export class ClusterPicture {
   readonly frame = document.createElement('div');
   readonly host: PictureHost<HitTarget>;
   /** Hears that there is other room. */
-  onResize = NOTHING;
+  onResize = noop;
   readonly #fade = createCrossFade();
   readonly #player: RunPlayer;
   readonly #builder;
-  readonly #looks: DisplayOptionsReader;
-  readonly #stop: () => void;
+  readonly #displayReader: DisplayOptionsReader;
+  readonly #unsubscribe: () => void;
   #picture: Picture | null = null;
   #layout: ClusterLayout | null = null;
   #userOptions: Omit<UserDisplayOptions, 'theme'> = DEFAULT_DISPLAY_OPTIONS;
   /** The event that the last step back undid, once that has been painted. */
-  #undid: number | null = null;
+  #undoneEvent: number | null = null;
   /** The frame that was asked for to paint in; 0 without one. */
   #frameRequest = 0;
 
@@ -55,46 +55,46 @@ export class ClusterPicture {
       this.onResize();
       this.#paint();
     };
-    this.host = new PictureHost(this.frame, { onInvalidate, activate: NOTHING, openMenu: NOTHING });
+    this.host = new PictureHost(this.frame, { onInvalidate, activate: noop, openMenu: noop });
     this.host.drawing.ariaHidden = 'true';
     this.#player = player;
-    this.#looks = new DisplayOptionsReader(player);
+    this.#displayReader = new DisplayOptionsReader(player);
     this.#builder = createClusterSceneBuilder(this.host.viewport.measure);
-    this.#stop = player.subscribe(() => this.#changed());
+    this.#unsubscribe = player.subscribe(() => this.#onChange());
   }
 
   /** Where everything stands at this moment in some room; null where there is none. */
-  layoutIn({ widthPx, heightPx }: PictureSize, options: LayoutOptions): ClusterLayout | null {
+  computeLayout({ widthPx, heightPx }: PictureSize, options: LayoutOptions): ClusterLayout | null {
     if (widthPx < 1 || heightPx < 1) return null;
     return layoutCluster(clusterTopologyOf(this.#player.view()), { widthPx, heightPx }, options);
   }
 
-  place(layout: ClusterLayout | null): void {
+  setLayout(layout: ClusterLayout | null): void {
     const viewport = this.#layout?.viewport;
     this.#layout = layout;
     const { widthPx, heightPx } = this.host.viewport;
     // Who takes the picture over finds it painted.
-    if (viewport?.widthPx === widthPx && viewport.heightPx === heightPx) this.#paintSoon();
+    if (viewport?.widthPx === widthPx && viewport.heightPx === heightPx) this.#schedulePaint();
     else this.#paint();
   }
 
   setDisplayOptions(userOptions: Omit<UserDisplayOptions, 'theme'>): void {
     this.#userOptions = userOptions;
-    this.#changed();
+    this.#onChange();
   }
 
   /**
    * While time stands one painting a frame is enough, however much changes until then. A step back is painted at once:
    * what it undid goes from that very moment on.
    */
-  #changed(): void {
-    const undid = this.#player.steppedBackFrom();
-    const isStepBack = undid !== null && undid !== this.#undid;
+  #onChange(): void {
+    const undoneEvent = this.#player.steppedBackFrom();
+    const isStepBack = undoneEvent !== null && undoneEvent !== this.#undoneEvent;
     if (this.#player.isPlaying() || isStepBack) this.#paint();
-    else this.#paintSoon();
+    else this.#schedulePaint();
   }
 
-  #paintSoon(): void {
+  #schedulePaint(): void {
     if (this.#frameRequest === 0) this.#frameRequest = requestAnimationFrame(() => this.#paint());
   }
 
@@ -107,8 +107,12 @@ export class ClusterPicture {
 
   #draw(layout: ClusterLayout, { theme }: Viewport): Picture {
     const view = this.#player.view();
-    const display = this.#looks.now({ ...this.#userOptions, theme }, view, performance.now());
-    this.#fadeBack();
+    const display = this.#displayReader.read(
+      { ...this.#userOptions, theme },
+      view,
+      performance.now(),
+    );
+    this.#fadeOnStepBack();
     const frame = this.#builder.frame(view, this.#player.shownUs(), layout, display);
     const hitTest = (px: number, py: number) => hitTestMessage(frame.scene, view, px, py);
     // Its buttons are a grid of their own, which knows what each press would do.
@@ -117,16 +121,16 @@ export class ClusterPicture {
   }
 
   /** A step back snaps: what it undid goes within a moment, and flies nowhere. */
-  #fadeBack(): void {
-    const undid = this.#player.steppedBackFrom();
-    const isNew = undid !== null && undid !== this.#undid;
-    this.#undid = undid;
+  #fadeOnStepBack(): void {
+    const undoneEvent = this.#player.steppedBackFrom();
+    const isNew = undoneEvent !== null && undoneEvent !== this.#undoneEvent;
+    this.#undoneEvent = undoneEvent;
     const { surface } = this.host;
     if (isNew && surface && !this.#userOptions.reducedMotion) this.#fade.start(surface);
   }
 
   /** The message that is drawn at a place. */
-  at(px: number, py: number): HitTarget | null {
+  hitTest(px: number, py: number): HitTarget | null {
     return this.#picture?.hitTest?.(px, py) ?? null;
   }
 
@@ -135,9 +139,9 @@ export class ClusterPicture {
     if (!layout) return null;
     const view = this.#player.view();
     const userOptions = { ...this.#userOptions, theme, hover: null };
-    const display = this.#looks.now(userOptions, view, performance.now());
-    const once = createClusterSceneBuilder(this.host.viewport.measure);
-    return once.frame(view, this.#player.shownUs(), layout, display).scene;
+    const display = this.#displayReader.read(userOptions, view, performance.now());
+    const builder = createClusterSceneBuilder(this.host.viewport.measure);
+    return builder.frame(view, this.#player.shownUs(), layout, display).scene;
   }
 
   /** Everything drawn last, bottom first. */
@@ -147,7 +151,7 @@ export class ClusterPicture {
   }
 
   destroy(): void {
-    this.#stop();
+    this.#unsubscribe();
     cancelAnimationFrame(this.#frameRequest);
     this.#fade.destroy();
     this.host.destroy();

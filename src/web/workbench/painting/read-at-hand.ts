@@ -7,7 +7,7 @@ type FollowedRead = DisplayOptions['followedRead'];
  * The one page read that has the stage to itself, if there is one: then everything but its path can
  * step back. While redo is on its way the write is what there is to see.
  */
-export function readAtHand({ instances, flights }: ClusterView): FollowedRead {
+export function findSolePendingRead({ instances, flights }: ClusterView): FollowedRead {
   if (flights.some(({ kind }) => kind === 'redo' || kind === 'ack')) return null;
   let only: FollowedRead = null;
   for (const { id, pendingReads } of instances)
@@ -19,6 +19,6 @@ export function readAtHand({ instances, flights }: ClusterView): FollowedRead {
 }
 
 /** The same object for the same read, so that pictures can be compared by identity. */
-export function sameRead(before: FollowedRead, now: FollowedRead): FollowedRead {
+export function reuseIfSameRead(before: FollowedRead, now: FollowedRead): FollowedRead {
   return before?.instance === now?.instance && before?.page === now?.page ? before : now;
 }

@@ -27,14 +27,14 @@ interface HandleProps extends HandlesProps {
   readonly label: string;
 }
 
-const STEP = 0.01;
-const KEYS: Readonly<Record<string, number>> = {
-  ArrowRight: STEP,
-  ArrowUp: STEP,
-  ArrowLeft: -STEP,
-  ArrowDown: -STEP,
-  PageUp: 5 * STEP,
-  PageDown: -5 * STEP,
+const KEY_STEP_FRACTION = 0.01;
+const KEY_DELTAS: Readonly<Record<string, number>> = {
+  ArrowRight: KEY_STEP_FRACTION,
+  ArrowUp: KEY_STEP_FRACTION,
+  ArrowLeft: -KEY_STEP_FRACTION,
+  ArrowDown: -KEY_STEP_FRACTION,
+  PageUp: 5 * KEY_STEP_FRACTION,
+  PageDown: -5 * KEY_STEP_FRACTION,
   Home: -1,
   End: 1,
 };
@@ -42,7 +42,7 @@ const KEYS: Readonly<Record<string, number>> = {
 function Handle({ loop, scale, edgeUs, track, end, label }: HandleProps) {
   const { player } = usePage();
   const us = loop[end];
-  const share = Math.min(1, scale.toShare(us));
+  const fraction = Math.min(1, scale.toFraction(us));
   const moveTo = (to: number): void => {
     const toUs = scale.toUs(Math.min(1, Math.max(0, to)));
     // The two ends do not pass each other: who drags A goes on dragging A.
@@ -51,8 +51,8 @@ function Handle({ loop, scale, edgeUs, track, end, label }: HandleProps) {
   };
 
   const onKeyDown = (event: KeyboardEvent): void => {
-    const by = KEYS[event.key];
-    if (by !== undefined) moveTo(share + by);
+    const delta = KEY_DELTAS[event.key];
+    if (delta !== undefined) moveTo(fraction + delta);
     else if (event.key === 'Delete' || event.key === 'Backspace') {
       player.setLoop(null);
       document.querySelector<HTMLElement>('[data-keys=timeline]')?.focus();
@@ -78,7 +78,7 @@ function Handle({ loop, scale, edgeUs, track, end, label }: HandleProps) {
       aria-valuetext={formatSpokenClockTime(us)}
       className={styles['handle']}
       data-end={end}
-      style={{ insetInlineStart: `${100 * share}%` }}
+      style={{ insetInlineStart: `${100 * fraction}%` }}
       onKeyDown={onKeyDown}
       onPointerDown={onPointerDown}
       onPointerMove={onPointerMove}

@@ -4,11 +4,11 @@ import type { LoopRange } from '../../../app/run/course.ts';
 import type { ThemeColors } from '../../../graphics/scene/theme/tokens.ts';
 import { isFault } from '../../../scenario/acts/acts.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
-import type { Size } from '../hooks/use-element-size.ts';
+import type { ElementSize } from '../hooks/use-element-size.ts';
 import type { TimeScale } from './timeline-scale.ts';
 
 /** A future that was left: from where it parts to where it was left. */
-export interface Ghost {
+export interface AbandonedBranchSpan {
   readonly id: number;
   readonly title: string;
   readonly fromUs: number;
@@ -16,17 +16,17 @@ export interface Ghost {
 }
 
 /** What is drawn on the track. */
-export interface TrackPicture {
+export interface TimelinePaintState {
   readonly scale: TimeScale;
   readonly edgeUs: number;
   readonly nowUs: number;
   readonly track: TimelineData | null;
-  readonly ghosts: readonly Ghost[];
+  readonly branches: readonly AbandonedBranchSpan[];
   readonly loop: LoopRange | null;
   /** What people did. */
   readonly acts: readonly Intervention[];
   /** Nothing more happens by itself. */
-  readonly isStuck: boolean;
+  readonly isStalled: boolean;
 }
 
 interface Lane {
@@ -49,26 +49,32 @@ const LANES = {
 const HATCH_PX = 4;
 
 /** Draws the track and its lanes. Called when the summary changes: ten times a second at most. */
-export function paintTrack(
+export function paintTimeline(
   context: CanvasRenderingContext2D,
-  size: Size,
-  picture: TrackPicture,
+  size: ElementSize,
+  state: TimelinePaintState,
   colors: ThemeColors,
 ): void {
   context.clearRect(0, 0, size.width, size.height);
-  const pen = new Pen(context, size.width, picture.scale);
-  paintLine(pen, picture, colors);
-  if (picture.track) {
-    paintBands(pen, picture.track, picture.edgeUs, colors);
-    paintStretches(pen, picture.track, picture.edgeUs, colors);
-    paintCommits(pen, picture.track, colors);
-    paintUnread(pen, picture.track, colors);
+  const painter = new LanePainter(context, size.width, state.scale);
+  paintLine(painter, state, colors);
+  if (state.track) {
+    paintAvailability(painter, state.track, state.edgeUs, colors);
+    paintIncidents(painter, state.track, state.edgeUs, colors);
+    paintCommits(painter, state.track, colors);
+    paintDiscardedHistory(painter, state.track, colors);
   }
-  for (const { at, act } of picture.acts)
-    pen.fill(LANES.acts, at.timeUs, at.timeUs, isFault(act) ? colors.failText : colors.muted, 2);
-  for (const { fromUs, toUs } of picture.ghosts) {
-    pen.hatch(LANES.ghosts, fromUs, toUs, colors.muted);
-    pen.fill(
+  for (const { at, act } of state.acts)
+    painter.fill(
+      LANES.acts,
+      at.timeUs,
+      at.timeUs,
+      isFault(act) ? colors.failText : colors.muted,
+      2,
+    );
+  for (const { fromUs, toUs } of state.branches) {
+    painter.hatch(LANES.ghosts, fromUs, toUs, colors.muted);
+    painter.fill(
       { top: LANES.track.top, height: LANES.ghosts.top - LANES.track.top },
       fromUs,
       fromUs,
@@ -78,7 +84,7 @@ export function paintTrack(
 }
 
 /** Rectangles between two moments. */
-class Pen {
+class LanePainter {
   readonly context: CanvasRenderingContext2D;
   readonly width: number;
   readonly #scale: TimeScale;
@@ -90,7 +96,7 @@ class Pen {
   }
 
   x(us: number): number {
-    return Math.min(1, this.#scale.toShare(us)) * this.width;
+    return Math.min(1, this.#scale.toFraction(us)) * this.width;
   }
 
   /** However short, it can be seen. */
@@ -122,93 +128,102 @@ class Pen {
 }
 
 /** Time ahead in which nothing will happen is a row of dots, so far apart. */
-const DOTS_PX = 10;
+const DOT_SPACING_PX = 10;
 
-function paintLine(pen: Pen, picture: TrackPicture, colors: ThemeColors): void {
-  const { edgeUs, nowUs, loop, isStuck } = picture;
-  const { context, width } = pen;
+function paintLine(painter: LanePainter, state: TimelinePaintState, colors: ThemeColors): void {
+  const { edgeUs, nowUs, loop, isStalled } = state;
+  const { context, width } = painter;
   const { top, height } = LANES.track;
-  context.fillStyle = isStuck ? colors.lineStrong : colors.raised;
-  if (isStuck)
-    for (let x = pen.x(edgeUs) + DOTS_PX; x < width; x += DOTS_PX)
+  context.fillStyle = isStalled ? colors.lineStrong : colors.raised;
+  if (isStalled)
+    for (let x = painter.x(edgeUs) + DOT_SPACING_PX; x < width; x += DOT_SPACING_PX)
       context.fillRect(x, top, height, height);
   else context.fillRect(0, top, width, height);
-  pen.fill(LANES.track, 0, edgeUs, colors.lineStrong, 0);
-  pen.fill(LANES.track, 0, nowUs, colors.selected, 0);
+  painter.fill(LANES.track, 0, edgeUs, colors.lineStrong, 0);
+  painter.fill(LANES.track, 0, nowUs, colors.selected, 0);
   if (!loop) return;
   context.globalAlpha = 0.16;
   const fullLane = { top: 0, height: LANES.ghosts.top + LANES.ghosts.height };
-  pen.fill(fullLane, loop.fromUs, loop.toUs, colors.selected, 2);
+  painter.fill(fullLane, loop.fromUs, loop.toUs, colors.selected, 2);
   context.globalAlpha = 1;
 }
 
 /** Nothing where all is well; hatched where one waits; filled where it is lost. */
-function paintBands(
-  pen: Pen,
+function paintAvailability(
+  painter: LanePainter,
   { availability }: TimelineData,
   edgeUs: number,
   colors: ThemeColors,
 ): void {
   availability.forEach(({ fromUs, writes, reads }, i) => {
     const toUs = availability[i + 1]?.fromUs ?? edgeUs;
-    paintLevel(pen, LANES.writes, [fromUs, toUs], writes, colors);
-    paintLevel(pen, LANES.reads, [fromUs, toUs], reads, colors);
+    paintLevel(painter, LANES.writes, [fromUs, toUs], writes, colors);
+    paintLevel(painter, LANES.reads, [fromUs, toUs], reads, colors);
   });
 }
 
 function paintLevel(
-  pen: Pen,
+  painter: LanePainter,
   lane: Lane,
   [fromUs, toUs]: readonly [number, number],
   level: AvailabilityLevel,
   colors: ThemeColors,
 ): void {
   if (level === 'yes') return;
-  if (level === 'waits') pen.hatch(lane, fromUs, toUs, colors.redoText);
-  else pen.fill(lane, fromUs, toUs, colors.failText, 2);
+  if (level === 'waits') painter.hatch(lane, fromUs, toUs, colors.redoText);
+  else painter.fill(lane, fromUs, toUs, colors.failText, 2);
 }
 
-function paintStretches(pen: Pen, track: TimelineData, edgeUs: number, colors: ThemeColors): void {
+function paintIncidents(
+  painter: LanePainter,
+  track: TimelineData,
+  edgeUs: number,
+  colors: ThemeColors,
+): void {
   const { top, height } = LANES.outages;
   for (const { kind, fromUs, toUs } of track.incidents) {
     const end = toUs ?? edgeUs;
     if (kind === 'machine')
-      pen.fill({ top: top + 1, height: height - 2 }, fromUs, end, colors.failText, 2);
-    else if (kind === 'zone') pen.hatch(LANES.outages, fromUs, end, colors.failText);
-    else pen.fill({ top: LANES.writes.top - 1, height: 1 }, fromUs, end, colors.selected, 2);
+      painter.fill({ top: top + 1, height: height - 2 }, fromUs, end, colors.failText, 2);
+    else if (kind === 'zone') painter.hatch(LANES.outages, fromUs, end, colors.failText);
+    else painter.fill({ top: LANES.writes.top - 1, height: 1 }, fromUs, end, colors.selected, 2);
   }
   const fullLane = {
     top: LANES.writes.top,
     height: LANES.reads.top + LANES.reads.height - LANES.writes.top,
   };
-  for (const { atUs } of track.epochs) pen.fill(fullLane, atUs, atUs, colors.text, 2);
+  for (const { atUs } of track.epochs) painter.fill(fullLane, atUs, atUs, colors.text, 2);
 }
 
 /** One tick for each commit; where there is no room for that, the higher the more there are. */
-function paintCommits(pen: Pen, { commits }: TimelineData, colors: ThemeColors): void {
-  const { context } = pen;
+function paintCommits(painter: LanePainter, { commits }: TimelineData, colors: ThemeColors): void {
+  const { context } = painter;
   const { top, height } = LANES.commits;
   const columns = new Map<number, number>();
   let maxCount = 0;
   for (const us of commits.times) {
-    const px = Math.floor(pen.x(us) / 2) * 2;
-    const many = (columns.get(px) ?? 0) + commits.stride;
-    columns.set(px, many);
-    maxCount = Math.max(maxCount, many);
+    const px = Math.floor(painter.x(us) / 2) * 2;
+    const count = (columns.get(px) ?? 0) + commits.stride;
+    columns.set(px, count);
+    maxCount = Math.max(maxCount, count);
   }
   context.fillStyle = colors.ackText;
-  for (const [px, many] of columns) {
+  for (const [px, count] of columns) {
     // By the root: where few return, one still sees that some do.
-    const tall = maxCount <= 2 ? height : Math.max(2, height * Math.sqrt(many / maxCount));
-    context.fillRect(px, top + height - tall, 1.5, tall);
+    const barHeight = maxCount <= 2 ? height : Math.max(2, height * Math.sqrt(count / maxCount));
+    context.fillRect(px, top + height - barHeight, 1.5, barHeight);
   }
 }
 
 /** Dots along the track: what happened here is not known any more. */
-function paintUnread(pen: Pen, { gaps }: TimelineData, colors: ThemeColors): void {
-  const { context } = pen;
+function paintDiscardedHistory(
+  painter: LanePainter,
+  { gaps }: TimelineData,
+  colors: ThemeColors,
+): void {
+  const { context } = painter;
   for (const { fromUs, toUs } of gaps) {
-    const [from, to] = [pen.x(fromUs), pen.x(toUs)];
+    const [from, to] = [painter.x(fromUs), painter.x(toUs)];
     context.fillStyle = colors.muted;
     for (let x = from; x < to; x += 2 * HATCH_PX)
       for (const lane of [LANES.writes, LANES.reads]) context.fillRect(x, lane.top + 2, 2, 1);

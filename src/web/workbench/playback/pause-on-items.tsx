@@ -3,7 +3,7 @@ import { DropdownMenu } from 'radix-ui';
 import { PAUSE_REASON_LABELS } from '../../../app/commands/time.ts';
 import { PAUSE_REASONS } from '../../../app/store/event-filter.ts';
 import { capitalize } from '../../../text/format.ts';
-import { useApp, usePage } from '../hooks/page.ts';
+import { useAppState, usePage } from '../hooks/page.ts';
 import styles from '../kit/menu.module.css';
 
 /** They take the place of what had the focus. */
@@ -13,7 +13,7 @@ const focusFirst = (group: HTMLElement | null): void =>
 /** The moments of the registry, each on or off. The menu stays open: one seldom wants only one. */
 export function PauseOnItems() {
   const { store } = usePage();
-  const pauseOn = useApp((state) => state.pauseOn);
+  const pauseOn = useAppState((state) => state.pauseOn);
   return (
     <DropdownMenu.Group ref={focusFirst}>
       <DropdownMenu.Label className={styles['label']}>Pause on</DropdownMenu.Label>

@@ -1,36 +1,36 @@
 import { ChevronDown, ChevronsRight, Pause, Play, RotateCcw } from 'lucide-react';
 import { formatShortDuration } from '../../../graphics/scene/drawing/amount-words.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
-import { useApp, useCommand, useSummary } from '../hooks/page.ts';
-import { useArrangement } from '../hooks/use-arrangement.ts';
+import { useAppState, useCommand, useRunSummary } from '../hooks/page.ts';
+import { useLayoutMode } from '../hooks/use-arrangement.ts';
 import { Button, IconButton } from '../kit/button.tsx';
 import { CommandButton } from '../kit/command-button.tsx';
-import { paceText, rateText } from '../kit/format.ts';
-import { OpensLater, openedLater } from '../kit/opens-later.tsx';
-import { Simulated } from '../kit/simulated.tsx';
+import { formatPlaybackRate, formatRateDuration } from '../kit/format.ts';
+import { LazyPopupTrigger, lazyPopup } from '../kit/opens-later.tsx';
+import { SimulatedBadge } from '../kit/simulated.tsx';
 import styles from './playback.module.css';
 import { SeekProgress } from './seek-progress.tsx';
 import { TimelineTrack } from './timeline.tsx';
 
-const TimeTools = openedLater(async () => (await import('./time-tools.tsx')).TimeTools);
-const Speeds = openedLater(async () => (await import('./speeds.tsx')).Speeds);
+const TimeToolsMenu = lazyPopup(async () => (await import('./time-tools.tsx')).TimeToolsMenu);
+const SpeedMenu = lazyPopup(async () => (await import('./speeds.tsx')).SpeedMenu);
 
 /** The run in time: play it, skip to what happens next, go anywhere on its line, and the tools of clock and speed. */
-export function Playback() {
+export function PlaybackBar() {
   // Time alone helps: the way there stands out.
-  const awaits = useSummary(({ status }) => status.awaits);
+  const awaits = useRunSummary(({ status }) => status.awaits);
   return (
     <div
       className={styles['playback']}
-      data-arrangement={useArrangement()}
+      data-arrangement={useLayoutMode()}
       data-awaits={awaits || undefined}
     >
       <PlayButton />
       <StepButton />
       <CommandButton id="skip" icon={ChevronsRight} />
       <TimelineTrack />
-      <Clock />
-      <Speed />
+      <ClockButton />
+      <SpeedButton />
       <SeekProgress />
     </div>
   );
@@ -38,16 +38,16 @@ export function Playback() {
 
 function PlayButton() {
   const command = useCommand('play');
-  const moving = useSummary((summary) => summary.state !== 'paused');
-  const replays = useSummary((summary) => summary.replays);
-  const atRest = replays ? RotateCcw : Play;
+  const moving = useRunSummary((summary) => summary.state !== 'paused');
+  const replays = useRunSummary((summary) => summary.replays);
+  const pausedIcon = replays ? RotateCcw : Play;
   return (
     <span className={styles['play']}>
       <IconButton
         kind="plain"
-        icon={moving ? Pause : atRest}
+        icon={moving ? Pause : pausedIcon}
         label={command.title()}
-        keys="K"
+        shortcut="K"
         onClick={() => void command.run()}
       />
       <PauseOnDots />
@@ -69,7 +69,7 @@ function StepButton() {
 
 /** One dot for each moment at which playing stops by itself. */
 function PauseOnDots() {
-  const count = useApp((state) => state.pauseOn.length);
+  const count = useAppState((state) => state.pauseOn.length);
   return (
     <span className={styles['marks']} aria-hidden="true">
       {Array.from({ length: count }, (_, index) => (
@@ -81,11 +81,11 @@ function PauseOnDots() {
 }
 
 /** The time, which opens what can be done with it. */
-function Clock() {
-  const shownUs = useSummary((summary) => summary.shownUs);
+function ClockButton() {
+  const shownUs = useRunSummary((summary) => summary.shownUs);
   return (
-    <OpensLater
-      what={TimeTools}
+    <LazyPopupTrigger
+      popup={TimeToolsMenu}
       trigger={
         <button
           type="button"
@@ -96,7 +96,7 @@ function Clock() {
           <span>
             {/* Not a live region: it would never stop talking. */}
             <span className={styles['digits']}>{formatClockTime(shownUs)}</span>
-            <Simulated />
+            <SimulatedBadge />
           </span>
           <ChevronDown aria-hidden="true" />
         </button>
@@ -105,16 +105,16 @@ function Clock() {
   );
 }
 
-function Speed() {
-  const rateUs = useSummary((summary) => summary.rateUs);
-  const slowBy = useSummary((summary) => summary.slowBy);
-  const skipped = useSummary((summary) => summary.skipped);
-  const label = paceText(rateUs);
-  const isNarrow = useArrangement() === 'narrow';
+function SpeedButton() {
+  const rateUs = useRunSummary((summary) => summary.rateUs);
+  const slowBy = useRunSummary((summary) => summary.slowBy);
+  const skipped = useRunSummary((summary) => summary.skipped);
+  const label = formatPlaybackRate(rateUs);
+  const isNarrow = useLayoutMode() === 'narrow';
   const isSlow = slowBy >= 1.5;
   return (
-    <OpensLater
-      what={Speeds}
+    <LazyPopupTrigger
+      popup={SpeedMenu}
       trigger={
         <button
           type="button"
@@ -124,7 +124,7 @@ function Speed() {
           data-slow={isSlow || undefined}
         >
           <span>
-            {isNarrow ? `${rateText(rateUs)}/s` : label}
+            {isNarrow ? `${formatRateDuration(rateUs)}/s` : label}
             {skipped ? (
               <small>» skipped {formatShortDuration(skipped.toUs - skipped.fromUs)}</small>
             ) : isSlow ? (

@@ -5,7 +5,7 @@ import {
   seekAnnouncement,
   seekProgressText,
 } from '../../../app/reading/way-words.ts';
-import { usePage, useSummary } from '../hooks/page.ts';
+import { usePage, useRunSummary } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import { keepFocusInRegion } from '../layout/regions.ts';
 import styles from './seek-progress.module.css';
@@ -13,7 +13,7 @@ import styles from './seek-progress.module.css';
 /** A long way through a run: how far it has come, and a way to end it where it is. */
 export function SeekProgress() {
   const { player, announce } = usePage();
-  const seeking = useSummary((summary) => summary.seeking);
+  const seeking = useRunSummary((summary) => summary.seeking);
   const label = seeking && seekProgressText(seeking);
   useEffect(() => {
     if (label === null) return;
@@ -33,7 +33,7 @@ export function SeekProgress() {
         <progress value={toUs === null ? undefined : fraction} />
       </label>
       {toUs === null ? null : <span className={styles['part']}>{Math.floor(100 * fraction)}%</span>}
-      <Button keys="K" onClick={stop}>
+      <Button shortcut="K" onClick={stop}>
         {STOP_SEEK_LABEL}
       </Button>
     </div>

@@ -2,20 +2,20 @@ import { Check } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import type { ReactElement } from 'react';
 import { PLAYBACK_RATES } from '../../../app/player/playback.ts';
-import { usePage, useSummary } from '../hooks/page.ts';
-import { rateText } from '../kit/format.ts';
+import { usePage, useRunSummary } from '../hooks/page.ts';
+import { formatRateDuration } from '../kit/format.ts';
 import styles from '../kit/menu.module.css';
-import { OpenedMenu } from '../kit/opened-menu.tsx';
-import { ToggleItems } from './toggle-items.tsx';
+import { AutoOpenMenu } from '../kit/opened-menu.tsx';
+import { CommandToggleItems } from './toggle-items.tsx';
 
 /** How much simulated time a second of the screen shows. */
-export function Speeds({ trigger }: { readonly trigger: ReactElement }) {
+export function SpeedMenu({ trigger }: { readonly trigger: ReactElement }) {
   const { player } = usePage();
-  const rateUs = useSummary((summary) => summary.rateUs);
-  const slowBy = useSummary((summary) => summary.slowBy);
+  const rateUs = useRunSummary((summary) => summary.rateUs);
+  const slowBy = useRunSummary((summary) => summary.slowBy);
   const keys = { [PLAYBACK_RATES[0] ?? 0]: '<', [PLAYBACK_RATES.at(-1) ?? 0]: '>' };
   return (
-    <OpenedMenu trigger={trigger} label="Speed" region="playback">
+    <AutoOpenMenu trigger={trigger} label="Speed" region="playback">
       <DropdownMenu.Label className={styles['label']}>Simulated time per second</DropdownMenu.Label>
       <DropdownMenu.RadioGroup
         value={String(rateUs)}
@@ -23,7 +23,7 @@ export function Speeds({ trigger }: { readonly trigger: ReactElement }) {
       >
         {PLAYBACK_RATES.map((rate) => (
           <DropdownMenu.RadioItem key={rate} value={String(rate)} className={styles['item']}>
-            {rateText(rate)}
+            {formatRateDuration(rate)}
             <DropdownMenu.ItemIndicator className={styles['check']}>
               <Check aria-hidden="true" />
             </DropdownMenu.ItemIndicator>
@@ -36,12 +36,12 @@ export function Speeds({ trigger }: { readonly trigger: ReactElement }) {
         ))}
       </DropdownMenu.RadioGroup>
       <DropdownMenu.Separator className={styles['line']} />
-      <ToggleItems ids={['guided-pace']} />
+      <CommandToggleItems ids={['guided-pace']} />
       {slowBy < 1.5 ? null : (
         <DropdownMenu.Label className={styles['label']}>
           Running {Math.round(slowBy)}× slower than selected
         </DropdownMenu.Label>
       )}
-    </OpenedMenu>
+    </AutoOpenMenu>
   );
 }

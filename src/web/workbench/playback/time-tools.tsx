@@ -3,54 +3,67 @@ import { DropdownMenu } from 'radix-ui';
 import { type ReactElement, useState } from 'react';
 import { useCommand } from '../hooks/page.ts';
 import styles from '../kit/menu.module.css';
-import { OpenedMenu } from '../kit/opened-menu.tsx';
+import { AutoOpenMenu } from '../kit/opened-menu.tsx';
 import { PauseOnItems } from './pause-on-items.tsx';
-import { ToggleItems } from './toggle-items.tsx';
+import { CommandToggleItems } from './toggle-items.tsx';
 
-const STEPS = ['step-back', 'step', 'previous-beat', 'next-beat', 'next-commit', 'live'] as const;
+const STEP_COMMANDS = [
+  'step-back',
+  'step',
+  'previous-beat',
+  'next-beat',
+  'next-commit',
+  'live',
+] as const;
 
 /** What can be done with time. Steps leave it open: one seldom takes only one. */
-export function TimeTools({ trigger }: { readonly trigger: ReactElement }) {
+export function TimeToolsMenu({ trigger }: { readonly trigger: ReactElement }) {
   return (
-    <OpenedMenu trigger={trigger} label="Time tools" region="playback">
-      <Tools />
-    </OpenedMenu>
+    <AutoOpenMenu trigger={trigger} label="Time tools" region="playback">
+      <TimeToolItems />
+    </AutoOpenMenu>
   );
 }
 
 /** All of them, or the moments to pause on in their place. */
-function Tools() {
-  const [pauses, setPauses] = useState(false);
-  if (pauses) return <PauseOnItems />;
+function TimeToolItems() {
+  const [showsPauseOn, setShowsPauseOn] = useState(false);
+  if (showsPauseOn) return <PauseOnItems />;
   return (
     <>
-      {STEPS.map((id) => (
-        <Item key={id} id={id} stays />
+      {STEP_COMMANDS.map((id) => (
+        <CommandItem key={id} id={id} keepsOpen />
       ))}
       <DropdownMenu.Separator className={styles['line']} />
       <DropdownMenu.Item
         className={styles['item']}
         onSelect={(event) => {
           event.preventDefault();
-          setPauses(true);
+          setShowsPauseOn(true);
         }}
       >
         Pause on…
         <ChevronRight aria-hidden="true" />
       </DropdownMenu.Item>
-      <ToggleItems ids={['loop', 'beats-scale']} />
-      <Item id="history" />
+      <CommandToggleItems ids={['loop', 'beats-scale']} />
+      <CommandItem id="history" />
     </>
   );
 }
 
-function Item({ id, stays = false }: { readonly id: string; readonly stays?: boolean }) {
+function CommandItem({
+  id,
+  keepsOpen = false,
+}: {
+  readonly id: string;
+  readonly keepsOpen?: boolean;
+}) {
   const command = useCommand(id);
   return (
     <DropdownMenu.Item
       className={styles['item']}
       onSelect={(event) => {
-        if (stays) event.preventDefault();
+        if (keepsOpen) event.preventDefault();
         void command.run();
       }}
     >

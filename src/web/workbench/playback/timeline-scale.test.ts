@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DownsampledTimestamps } from '../../../analysis/history/track/thinned-times.ts';
-import { beatScale, linearScale, trackEnd } from './timeline-scale.ts';
+import { keyEventScale, linearScale, timelineEndUs } from './timeline-scale.ts';
 
 function beatsAt(times: readonly number[], max?: number): DownsampledTimestamps {
   const beats = new DownsampledTimestamps(max);
@@ -11,35 +11,35 @@ function beatsAt(times: readonly number[], max?: number): DownsampledTimestamps 
 
 describe('a track in time', () => {
   it('ends at a round number that leaves some room', () => {
-    expect([0, 19_000, 20_000, 47_000, 48_000, 1_900_000].map(trackEnd)).toEqual([
+    expect([0, 19_000, 20_000, 47_000, 48_000, 1_900_000].map(timelineEndUs)).toEqual([
       20_000, 20_000, 50_000, 50_000, 100_000, 2_000_000,
     ]);
   });
 
   it('has each microsecond as wide as any other', () => {
     const scale = linearScale(20_000);
-    expect([scale.toShare(5_000), scale.toUs(0.5)]).toEqual([0.25, 10_000]);
+    expect([scale.toFraction(5_000), scale.toUs(0.5)]).toEqual([0.25, 10_000]);
   });
 });
 
 describe('a track in beats', () => {
   it('has each beat as wide as any other, however far apart they are', () => {
-    const scale = beatScale(beatsAt([100, 200, 1_000_000]), 2_000_000);
-    const shares = [0, 100, 200, 1_000_000, 2_000_000].map(scale.toShare);
+    const scale = keyEventScale(beatsAt([100, 200, 1_000_000]), 2_000_000);
+    const shares = [0, 100, 200, 1_000_000, 2_000_000].map(scale.toFraction);
     expect(shares).toEqual([0, 0.05, 0.1, 0.15, 0.2]);
     expect(scale.toUs(0.125)).toBe(500_100);
   });
 
   it('has the room that is left for futures that were left', () => {
-    const scale = beatScale(beatsAt([100]), 200, 1_200);
-    expect([200, 700, 1_200].map(scale.toShare)).toEqual([0.1, 0.55, 1]);
+    const scale = keyEventScale(beatsAt([100]), 200, 1_200);
+    expect([200, 700, 1_200].map(scale.toFraction)).toEqual([0.1, 0.55, 1]);
     expect([0.1, 0.55, 1].map(scale.toUs)).toEqual([200, 700, 1_200]);
-    expect(beatScale(beatsAt([100]), 200).toUs(0.55)).toBe(200);
+    expect(keyEventScale(beatsAt([100]), 200).toUs(0.55)).toBe(200);
   });
 
   it('gives several beats of one moment their room, too', () => {
-    const scale = beatScale(beatsAt([100, 100, 100]), 300);
-    expect([scale.toShare(99), scale.toShare(100)]).toEqual([0.0495, 0.15]);
+    const scale = keyEventScale(beatsAt([100, 100, 100]), 300);
+    expect([scale.toFraction(99), scale.toFraction(100)]).toEqual([0.0495, 0.15]);
     expect([0.05, 0.1, 0.15].map(scale.toUs)).toEqual([100, 100, 100]);
   });
 
@@ -52,13 +52,13 @@ describe('a track in beats', () => {
       fc.property(times, fc.double({ min: 0, max: 1, noNaN: true }), (unsorted, part) => {
         const sorted = unsorted.toSorted((a, b) => a - b);
         const edgeUs = sorted.at(-1)! + 10;
-        const scale = beatScale(beatsAt(sorted, 32), edgeUs);
+        const scale = keyEventScale(beatsAt(sorted, 32), edgeUs);
         const us = Math.round(part * edgeUs);
-        const share = scale.toShare(us);
+        const share = scale.toFraction(us);
         expect(share).toBeGreaterThanOrEqual(0);
         expect(share).toBeLessThanOrEqual(1);
         expect(scale.toUs(share)).toBeCloseTo(us, 3);
-        expect(scale.toShare(us + 1)).toBeGreaterThanOrEqual(share);
+        expect(scale.toFraction(us + 1)).toBeGreaterThanOrEqual(share);
       }),
     );
   });

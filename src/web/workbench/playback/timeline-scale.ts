@@ -4,19 +4,19 @@ import type { Micros } from '../../../sim/engine/time.ts';
 
 /** Where moments stand on the track: shares of its width from 0 to 1. */
 export interface TimeScale {
-  toShare(us: number): number;
-  toUs(share: number): number;
+  toFraction(us: number): number;
+  toUs(fraction: number): number;
 }
 
-const STEPS = [1, 2, 5] as const;
+const NICE_STEPS = [1, 2, 5] as const;
 /** The shortest stretch of time the track shows. */
 const MIN_SPAN_US: Micros = 20_000;
 const MIN_KEY_EVENTS = 20;
 
 /** The least round number that leaves some room: 20, 50, 100, 200… */
-function roundEnd(value: number, min: number): number {
+function niceUpperBound(value: number, min: number): number {
   for (let unit = 10; ; unit *= 10) {
-    for (const step of STEPS) {
+    for (const step of NICE_STEPS) {
       const end = step * unit;
       if (end >= min && end >= value * 1.05) return end;
     }
@@ -24,26 +24,26 @@ function roundEnd(value: number, min: number): number {
 }
 
 /** The end of a track in time: 20 ms, 50 ms, 100 ms… */
-export const trackEnd = (edgeUs: Micros): Micros => roundEnd(edgeUs, MIN_SPAN_US);
+export const timelineEndUs = (edgeUs: Micros): Micros => niceUpperBound(edgeUs, MIN_SPAN_US);
 
 /** Each microsecond as wide as any other. */
 export const linearScale = (endUs: Micros): TimeScale => ({
-  toShare: (us) => us / endUs,
-  toUs: (share) => share * endUs,
+  toFraction: (us) => us / endUs,
+  toUs: (fraction) => fraction * endUs,
 });
 
 /**
  * Each beat as wide as any other, and time even between two of them. What lies beyond the edge has no beats
  * yet: the room that is left is for futures that were left, up to `farthestUs`.
  */
-export function beatScale(
-  beats: DownsampledTimestamps,
+export function keyEventScale(
+  keyEvents: DownsampledTimestamps,
   edgeUs: Micros,
   farthestUs: Micros = edgeUs,
 ): TimeScale {
-  const { times, stride } = beats;
-  const count = beats.count + 1;
-  const end = roundEnd(count, MIN_KEY_EVENTS);
+  const { times, stride } = keyEvents;
+  const count = keyEvents.count + 1;
+  const end = niceUpperBound(count, MIN_KEY_EVENTS);
   const beyondUs = farthestUs > edgeUs ? farthestUs - edgeUs : Number.POSITIVE_INFINITY;
   /** Between which two kept beats the k-th gap lies, by number and by time. */
   const gap = (k: number) => ({
@@ -64,7 +64,7 @@ export function beatScale(
     return fromUs + ((toUs - fromUs) * (number - low)) / (high - low);
   };
   return {
-    toShare: (us) => numberAt(us) / end,
-    toUs: (share) => timeOf(Math.max(0, share) * end),
+    toFraction: (us) => numberAt(us) / end,
+    toUs: (fraction) => timeOf(Math.max(0, fraction) * end),
   };
 }

@@ -7,39 +7,39 @@ import {
   formatSpokenClockTime,
 } from '../../../sim/aurora/narration/clock-text.ts';
 import { endOfInstant, type Micros } from '../../../sim/engine/time.ts';
-import { useApp, usePage, useSummary } from '../hooks/page.ts';
+import { useAppState, usePage, useRunSummary } from '../hooks/page.ts';
 import { useElementSize } from '../hooks/use-element-size.ts';
 import { useTheme } from '../hooks/use-theme.ts';
-import { loadedLater } from '../kit/later.tsx';
-import { type Ghost, paintTrack, type TrackPicture } from './paint-track.ts';
+import { lazyComponent } from '../kit/later.tsx';
+import { type AbandonedBranchSpan, paintTimeline, type TimelinePaintState } from './paint-track.ts';
 import styles from './timeline.module.css';
-import { beatScale, linearScale, type TimeScale, trackEnd } from './timeline-scale.ts';
+import { keyEventScale, linearScale, type TimeScale, timelineEndUs } from './timeline-scale.ts';
 import { availabilityAt, describeAvailability, describeIncidentsAt } from './track-words.ts';
 
-const LoopHandles = loadedLater(async () => (await import('./loop-handles.tsx')).LoopHandles);
+const LoopHandles = lazyComponent(async () => (await import('./loop-handles.tsx')).LoopHandles);
 
 /** The whole run on one line: drag it, or use the arrows. Touching it pauses. */
 export function TimelineTrack() {
   const { timelineFeed: feed } = usePage();
   const track = useRef<HTMLDivElement>(null);
-  const shownUs = useSummary((summary) => summary.shownUs);
-  const edgeUs = useSummary((summary) => summary.edge.timeUs);
-  const loop = useSummary((summary) => summary.loop);
-  const acts = useSummary((summary) => summary.interventions);
-  const isStuck = useSummary(({ status }) => status.awaited !== null && !status.awaits);
-  const ghosts = useGhosts();
+  const shownUs = useRunSummary((summary) => summary.shownUs);
+  const edgeUs = useRunSummary((summary) => summary.edge.timeUs);
+  const loop = useRunSummary((summary) => summary.loop);
+  const acts = useRunSummary((summary) => summary.interventions);
+  const isStalled = useRunSummary(({ status }) => status.awaited !== null && !status.awaits);
+  const branches = useAbandonedBranches();
   const timeline = feed.data();
-  const scale = useScale(timeline, edgeUs, ghosts);
-  const [pointed, setPointed] = useState<number | null>(null);
+  const scale = useScale(timeline, edgeUs, branches);
+  const [hoverFraction, setHoverFraction] = useState<number | null>(null);
   const scrub = useScrub(track, scale, edgeUs);
-  const picture = useMemo(
-    () => ({ scale, edgeUs, nowUs: shownUs, track: timeline, ghosts, loop, acts, isStuck }),
-    [scale, edgeUs, shownUs, timeline, ghosts, loop, acts, isStuck],
+  const paintState = useMemo(
+    () => ({ scale, edgeUs, nowUs: shownUs, track: timeline, branches, loop, acts, isStalled }),
+    [scale, edgeUs, shownUs, timeline, branches, loop, acts, isStalled],
   );
-  const share = (us: Micros): string => `${100 * Math.min(1, scale.toShare(us))}%`;
+  const toPercent = (us: Micros): string => `${100 * Math.min(1, scale.toFraction(us))}%`;
 
   const onPointerMove = (event: PointerEvent): void => {
-    setPointed(scrub.shareAt(event.clientX));
+    setHoverFraction(scrub.fractionAt(event.clientX));
     scrub.onPointerMove(event);
   };
 
@@ -58,13 +58,18 @@ export function TimelineTrack() {
         className={styles['track']}
         onPointerDown={scrub.onPointerDown}
         onPointerMove={onPointerMove}
-        onPointerLeave={() => setPointed(null)}
+        onPointerLeave={() => setHoverFraction(null)}
       >
-        <Paint of={track} picture={picture} />
-        <span className={styles['thumb']} style={{ insetInlineStart: share(shownUs) }} />
-        {pointed === null ? null : (
-          <span className={styles['tip']} style={{ '--at': `${100 * pointed}%` }}>
-            <Tip us={scale.toUs(pointed)} edgeUs={edgeUs} track={timeline} ghosts={ghosts} />
+        <TimelineCanvas container={track} state={paintState} />
+        <span className={styles['thumb']} style={{ insetInlineStart: toPercent(shownUs) }} />
+        {hoverFraction === null ? null : (
+          <span className={styles['tip']} style={{ '--at': `${100 * hoverFraction}%` }}>
+            <TimelineTooltip
+              us={scale.toUs(hoverFraction)}
+              edgeUs={edgeUs}
+              track={timeline}
+              branches={branches}
+            />
           </span>
         )}
       </div>
@@ -74,95 +79,105 @@ export function TimelineTrack() {
 }
 
 /** Futures that were left, against the run as it is. */
-function useGhosts(): readonly Ghost[] {
+function useAbandonedBranches(): readonly AbandonedBranchSpan[] {
   const { player } = usePage();
-  const branches = useSummary((summary) => summary.branches);
+  const branches = useRunSummary((summary) => summary.branches);
   const run = player.run();
   return useMemo(
     () =>
-      branches.map(({ id, title, run: left, leftAt }) => ({
+      branches.map(({ id, title, run: branchRun, leftAt }) => ({
         id,
         title,
         toUs: leftAt.timeUs,
-        fromUs: Math.min(leftAt.timeUs, divergenceTimeUs(left, run)),
+        fromUs: Math.min(leftAt.timeUs, divergenceTimeUs(branchRun, run)),
       })),
     [branches, run],
   );
 }
 
-function useScale(track: TimelineData | null, edgeUs: Micros, ghosts: readonly Ghost[]): TimeScale {
-  const inBeats = useApp((state) => state.settings.timeScale === 'beats');
-  const farthestUs = Math.max(edgeUs, ...ghosts.map(({ toUs }) => toUs));
-  const endUs = trackEnd(farthestUs);
-  const beats = inBeats ? (track?.keyEvents ?? null) : null;
+function useScale(
+  track: TimelineData | null,
+  edgeUs: Micros,
+  branches: readonly AbandonedBranchSpan[],
+): TimeScale {
+  const byKeyEvents = useAppState((state) => state.settings.timeScale === 'beats');
+  const farthestUs = Math.max(edgeUs, ...branches.map(({ toUs }) => toUs));
+  const endUs = timelineEndUs(farthestUs);
+  const keyEvents = byKeyEvents ? (track?.keyEvents ?? null) : null;
   // The beats are a list that grows: how many there are tells whether it has.
-  const count = beats?.count ?? 0;
+  const count = keyEvents?.count ?? 0;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the count stands for what is in the list.
   return useMemo(
-    () => (beats ? beatScale(beats, edgeUs, farthestUs) : linearScale(endUs)),
-    [beats, count, edgeUs, farthestUs, endUs],
+    () => (keyEvents ? keyEventScale(keyEvents, edgeUs, farthestUs) : linearScale(endUs)),
+    [keyEvents, count, edgeUs, farthestUs, endUs],
   );
 }
 
 /** Where one is: the time, what happened last, and what cannot be done. */
 function useValueText(track: TimelineData | null, shownUs: number): string {
-  const sentence = useSummary((summary) => summary.caption);
+  const sentence = useRunSummary((summary) => summary.caption);
   const level = track && availabilityAt(track, shownUs);
-  const bands =
+  const availability =
     level && (level.writes !== 'yes' || level.reads !== 'yes') ? describeAvailability(level) : '';
-  return [formatSpokenClockTime(shownUs), sentence, bands].filter((part) => part !== '').join(', ');
+  return [formatSpokenClockTime(shownUs), sentence, availability]
+    .filter((part) => part !== '')
+    .join(', ');
 }
 
-interface TipProps {
+interface TimelineTooltipProps {
   readonly us: Micros;
   readonly edgeUs: Micros;
   readonly track: TimelineData | null;
-  readonly ghosts: readonly Ghost[];
+  readonly branches: readonly AbandonedBranchSpan[];
 }
 
 /** The time pointed at, the last thing told up to then as far as it is at hand, and what the lanes mean there. */
-function Tip({ us, edgeUs, track, ghosts }: TipProps) {
-  const recentEvents = useSummary((summary) => summary.eventRows);
-  if (us > edgeUs) return <GhostTip us={us} ghosts={ghosts} />;
+function TimelineTooltip({ us, edgeUs, track, branches }: TimelineTooltipProps) {
+  const recentEvents = useRunSummary((summary) => summary.eventRows);
+  if (us > edgeUs) return <BranchTooltip us={us} branches={branches} />;
   const last = recentEvents.findLast(({ position }) => position.timeUs <= us);
   const level = track && availabilityAt(track, us);
   return (
     <>
       <span className={styles['when']}>{formatClockTime(us)}</span>
       {last ? <span className={styles['what']}>{last.sentence}</span> : null}
-      {track ? <Line text={level ? describeAvailability(level) || ALL_WELL : UNREAD} /> : null}
-      {track ? <Line text={describeIncidentsAt(track, us)} /> : null}
+      {track ? (
+        <TooltipLine
+          text={level ? describeAvailability(level) || ALL_AVAILABLE_TEXT : DISCARDED_HISTORY_TEXT}
+        />
+      ) : null}
+      {track ? <TooltipLine text={describeIncidentsAt(track, us)} /> : null}
     </>
   );
 }
 
-const ALL_WELL = 'All segments are available.';
-const UNREAD = 'History for this period has been discarded.';
+const ALL_AVAILABLE_TEXT = 'All segments are available.';
+const DISCARDED_HISTORY_TEXT = 'History for this period has been discarded.';
 
 /** Beyond what was computed of this run there are only futures that were left. */
-function GhostTip({ us, ghosts }: Pick<TipProps, 'us' | 'ghosts'>) {
-  const ghost = ghosts.find(({ fromUs, toUs }) => fromUs <= us && us <= toUs);
-  if (!ghost) return <span className={styles['when']}>Not simulated yet</span>;
+function BranchTooltip({ us, branches }: Pick<TimelineTooltipProps, 'us' | 'branches'>) {
+  const branch = branches.find(({ fromUs, toUs }) => fromUs <= us && us <= toUs);
+  if (!branch) return <span className={styles['when']}>Not simulated yet</span>;
   return (
     <>
       <span className={styles['when']}>{formatClockTime(us)}</span>
-      <Line text={`Other branch: ${ghost.title}`} />
+      <TooltipLine text={`Other branch: ${branch.title}`} />
     </>
   );
 }
 
-const Line = ({ text }: { readonly text: string }) =>
+const TooltipLine = ({ text }: { readonly text: string }) =>
   text === '' ? null : <span className={styles['what']}>{text}</span>;
 
-interface PaintProps {
-  readonly of: React.RefObject<HTMLElement | null>;
-  readonly picture: TrackPicture;
+interface TimelineCanvasProps {
+  readonly container: React.RefObject<HTMLElement | null>;
+  readonly state: TimelinePaintState;
 }
 
 /** The painted part, redrawn when the summary changes: ten times a second at most. */
-function Paint({ of, picture }: PaintProps) {
+function TimelineCanvas({ container, state }: TimelineCanvasProps) {
   const canvas = useRef<HTMLCanvasElement>(null);
-  const size = useElementSize(of);
+  const size = useElementSize(container);
   const theme = useTheme();
   useEffect(() => {
     const context = canvas.current?.getContext('2d');
@@ -173,8 +188,8 @@ function Paint({ of, picture }: PaintProps) {
     if (canvas.current.width !== width) canvas.current.width = width;
     if (canvas.current.height !== height) canvas.current.height = height;
     context.setTransform(ratio, 0, 0, ratio, 0, 0);
-    paintTrack(context, size, picture, resolveThemeColors(theme));
-  }, [size, theme, picture]);
+    paintTimeline(context, size, state, resolveThemeColors(theme));
+  }, [size, theme, state]);
   return <canvas ref={canvas} className={styles['paint']} />;
 }
 
@@ -182,30 +197,30 @@ function Paint({ of, picture }: PaintProps) {
 function useScrub(track: React.RefObject<HTMLElement | null>, scale: TimeScale, edgeUs: Micros) {
   const { player } = usePage();
   // A share and not a time: where several beats fall into one moment, a time would not move.
-  const last = useRef({ x: 0, share: 0 });
+  const last = useRef({ x: 0, fraction: 0 });
   const box = (): DOMRect => track.current?.getBoundingClientRect() ?? new DOMRect(0, 0, 1, 1);
-  const inside = (share: number): number => Math.min(1, Math.max(0, share));
-  const shareAt = (x: number): number => inside((x - box().left) / box().width);
-  const seek = (share: number): void => {
-    const us = Math.round(Math.min(edgeUs, scale.toUs(share)));
+  const clamp = (fraction: number): number => Math.min(1, Math.max(0, fraction));
+  const fractionAt = (x: number): number => clamp((x - box().left) / box().width);
+  const seek = (fraction: number): void => {
+    const us = Math.round(Math.min(edgeUs, scale.toUs(fraction)));
     player.seek(us >= edgeUs ? player.edge() : endOfInstant(us));
   };
 
   const onPointerDown = (event: PointerEvent): void => {
     if (event.button !== 0) return;
     event.currentTarget.setPointerCapture(event.pointerId);
-    last.current = { x: event.clientX, share: shareAt(event.clientX) };
+    last.current = { x: event.clientX, fraction: fractionAt(event.clientX) };
     player.pause();
-    seek(last.current.share);
+    seek(last.current.fraction);
   };
   const onPointerMove = (event: PointerEvent): void => {
     if (!event.currentTarget.hasPointerCapture(event.pointerId)) return;
     const { top, bottom, width } = box();
-    const away = Math.max(top - event.clientY, event.clientY - bottom);
-    const rate = away >= 60 ? 0.5 : 1;
+    const distancePx = Math.max(top - event.clientY, event.clientY - bottom);
+    const rate = distancePx >= 60 ? 0.5 : 1;
     const moved = ((event.clientX - last.current.x) / width) * rate;
-    last.current = { x: event.clientX, share: inside(last.current.share + moved) };
-    seek(last.current.share);
+    last.current = { x: event.clientX, fraction: clamp(last.current.fraction + moved) };
+    seek(last.current.fraction);
   };
-  return { shareAt, onPointerDown, onPointerMove };
+  return { fractionAt, onPointerDown, onPointerMove };
 }

@@ -1,10 +1,10 @@
 import { Check } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
-import { useApp, useCommand } from '../hooks/page.ts';
+import { useAppState, useCommand } from '../hooks/page.ts';
 import styles from '../kit/menu.module.css';
 
 /** Commands that are on or off. The menu stays open, so that what was chosen is seen. */
-export function ToggleItems({ ids }: { readonly ids: readonly string[] }) {
+export function CommandToggleItems({ ids }: { readonly ids: readonly string[] }) {
   return (
     <DropdownMenu.Group>
       {ids.map((id) => (
@@ -16,7 +16,7 @@ export function ToggleItems({ ids }: { readonly ids: readonly string[] }) {
 
 function Item({ id }: { readonly id: string }) {
   const command = useCommand(id);
-  useApp((state) => state);
+  useAppState((state) => state);
   return (
     <DropdownMenu.CheckboxItem
       className={styles['item']}

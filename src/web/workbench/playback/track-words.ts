@@ -24,9 +24,9 @@ export function describeAvailability({
     'no writer': 'no writer is available',
     'not heard': 'too few segments respond',
   };
-  const because = stallReason === null ? (segmentsText ?? '') : reasons[stallReason];
+  const reason = stallReason === null ? (segmentsText ?? '') : reasons[stallReason];
   if (reads === 'waits') return 'reads and writes blocked: no instance is available';
-  if (writes === 'waits') return `writes blocked: ${because}`;
+  if (writes === 'waits') return `writes blocked: ${reason}`;
   return segmentsText === null ? '' : `writes continue: ${segmentsText}`;
 }
 
@@ -36,14 +36,15 @@ export function availabilityAt(track: TimelineData, us: number): AvailabilityCha
   return track.availability.findLast(({ fromUs }) => fromUs <= us) ?? null;
 }
 
-const NAMES: { readonly [K in IncidentSpan['kind']]: (id: string) => string } = {
+const INCIDENT_LABELS: { readonly [K in IncidentSpan['kind']]: (id: string) => string } = {
   machine: (id) => `${id} down`,
   zone: (id) => `Availability Zone ${id} down`,
   recovery: (id) => `crash recovery on ${id}`,
   failover: (id) => `failover from ${id}`,
 };
 
-const stretchName = ({ kind, id }: Pick<IncidentSpan, 'kind' | 'id'>): string => NAMES[kind](id);
+const incidentLabel = ({ kind, id }: Pick<IncidentSpan, 'kind' | 'id'>): string =>
+  INCIDENT_LABELS[kind](id);
 
 /** Whether a machine stands in a zone. */
 const isHostInZone = (host: string, az: string): boolean =>
@@ -57,51 +58,53 @@ const MAX_NAMED_HOSTS = 3;
 
 /** What was down or under way at a moment: a zone rather than its machines. */
 export function describeIncidentsAt(track: TimelineData, us: number): string {
-  const active = track.incidents.filter((stretch) => covers(us, stretch));
+  const active = track.incidents.filter((incident) => covers(us, incident));
   const zones = active.filter(({ kind }) => kind === 'zone').map(({ id }) => id);
   const hosts = active.filter(
     ({ kind, id }) => kind === 'machine' && !zones.some((az) => isHostInZone(id, az)),
   );
-  const others = active.filter(({ kind }) => kind !== 'machine').map(stretchName);
+  const others = active.filter(({ kind }) => kind !== 'machine').map(incidentLabel);
   const named =
     hosts.length > MAX_NAMED_HOSTS
       ? [`${hosts.length} nodes and instances down`]
-      : hosts.map(stretchName);
+      : hosts.map(incidentLabel);
   return [...others, ...named].join(', ');
 }
 
 /** A moment that one may want to go to. */
-export interface TrackMoment {
+export interface TimelineLandmark {
   readonly key: string;
   readonly atUs: number;
   readonly text: string;
 }
 
 /** Outages, recoveries, and changes of what can be written and read, oldest first. */
-export function momentsOf(track: TimelineData): readonly TrackMoment[] {
-  const stretches = track.incidents.flatMap((stretch) => {
-    const { kind, id, fromUs, toUs } = stretch;
-    const lasted = toUs === null ? ', ongoing' : `, until ${formatClockTime(toUs)}`;
-    const inZone = kind === 'machine' && isInZone(track, stretch);
+export function listTimelineLandmarks(track: TimelineData): readonly TimelineLandmark[] {
+  const incidents = track.incidents.flatMap((incident) => {
+    const { kind, id, fromUs, toUs } = incident;
+    const suffix = toUs === null ? ', ongoing' : `, until ${formatClockTime(toUs)}`;
+    const inZone = kind === 'machine' && isPartOfZoneOutage(track, incident);
     return inZone
       ? []
-      : [{ key: `${kind} ${id} ${fromUs}`, atUs: fromUs, text: stretchName(stretch) + lasted }];
+      : [{ key: `${kind} ${id} ${fromUs}`, atUs: fromUs, text: incidentLabel(incident) + suffix }];
   });
   const epochs = track.epochs.map(({ epoch, atUs, writer }) => ({
     key: `epoch ${epoch} ${atUs}`,
     atUs,
     text: `${writer} opens the volume in epoch ${epoch}`,
   }));
-  return [...stretches, ...epochs, ...levelChanges(track)].toSorted((a, b) => a.atUs - b.atUs);
+  return [...incidents, ...epochs, ...availabilityLandmarks(track)].toSorted(
+    (a, b) => a.atUs - b.atUs,
+  );
 }
 
-const isInZone = ({ incidents }: TimelineData, { id, fromUs }: IncidentSpan): boolean =>
+const isPartOfZoneOutage = ({ incidents }: TimelineData, { id, fromUs }: IncidentSpan): boolean =>
   incidents.some(
     (zone) => zone.kind === 'zone' && isHostInZone(id, zone.id) && covers(fromUs, zone),
   );
 
 /** Moments at which writes or reads begin to wait, are lost, or go on. */
-function levelChanges({ availability }: TimelineData): readonly TrackMoment[] {
+function availabilityLandmarks({ availability }: TimelineData): readonly TimelineLandmark[] {
   return availability.flatMap((change, i) => {
     const before = availability[i - 1];
     const { fromUs, writes, reads } = change;

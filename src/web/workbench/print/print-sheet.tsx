@@ -2,14 +2,14 @@ import { useEffect, useState } from 'react';
 import { createPortal, flushSync } from 'react-dom';
 import { usePage } from '../hooks/page.ts';
 import styles from './print-sheet.module.css';
-import { type PrintContent, printedNow } from './printed.ts';
+import { capturePrintContent, type PrintContent } from './printed.ts';
 import { PrintSections } from './sheet-parts.tsx';
 import { resolvePrintSheetReady } from './sheet-ready.ts';
 
 /** What is printed in place of the page: the moment as a document. There only while the browser prints. */
 export function PrintSheet() {
   const page = usePage();
-  const [printed, setPrinted] = useState<PrintContent | null>(null);
+  const [content, setContent] = useState<PrintContent | null>(null);
   useEffect(() => {
     // The browser prints what is there when this event is over.
     const before = (): void => {
@@ -17,10 +17,10 @@ export function PrintSheet() {
       // That card is made for paper itself.
       if (isLanding && question === 'answers') return;
       page.player.pause();
-      const now = printedNow(page);
-      flushSync(() => setPrinted(now));
+      const snapshot = capturePrintContent(page);
+      flushSync(() => setContent(snapshot));
     };
-    const after = (): void => setPrinted(null);
+    const after = (): void => setContent(null);
     addEventListener('beforeprint', before);
     addEventListener('afterprint', after);
     resolvePrintSheetReady(true);
@@ -29,10 +29,10 @@ export function PrintSheet() {
       removeEventListener('afterprint', after);
     };
   }, [page]);
-  if (!printed) return null;
+  if (!content) return null;
   return createPortal(
     <article className={styles['sheet']} aria-label="Printed sheet">
-      <PrintSections {...printed} />
+      <PrintSections {...content} />
     </article>,
     document.body,
   );

@@ -8,24 +8,24 @@ import { SLOTS } from '../../../sim/aurora/volume/topology.ts';
 import { groupStatusText } from '../../../status/components/groups.ts';
 import { formatCount } from '../../../text/format.ts';
 import { segmentStatusText } from '../actions/segments.ts';
-import { lsnText } from '../kit/format.ts';
+import { formatLsn } from '../kit/format.ts';
 import styles from './print-sheet.module.css';
 import type { PrintContent } from './printed.ts';
 
 /** The sheet from top to bottom. */
-export function PrintSections(printed: PrintContent) {
-  const { title, facts, caption, link, picture, beats, legend } = printed;
+export function PrintSections(content: PrintContent) {
+  const { title, facts, caption, link, picture, keyEvents, legend } = content;
   return (
     <>
       <h1>{title}</h1>
       <p className={styles['facts']}>{facts.join(' · ')}</p>
       <p className={styles['link']}>{link}</p>
       {picture ? <Picture svg={picture} caption={caption} /> : null}
-      <Quorums {...printed} />
+      <Quorums {...content} />
       <section>
         <h2>Recent key events</h2>
         <ol className={styles['beats']}>
-          {beats.map(({ key, position, sentence }) => (
+          {keyEvents.map(({ key, position, sentence }) => (
             <li key={key}>
               <time>{formatClockTime(position.timeUs)}</time> {sentence}
             </li>
@@ -42,13 +42,13 @@ export function PrintSections(printed: PrintContent) {
 
 const Picture = ({ svg, caption }: { readonly svg: string; readonly caption: string }) => (
   <figure className={styles['figure']}>
-    <Drawing svg={svg} />
+    <InlineSvg svg={svg} />
     <figcaption>{caption}</figcaption>
   </figure>
 );
 
 /** A drawing as part of the sheet: printers get lines and letters of it. */
-function Drawing({ svg }: { readonly svg: string }) {
+function InlineSvg({ svg }: { readonly svg: string }) {
   const host = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const { documentElement } = new DOMParser().parseFromString(svg, 'image/svg+xml');
@@ -87,7 +87,7 @@ function Quorums({ view, groups, otherGroups: others }: QuorumsProps) {
               </td>
               <td>{group.writeText}</td>
               <td>{groupStatusText(view, group)}</td>
-              <td>{lsnText(group.pgcl)}</td>
+              <td>{formatLsn(group.pgcl)}</td>
               {SLOTS.map((slot) => (
                 <td key={slot}>{segmentCellText(view, group, slot)}</td>
               ))}
@@ -108,7 +108,7 @@ function Quorums({ view, groups, otherGroups: others }: QuorumsProps) {
 function segmentCellText(view: ClusterView, { segments }: GroupView, slot: string): string {
   const segment = segments.find((segment) => segment.slot === slot);
   return segment
-    ? `${segment.host} ${segmentStatusText(view, segment)}, SCL ${lsnText(segment.scl)}`
+    ? `${segment.host} ${segmentStatusText(view, segment)}, SCL ${formatLsn(segment.scl)}`
     : 'none';
 }
 
@@ -119,7 +119,7 @@ function Legend({ rows }: { readonly rows: readonly LegendRow[] }) {
       <ul className={styles['legend']}>
         {rows.map((row, index) => (
           <li key={row.description}>
-            <Mark row={row} index={index} />
+            <LegendSymbol row={row} index={index} />
             <span>
               <b>{row.name}</b> {row.description}
             </span>
@@ -131,15 +131,15 @@ function Legend({ rows }: { readonly rows: readonly LegendRow[] }) {
 }
 
 /** Letters in marks are single: any width will do. */
-const noWidth = (): number => 0;
+const measureZeroWidth = (): number => 0;
 
-function Mark({ row, index }: { readonly row: LegendRow; readonly index: number }) {
+function LegendSymbol({ row, index }: { readonly row: LegendRow; readonly index: number }) {
   const { symbol, draw } = row;
   if (draw) {
-    const picture = buildLegendSymbolScene({ ...row, draw }, 'light', noWidth);
+    const picture = buildLegendSymbolScene({ ...row, draw }, 'light', measureZeroWidth);
     return (
       <div className={styles['drawn']} aria-hidden="true">
-        <Drawing svg={renderSceneSvg(picture, { prefix: `mark${index}-` })} />
+        <InlineSvg svg={renderSceneSvg(picture, { prefix: `mark${index}-` })} />
       </div>
     );
   }

@@ -1,7 +1,7 @@
 let settle = (_isMounted: boolean): void => {};
 
 /** Comes true when printing prints the sheet; false when what makes it could not be shown. */
-export const sheetReady = new Promise<boolean>((resolve) => {
+export const printSheetReady = new Promise<boolean>((resolve) => {
   settle = resolve;
 });
 

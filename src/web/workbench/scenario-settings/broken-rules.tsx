@@ -5,21 +5,21 @@ import {
 import { formatList } from '../../../text/format.ts';
 import styles from './fields.module.css';
 import type { SettingsDraft } from './fields.tsx';
-import { Option } from './option.tsx';
+import { CheckboxOption } from './option.tsx';
 
-interface BrokenRuleSwitchesProps {
+interface MutationOptionsProps {
   readonly draft: SettingsDraft;
-  onWrite(config: SettingsDraft['config']): void;
+  onChange(config: SettingsDraft['config']): void;
 }
 
-const ALL: readonly ProtocolMutation[] = PROTOCOL_MUTATIONS;
+const ALL_MUTATIONS: readonly ProtocolMutation[] = PROTOCOL_MUTATIONS;
 
 /** Rules that can be broken on purpose: the checker has to notice. */
-export function BrokenRuleSwitches({ draft, onWrite }: BrokenRuleSwitchesProps) {
+export function ProtocolMutationOptions({ draft, onChange }: MutationOptionsProps) {
   const { config } = draft;
   const set = (id: ProtocolMutation['id'], on: boolean): void => {
     const others = config.mutations.filter((each) => each !== id);
-    onWrite({ ...config, mutations: on ? [...others, id] : others });
+    onChange({ ...config, mutations: on ? [...others, id] : others });
   };
   return (
     <>
@@ -27,15 +27,15 @@ export function BrokenRuleSwitches({ draft, onWrite }: BrokenRuleSwitchesProps) 
         Each option introduces a deliberate protocol bug. The invariant checker watches the run and
         reports any invariant that is violated.
       </p>
-      {ALL.map(({ id, title, says, caughtBy }) => (
-        <Option
+      {ALL_MUTATIONS.map(({ id, title, says, caughtBy }) => (
+        <CheckboxOption
           key={id}
           label={title}
-          on={config.mutations.includes(id)}
+          checked={config.mutations.includes(id)}
           onChange={(on) => set(id, on)}
         >
           {says} Detected by invariant {formatList(caughtBy, 'disjunction')}.
-        </Option>
+        </CheckboxOption>
       ))}
     </>
   );

@@ -1,9 +1,9 @@
 import { useId } from 'react';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
-import { useTyping } from '../hooks/use-typing.ts';
+import { useDraftInput } from '../hooks/use-typing.ts';
 import styles from './fields.module.css';
-import { Option } from './option.tsx';
-import type { AnySwitch, ChoiceSwitch, NumberSwitch, ToggleSwitch } from './switches.ts';
+import { CheckboxOption } from './option.tsx';
+import type { AnySetting, ChoiceSetting, NumberSetting, ToggleSetting } from './switches.ts';
 
 /** What a dialog is about to apply. */
 export interface SettingsDraft {
@@ -12,79 +12,87 @@ export interface SettingsDraft {
   readonly problems: ReadonlyMap<string, { readonly text: string; readonly problem: string }>;
 }
 
-interface SettingFieldProps<S extends AnySwitch> {
-  readonly one: S;
+interface SettingFieldProps<S extends AnySetting> {
+  readonly setting: S;
   readonly draft: SettingsDraft;
   /** The configuration of the preset: what is different from it is marked. */
   readonly preset: ClusterConfig;
-  onWrite(config: ClusterConfig): void;
-  onText(one: NumberSwitch, text: string): void;
+  onChange(config: ClusterConfig): void;
+  onText(setting: NumberSetting, text: string): void;
 }
 
 /** One setting with its sentence. */
-export function SettingField({ one, ...props }: SettingFieldProps<AnySwitch>) {
-  switch (one.kind) {
+export function SettingField({ setting, ...props }: SettingFieldProps<AnySetting>) {
+  switch (setting.kind) {
     case 'number':
-      return <NumberField one={one} {...props} />;
+      return <NumberField setting={setting} {...props} />;
     case 'toggle':
-      return <ToggleField one={one} {...props} />;
+      return <ToggleField setting={setting} {...props} />;
     case 'choice':
-      return <ChoiceField one={one} {...props} />;
+      return <ChoiceField setting={setting} {...props} />;
   }
 }
 
-const shown = (value: number): string => String(value);
+const formatValue = (value: number): string => String(value);
 
-function NumberField({ one, draft, preset, onText }: SettingFieldProps<NumberSwitch>) {
+function NumberField({ setting, draft, preset, onText }: SettingFieldProps<NumberSetting>) {
   const id = useId();
-  const wrong = draft.problems.get(one.id);
-  const was = one.read(preset);
-  const value = one.read(draft.config);
-  const typing = useTyping(wrong?.text ?? shown(value), (text) => onText(one, text));
+  const invalid = draft.problems.get(setting.id);
+  const defaultValue = setting.read(preset);
+  const value = setting.read(draft.config);
+  const inputProps = useDraftInput(invalid?.text ?? formatValue(value), (text) =>
+    onText(setting, text),
+  );
   return (
     <div className={styles['field']}>
       <label htmlFor={id}>
-        {one.label}
-        {one.unit ? <span className={styles['unit']}> ({one.unit})</span> : null}
+        {setting.label}
+        {setting.unit ? <span className={styles['unit']}> ({setting.unit})</span> : null}
       </label>
       <input
         id={id}
-        data-switch={one.id}
+        data-switch={setting.id}
         inputMode="decimal"
         autoComplete="off"
-        {...typing}
-        aria-invalid={wrong !== undefined}
+        {...inputProps}
+        aria-invalid={invalid !== undefined}
         aria-describedby={`${id}-says`}
       />
       <p id={`${id}-says`} className={styles['says']}>
-        {wrong ? <strong>{wrong.problem} </strong> : null}
-        {one.description}
-        {value === was && !wrong ? null : <em> Default: {shown(was)}.</em>}
+        {invalid ? <strong>{invalid.problem} </strong> : null}
+        {setting.description}
+        {value === defaultValue && !invalid ? null : (
+          <em> Default: {formatValue(defaultValue)}.</em>
+        )}
       </p>
     </div>
   );
 }
 
-function ToggleField({ one, draft, preset, onWrite }: SettingFieldProps<ToggleSwitch>) {
-  const on = one.read(draft.config);
+function ToggleField({ setting, draft, preset, onChange }: SettingFieldProps<ToggleSetting>) {
+  const on = setting.read(draft.config);
   return (
-    <Option label={one.label} on={on} onChange={(next) => onWrite(one.write(draft.config, next))}>
-      {one.description}
-      {on === one.read(preset) ? null : <em> Default: {on ? 'off' : 'on'}.</em>}
-    </Option>
+    <CheckboxOption
+      label={setting.label}
+      checked={on}
+      onChange={(next) => onChange(setting.write(draft.config, next))}
+    >
+      {setting.description}
+      {on === setting.read(preset) ? null : <em> Default: {on ? 'off' : 'on'}.</em>}
+    </CheckboxOption>
   );
 }
 
-function ChoiceField({ one, draft, preset, onWrite }: SettingFieldProps<ChoiceSwitch>) {
+function ChoiceField({ setting, draft, preset, onChange }: SettingFieldProps<ChoiceSetting>) {
   const id = useId();
-  const selected = one.read(draft.config);
+  const selected = setting.read(draft.config);
   return (
     <fieldset className={styles['choice']} aria-describedby={`${id}-says`}>
-      <legend>{one.label}</legend>
+      <legend>{setting.label}</legend>
       <p id={`${id}-says`} className={styles['says']}>
-        {one.description}
+        {setting.description}
       </p>
-      {one.options.map(({ value, label, description }) => (
+      {setting.options.map(({ value, label, description }) => (
         <div key={value} className={styles['option']}>
           <input
             id={`${id}-${value}`}
@@ -92,12 +100,12 @@ function ChoiceField({ one, draft, preset, onWrite }: SettingFieldProps<ChoiceSw
             name={id}
             checked={value === selected}
             aria-describedby={`${id}-${value}-says`}
-            onChange={() => onWrite(one.write(draft.config, value))}
+            onChange={() => onChange(setting.write(draft.config, value))}
           />
           <label htmlFor={`${id}-${value}`}>{label}</label>
           <p id={`${id}-${value}-says`} className={styles['says']}>
             {description}
-            {value === one.read(preset) && value !== selected ? (
+            {value === setting.read(preset) && value !== selected ? (
               <em> This is the default.</em>
             ) : null}
           </p>

@@ -1,23 +1,23 @@
 import { type ReactNode, useId } from 'react';
 import styles from './fields.module.css';
 
-interface OptionProps {
+interface CheckboxOptionProps {
   readonly label: string;
-  readonly on: boolean;
+  readonly checked: boolean;
   /** Its sentence. */
   readonly children: ReactNode;
   onChange(on: boolean): void;
 }
 
 /** Something that is on or off, with its sentence. */
-export function Option({ label, on, children, onChange }: OptionProps) {
+export function CheckboxOption({ label, checked, children, onChange }: CheckboxOptionProps) {
   const id = useId();
   return (
     <div className={styles['option']}>
       <input
         id={id}
         type="checkbox"
-        checked={on}
+        checked={checked}
         aria-describedby={`${id}-says`}
         onChange={({ target }) => onChange(target.checked)}
       />

@@ -7,16 +7,16 @@ import { formatCount } from '../../../text/format.ts';
 import { usePage } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import { Dialog } from '../kit/dialog.tsx';
-import { BrokenRuleSwitches } from './broken-rules.tsx';
+import { ProtocolMutationOptions } from './broken-rules.tsx';
 import { SettingField, type SettingsDraft } from './fields.tsx';
 import styles from './scenario-settings.module.css';
-import { SWITCH_GROUPS } from './switch-groups.ts';
-import { type AnySwitch, type NumberSwitch, readNumber } from './switches.ts';
+import { SETTING_GROUPS } from './switch-groups.ts';
+import { type AnySetting, type NumberSetting, parseNumberSetting } from './switches.ts';
 
 const NO_PROBLEMS: SettingsDraft['problems'] = new Map();
 
 /** Every switch of the scenario. What is applied begins the run anew, with the same seed and acts. */
-export function ScenarioSettings() {
+export function ScenarioSettingsDialog() {
   const { player, store } = usePage();
   const form = useRef<HTMLFormElement>(null);
   const preset = presetConfig(player.run());
@@ -24,31 +24,31 @@ export function ScenarioSettings() {
     config: player.run().scenario.config,
     problems: NO_PROBLEMS,
   }));
-  const [refusal, setRefusal] = useState('');
+  const [error, setError] = useState('');
   const write = (config: ClusterConfig): void => setDraft((old) => ({ ...old, config }));
-  const typed = (one: NumberSwitch, text: string): void =>
-    setDraft((old) => withText(old, one, text));
+  const onText = (setting: NumberSetting, text: string): void =>
+    setDraft((old) => applyTextInput(old, setting, text));
 
   const apply = (event: SyntheticEvent): void => {
     event.preventDefault();
-    const [wrong] = draft.problems.keys();
-    if (wrong !== undefined) {
-      setRefusal('One of the values is invalid.');
-      showField(form.current, wrong);
+    const [invalidId] = draft.problems.keys();
+    if (invalidId !== undefined) {
+      setError('One of the values is invalid.');
+      focusField(form.current, invalidId);
       return;
     }
-    beginUnder(draft.config);
+    restartWith(draft.config);
   };
 
-  const beginUnder = (config: ClusterConfig): void => {
+  const restartWith = (config: ClusterConfig): void => {
     const result = reconfigureRun(player.run(), config);
     if (!result.ok) {
-      setRefusal(result.problem);
+      setError(result.problem);
       return;
     }
-    const plays = player.state() === 'playing';
+    const wasPlaying = player.state() === 'playing';
     player.replaceRun(result.value.value);
-    if (plays) player.play();
+    if (wasPlaying) player.play();
     store.getState().openDialog(null);
     store.getState().toast('Restarted the run with the new settings', { action: 'undo' });
   };
@@ -66,24 +66,24 @@ export function ScenarioSettings() {
               This run was created with an earlier version of Redoscope and still behaves as it did
               then.
             </p>
-            <Button onClick={() => beginUnder({ ...draft.config, engine: ENGINE_VERSION })}>
+            <Button onClick={() => restartWith({ ...draft.config, engine: ENGINE_VERSION })}>
               {REPLAY_WITH_CURRENT_ENGINE_LABEL}
             </Button>
           </div>
         )}
-        {SWITCH_GROUPS.map(({ title, switches }, index) => (
+        {SETTING_GROUPS.map(({ title, settings }, index) => (
           <Group
             key={title}
             title={title}
-            changed={changedIn(switches, draft, preset)}
+            changed={countChanged(settings, draft, preset)}
             open={index === 0}
           >
-            {switches.map((one) => (
+            {settings.map((setting) => (
               <SettingField
-                key={one.id}
-                {...{ one, draft, preset }}
-                onWrite={write}
-                onText={typed}
+                key={setting.id}
+                {...{ setting, draft, preset }}
+                onChange={write}
+                onText={onText}
               />
             ))}
           </Group>
@@ -93,10 +93,10 @@ export function ScenarioSettings() {
           changed={draft.config.mutations.length}
           open={false}
         >
-          <BrokenRuleSwitches draft={draft} onWrite={write} />
+          <ProtocolMutationOptions draft={draft} onChange={write} />
         </Group>
         <Actions
-          refusal={refusal}
+          error={error}
           onReset={() => setDraft({ config: preset, problems: NO_PROBLEMS })}
         />
       </form>
@@ -105,32 +105,34 @@ export function ScenarioSettings() {
 }
 
 /** The draft with what a text means, or with the text as a problem. */
-function withText(
+function applyTextInput(
   { config, problems }: SettingsDraft,
-  one: NumberSwitch,
+  setting: NumberSetting,
   text: string,
 ): SettingsDraft {
-  const read = readNumber(one, text);
+  const parsed = parseNumberSetting(setting, text);
   const others = new Map(problems);
-  others.delete(one.id);
-  if ('value' in read) return { config: one.write(config, read.value), problems: others };
-  return { config, problems: others.set(one.id, { text, problem: read.problem }) };
+  others.delete(setting.id);
+  if ('value' in parsed) return { config: setting.write(config, parsed.value), problems: others };
+  return { config, problems: others.set(setting.id, { text, problem: parsed.problem }) };
 }
 
 /** Opens the group of a field that is wrong and puts the caret into it. */
-function showField(form: HTMLFormElement | null, id: string): void {
+function focusField(form: HTMLFormElement | null, id: string): void {
   const field = form?.querySelector<HTMLInputElement>(`[data-switch="${id}"]`);
   const group = field?.closest('details');
   if (group) group.open = true;
   field?.focus();
 }
 
-const changedIn = (
-  switches: readonly AnySwitch[],
+const countChanged = (
+  switches: readonly AnySetting[],
   { config, problems }: SettingsDraft,
   preset: ClusterConfig,
 ): number =>
-  switches.filter((one) => one.read(config) !== one.read(preset) || problems.has(one.id)).length;
+  switches.filter(
+    (setting) => setting.read(config) !== setting.read(preset) || problems.has(setting.id),
+  ).length;
 
 interface GroupProps {
   readonly title: string;
@@ -142,9 +144,9 @@ interface GroupProps {
 
 function Group({ title, changed, open, children }: GroupProps) {
   // Given once: from then on it is the person's.
-  const [first] = useState(open || changed > 0);
+  const [initiallyOpen] = useState(open || changed > 0);
   return (
-    <details className={styles['group']} open={first}>
+    <details className={styles['group']} open={initiallyOpen}>
       <summary>
         {title}
         {changed > 0 ? <span>{formatCount(changed, 'change')}</span> : null}
@@ -154,14 +156,14 @@ function Group({ title, changed, open, children }: GroupProps) {
   );
 }
 
-function Actions({ refusal, onReset }: { readonly refusal: string; onReset(): void }) {
+function Actions({ error, onReset }: { readonly error: string; onReset(): void }) {
   return (
     <div className={styles['actions']}>
       <p role="alert" className={styles['refusal']}>
-        {refusal}
+        {error}
       </p>
       <Button onClick={onReset}>Reset to defaults</Button>
-      <Button kind="primary" submits>
+      <Button kind="primary" isSubmit>
         Apply and restart
       </Button>
     </div>

@@ -8,11 +8,11 @@ import {
   type ClusterSettings,
   clusterSettingsOf,
 } from '../../../sim/aurora/settings/config.ts';
-import { SWITCH_GROUPS } from './switch-groups.ts';
-import { readNumber } from './switches.ts';
+import { SETTING_GROUPS } from './switch-groups.ts';
+import { parseNumberSetting } from './switches.ts';
 
 const { config } = DEFAULT_RUN.scenario;
-const all = SWITCH_GROUPS.flatMap(({ switches }) => switches);
+const all = SETTING_GROUPS.flatMap(({ settings }) => settings);
 const numbers = all.flatMap((one) => (one.kind === 'number' ? [one] : []));
 const choices = all.flatMap((one) => (one.kind === 'choice' ? [one] : []));
 
@@ -60,10 +60,12 @@ describe('the switches of a scenario', () => {
   it('are told what a text should be', () => {
     const replicas = numbers.find(({ id }) => id === 'replicas')!;
     const loss = numbers.find(({ id }) => id === 'lossPpm')!;
-    expect(readNumber(replicas, ' 3 ')).toEqual({ value: 3 });
-    expect(readNumber(loss, '0,5')).toEqual({ value: 0.5 });
+    expect(parseNumberSetting(replicas, ' 3 ')).toEqual({ value: 3 });
+    expect(parseNumberSetting(loss, '0,5')).toEqual({ value: 0.5 });
     for (const text of ['', 'many', '-1', '16', '1.5'])
-      expect(readNumber(replicas, text)).toEqual({ problem: 'Enter a whole number from 0 to 15.' });
-    expect(readNumber(loss, '101')).toEqual({ problem: 'Enter a number from 0% to 100%.' });
+      expect(parseNumberSetting(replicas, text)).toEqual({
+        problem: 'Enter a whole number from 0 to 15.',
+      });
+    expect(parseNumberSetting(loss, '101')).toEqual({ problem: 'Enter a number from 0% to 100%.' });
   });
 });

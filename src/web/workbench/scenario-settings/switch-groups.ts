@@ -2,21 +2,21 @@ import type { PgclRule, QuorumModelName } from '../../../sim/aurora/settings/con
 import { volumeLimitsText } from '../../../sim/aurora/settings/volume-limits.ts';
 import { MIN_CACHE_PAGES } from '../../../sim/database/database.ts';
 import {
-  type ChoiceSwitch,
+  type ChoiceSetting,
   configField,
+  detectionField,
   GIGABYTES,
   MILLISECONDS,
-  number,
-  ofDetection,
-  ofWorkload,
-  PERCENT_OF_MILLION,
-  PERCENT_OF_THOUSAND,
-  type SwitchGroup,
+  numberSetting,
+  PERMILLE_AS_PERCENT,
+  PPM_AS_PERCENT,
+  type SettingGroup,
+  workloadField,
 } from './switches.ts';
 
 const DAY_US = 86_400_000_000;
 
-const quorumModel: ChoiceSwitch = {
+const quorumModel: ChoiceSetting = {
   kind: 'choice',
   id: 'quorumModel',
   label: 'Write quorum',
@@ -52,7 +52,7 @@ const quorumModel: ChoiceSwitch = {
   write: (config, value) => ({ ...config, quorumModel: value as QuorumModelName }),
 };
 
-const pgclRule: ChoiceSwitch = {
+const pgclRule: ChoiceSetting = {
   kind: 'choice',
   id: 'pgclRule',
   label: 'Protection group complete LSN (PGCL)',
@@ -73,7 +73,7 @@ const pgclRule: ChoiceSwitch = {
   write: (config, value) => ({ ...config, pgclRule: value as PgclRule }),
 };
 
-const source: ChoiceSwitch = {
+const workloadSource: ChoiceSetting = {
   kind: 'choice',
   id: 'source',
   label: 'Workload type',
@@ -95,13 +95,13 @@ const source: ChoiceSwitch = {
 };
 
 /** Every setting of a cluster but its tables, under the questions they answer. */
-export const SWITCH_GROUPS: readonly SwitchGroup[] = [
+export const SETTING_GROUPS: readonly SettingGroup[] = [
   {
     title: 'Durability',
-    switches: [
+    settings: [
       quorumModel,
       pgclRule,
-      number(configField('allocationLimit'), [20, 10_000_000], {
+      numberSetting(configField('allocationLimit'), [20, 10_000_000], {
         label: 'LSN allocation limit',
         description: 'How many LSNs the writer can allocate beyond the VDL before it must wait.',
       }),
@@ -109,25 +109,25 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
   },
   {
     title: 'Instances and storage nodes',
-    switches: [
-      number(configField('replicas'), [0, 15], {
+    settings: [
+      numberSetting(configField('replicas'), [0, 15], {
         label: 'Read replicas',
         description: 'Replicas apply the writer’s redo stream. Commits never wait for them.',
       }),
-      number(configField('vcpus'), [1, 128], {
+      numberSetting(configField('vcpus'), [1, 128], {
         label: 'vCPUs per instance',
         description:
           'Statements queue when all vCPUs are busy. An r3.large has 2, and an r3.8xlarge has 32.',
       }),
-      number(configField('hostsPerZone'), [2, 100], {
+      numberSetting(configField('hostsPerZone'), [2, 100], {
         label: 'Storage nodes per AZ',
         description: 'With spare nodes, a lost segment can be rebuilt on another node.',
       }),
-      number(configField('cachePages'), [MIN_CACHE_PAGES, 4_096], {
+      numberSetting(configField('cachePages'), [MIN_CACHE_PAGES, 4_096], {
         label: 'Buffer cache pages per instance',
         description: 'Pages that are not cached are read from storage.',
       }),
-      number(configField('builtPages'), [1, 1_024], {
+      numberSetting(configField('builtPages'), [1, 1_024], {
         label: 'Materialized pages per segment',
         description: 'Other pages are reconstructed from the redo log on demand.',
       }),
@@ -135,25 +135,25 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
   },
   {
     title: 'Volume and growth',
-    switches: [
-      number(configField('groups'), [1, 13_108], {
+    settings: [
+      numberSetting(configField('groups'), [1, 13_108], {
         label: 'Initial protection groups',
         description: 'Each group stores six copies of a 10 GB part of the volume.',
       }),
-      number(configField('pagesPerGroup'), [8, 31], {
+      numberSetting(configField('pagesPerGroup'), [8, 31], {
         label: 'Pages per protection group',
         description: 'This is kept small so that you can watch a group fill up.',
       }),
-      number(configField('undoEntries'), [32, 1_024], {
+      numberSetting(configField('undoEntries'), [32, 1_024], {
         label: 'Entries per undo page',
         description:
           'A protection group starts with three undo pages and adds more while purge is blocked. Before simulator engine version 7, writes wait instead.',
       }),
-      number(configField('maxGroups'), [1, 26_215], {
+      numberSetting(configField('maxGroups'), [1, 26_215], {
         label: 'Max protection groups',
         description: `A full volume adds groups up to this limit, and then rejects writes. Aurora’s published limits: ${volumeLimitsText()}.`,
       }),
-      number(
+      numberSetting(
         configField('segmentBytes'),
         [1_000, 1_000_000_000_000],
         {
@@ -163,7 +163,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         },
         GIGABYTES,
       ),
-      number(
+      numberSetting(
         configField('copyMbps'),
         [1, 1_000_000],
         {
@@ -176,41 +176,41 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
   },
   {
     title: 'Network and disks',
-    switches: [
-      number(
+    settings: [
+      numberSetting(
         configField('latencyPermille'),
         [1, 100_000],
         { label: 'Latency', description: 'Scales all network and disk latencies. 100% is normal.' },
-        PERCENT_OF_THOUSAND,
+        PERMILLE_AS_PERCENT,
       ),
-      number(
+      numberSetting(
         configField('lossPpm'),
         [0, 1_000_000],
         {
           label: 'Message loss',
           description: 'The probability that a message to or from a segment is dropped.',
         },
-        PERCENT_OF_MILLION,
+        PPM_AS_PERCENT,
       ),
-      number(
+      numberSetting(
         configField('duplicatePpm'),
         [0, 1_000_000],
         {
           label: 'Message duplication',
           description: 'The probability that a message is delivered twice.',
         },
-        PERCENT_OF_MILLION,
+        PPM_AS_PERCENT,
       ),
-      number(
+      numberSetting(
         configField('tailPpm'),
         [0, 1_000_000],
         {
           label: 'Slow disk operations',
           description: 'The share of disk writes and page reads that are latency outliers.',
         },
-        PERCENT_OF_MILLION,
+        PPM_AS_PERCENT,
       ),
-      number(
+      numberSetting(
         configField('tailUs'),
         [0, 1_000_000],
         {
@@ -223,7 +223,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
   },
   {
     title: 'Failure detection',
-    switches: [
+    settings: [
       {
         kind: 'toggle',
         id: 'detection.on',
@@ -232,8 +232,8 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         read: ({ detection }) => detection.on,
         write: (config, on) => ({ ...config, detection: { ...config.detection, on } }),
       },
-      number(
-        ofDetection('heartbeatUs'),
+      numberSetting(
+        detectionField('heartbeatUs'),
         [1_000, 60_000_000],
         {
           label: 'Heartbeat interval',
@@ -241,8 +241,8 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         },
         MILLISECONDS,
       ),
-      number(
-        ofDetection('instanceUs'),
+      numberSetting(
+        detectionField('instanceUs'),
         [2_000, 600_000_000],
         {
           label: 'Instance timeout',
@@ -250,8 +250,8 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         },
         MILLISECONDS,
       ),
-      number(
-        ofDetection('segmentUs'),
+      numberSetting(
+        detectionField('segmentUs'),
         [1_000, 600_000_000],
         {
           label: 'Segment timeout',
@@ -260,7 +260,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         },
         MILLISECONDS,
       ),
-      number(
+      numberSetting(
         configField('repairRoundUs'),
         [2_000, 10_000_000],
         {
@@ -269,8 +269,8 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         },
         MILLISECONDS,
       ),
-      number(
-        ofDetection('endpointUs'),
+      numberSetting(
+        detectionField('endpointUs'),
         [1_000, 600_000_000],
         {
           label: 'Endpoint DNS TTL',
@@ -279,7 +279,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         },
         MILLISECONDS,
       ),
-      number(
+      numberSetting(
         configField('replicaBehindUs'),
         [1_000, DAY_US],
         {
@@ -292,8 +292,8 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
   },
   {
     title: 'Backup and scrub',
-    switches: [
-      number(
+    settings: [
+      numberSetting(
         configField('backupEveryUs'),
         [0, DAY_US],
         {
@@ -303,7 +303,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         },
         MILLISECONDS,
       ),
-      number(
+      numberSetting(
         configField('scrubEveryUs'),
         [0, DAY_US],
         {
@@ -317,7 +317,7 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
   },
   {
     title: 'Workload',
-    switches: [
+    settings: [
       {
         kind: 'toggle',
         id: 'workload.on',
@@ -326,37 +326,37 @@ export const SWITCH_GROUPS: readonly SwitchGroup[] = [
         read: ({ workload }) => workload.on,
         write: (config, on) => ({ ...config, workload: { ...config.workload, on } }),
       },
-      source,
-      number(configField('connections'), [1, 64], {
+      workloadSource,
+      numberSetting(configField('connections'), [1, 64], {
         label: 'Connections',
         description: 'The maximum number of concurrent transactions.',
       }),
-      number(ofWorkload('perSecond'), [1, 100_000], {
+      numberSetting(workloadField('perSecond'), [1, 100_000], {
         label: 'Transactions per second',
         description: 'The total across all connections.',
       }),
-      number(ofWorkload('statementsPerTransaction'), [1, 20], {
+      numberSetting(workloadField('statementsPerTransaction'), [1, 20], {
         label: 'Statements per transaction',
         description: 'Each statement makes one or more changes that become durable together.',
       }),
-      number(
-        ofWorkload('readPermille'),
+      numberSetting(
+        workloadField('readPermille'),
         [0, 1_000],
         {
           label: 'Read-only transactions',
           description: 'These go to read replicas, if there are any.',
         },
-        PERCENT_OF_THOUSAND,
+        PERMILLE_AS_PERCENT,
       ),
-      number(
-        ofWorkload('skewPermille'),
+      numberSetting(
+        workloadField('skewPermille'),
         [0, 1_000],
         {
           label: 'Key skew',
           description:
             'At 0%, keys are chosen uniformly. At 100%, all requests go to a few hot keys.',
         },
-        PERCENT_OF_THOUSAND,
+        PERMILLE_AS_PERCENT,
       ),
     ],
   },

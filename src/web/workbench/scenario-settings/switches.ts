@@ -2,7 +2,7 @@ import type { ClusterConfig, FailureDetectionConfig } from '../../../sim/aurora/
 import type { WorkloadConfig } from '../../../sim/database/workload.ts';
 import { formatNumber } from '../../../text/format.ts';
 
-interface Switch<T> {
+interface SettingDefinition<T> {
   readonly id: string;
   readonly label: string;
   /** What it does, in a sentence that stands beside it. */
@@ -12,7 +12,7 @@ interface Switch<T> {
 }
 
 /** A number as people say it: milliseconds rather than microseconds, per cent rather than parts. */
-export interface NumberSwitch extends Switch<number> {
+export interface NumberSetting extends SettingDefinition<number> {
   readonly kind: 'number';
   readonly unit: string;
   readonly min: number;
@@ -21,31 +21,31 @@ export interface NumberSwitch extends Switch<number> {
   readonly digits: number;
 }
 
-export interface ToggleSwitch extends Switch<boolean> {
+export interface ToggleSetting extends SettingDefinition<boolean> {
   readonly kind: 'toggle';
 }
 
-export interface ChoiceSwitch extends Switch<string> {
+export interface ChoiceSetting extends SettingDefinition<string> {
   readonly kind: 'choice';
-  readonly options: readonly Option[];
+  readonly options: readonly ChoiceOption[];
 }
 
-interface Option {
+interface ChoiceOption {
   readonly value: string;
   readonly label: string;
   readonly description: string;
 }
 
-export type AnySwitch = NumberSwitch | ToggleSwitch | ChoiceSwitch;
+export type AnySetting = NumberSetting | ToggleSetting | ChoiceSetting;
 
 /** Settings that are decided together, under one heading. */
-export interface SwitchGroup {
+export interface SettingGroup {
   readonly title: string;
-  readonly switches: readonly AnySwitch[];
+  readonly settings: readonly AnySetting[];
 }
 
 /** One number inside a configuration. */
-interface Place<T> {
+interface ConfigAccessor<T> {
   readonly id: string;
   read(config: ClusterConfig): T;
   write(config: ClusterConfig, value: T): ClusterConfig;
@@ -53,19 +53,21 @@ interface Place<T> {
 
 type KeyOf<C, T> = { [K in keyof C]: C[K] extends T ? K : never }[keyof C] & string;
 
-export const configField = (key: KeyOf<ClusterConfig, number>): Place<number> => ({
+export const configField = (key: KeyOf<ClusterConfig, number>): ConfigAccessor<number> => ({
   id: key,
   read: (config) => config[key],
   write: (config, value) => ({ ...config, [key]: value }),
 });
 
-export const ofDetection = (key: KeyOf<FailureDetectionConfig, number>): Place<number> => ({
+export const detectionField = (
+  key: KeyOf<FailureDetectionConfig, number>,
+): ConfigAccessor<number> => ({
   id: `detection.${key}`,
   read: ({ detection }) => detection[key],
   write: (config, value) => ({ ...config, detection: { ...config.detection, [key]: value } }),
 });
 
-export const ofWorkload = (key: KeyOf<WorkloadConfig, number>): Place<number> => ({
+export const workloadField = (key: KeyOf<WorkloadConfig, number>): ConfigAccessor<number> => ({
   id: `workload.${key}`,
   read: ({ workload }) => workload[key],
   write: (config, value) => ({ ...config, workload: { ...config.workload, [key]: value } }),
@@ -76,43 +78,43 @@ interface SettingText {
   readonly description: string;
 }
 
-interface Measure {
+interface DisplayUnit {
   readonly unit: string;
   /** How many of the configuration's own unit make one of this. */
   readonly per: number;
   readonly digits: number;
 }
 
-const COUNT: Measure = { unit: '', per: 1, digits: 0 };
-export const PERCENT_OF_MILLION: Measure = { unit: '%', per: 10_000, digits: 4 };
-export const PERCENT_OF_THOUSAND: Measure = { unit: '%', per: 10, digits: 1 };
-export const MILLISECONDS: Measure = { unit: 'ms', per: 1_000, digits: 3 };
-export const GIGABYTES: Measure = { unit: 'GB', per: 1_000_000_000, digits: 6 };
+const COUNT: DisplayUnit = { unit: '', per: 1, digits: 0 };
+export const PPM_AS_PERCENT: DisplayUnit = { unit: '%', per: 10_000, digits: 4 };
+export const PERMILLE_AS_PERCENT: DisplayUnit = { unit: '%', per: 10, digits: 1 };
+export const MILLISECONDS: DisplayUnit = { unit: 'ms', per: 1_000, digits: 3 };
+export const GIGABYTES: DisplayUnit = { unit: 'GB', per: 1_000_000_000, digits: 6 };
 
 /** A number between two others, all of them in the configuration's own unit. */
-export function number(
-  place: Place<number>,
+export function numberSetting(
+  accessor: ConfigAccessor<number>,
   [min, max]: readonly [number, number],
   { label, description }: SettingText,
-  { unit, per, digits }: Measure = COUNT,
-): NumberSwitch {
+  { unit, per, digits }: DisplayUnit = COUNT,
+): NumberSetting {
   return {
     kind: 'number',
-    id: place.id,
+    id: accessor.id,
     label,
     description,
     unit,
     digits,
     min: min / per,
     max: max / per,
-    read: (config) => place.read(config) / per,
-    write: (config, value) => place.write(config, Math.round(value * per)),
+    read: (config) => accessor.read(config) / per,
+    write: (config, value) => accessor.write(config, Math.round(value * per)),
   };
 }
 
 /** What a text means for a number, or a sentence about what it should be. */
-export function readNumber(
-  { min, max, digits, unit }: Pick<NumberSwitch, 'min' | 'max' | 'digits' | 'unit'>,
+export function parseNumberSetting(
+  { min, max, digits, unit }: Pick<NumberSetting, 'min' | 'max' | 'digits' | 'unit'>,
   text: string,
 ): { readonly value: number } | { readonly problem: string } {
   const value = Number(text.trim().replace(',', '.'));
@@ -121,7 +123,7 @@ export function readNumber(
   if (text.trim() !== '' && value >= min && value <= max && fits) return { value };
   const kind = digits === 0 ? 'Enter a whole number' : 'Enter a number';
   const suffix = unit === '' || unit === '%' ? unit : ` ${unit}`;
-  const shown = (end: number): string =>
-    formatNumber(end, { maximumFractionDigits: digits }) + suffix;
-  return { problem: `${kind} from ${shown(min)} to ${shown(max)}.` };
+  const formatLimit = (limit: number): string =>
+    formatNumber(limit, { maximumFractionDigits: digits }) + suffix;
+  return { problem: `${kind} from ${formatLimit(min)} to ${formatLimit(max)}.` };
 }

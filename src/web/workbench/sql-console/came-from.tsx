@@ -5,36 +5,36 @@ import { groupOfPage } from '../../../lessons/questions/newest-page.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../../sim/aurora/volume/topology.ts';
 import { formatCount, plural } from '../../../text/format.ts';
-import { useView } from '../hooks/page.ts';
-import { loadedLater } from '../kit/later.tsx';
+import { useClusterView } from '../hooks/page.ts';
+import { lazyComponent } from '../kit/later.tsx';
 import { TermText } from '../kit/term-text.tsx';
-import { To } from '../way/way.tsx';
+import { EntityLink } from '../way/way.tsx';
 import styles from './sql-console.module.css';
 
-const LazyPagesPath = loadedLater(async () => (await import('../way/pages-way.tsx')).RowLocation);
+const LazyPagesPath = lazyComponent(async () => (await import('../way/pages-way.tsx')).RowLocation);
 
 export type SqlResultOutcome = Extract<SqlOutcome, { readonly kind: 'result' }>;
 
 /** Whoever follows a way to a thing, which another panel shows, finds it open when they come back. */
 const expandedResults = new WeakSet<SqlResultOutcome>();
 
-interface CameFromProps {
+interface ResultSummaryProps {
   readonly endpoint: SqlHistoryEntry['endpoint'];
   readonly result: SqlResultOutcome;
 }
 
 /** In a line or two: how much there is, how long it took, who had it, and where it is. */
-export function CameFrom({ endpoint, result }: CameFromProps) {
+export function ResultSummary({ endpoint, result }: ResultSummaryProps) {
   const { tables, response, pages } = result;
-  const view = useView();
+  const view = useClusterView();
   const [isOpen, setOpen] = useState(expandedResults.has(result));
-  const turn = (): void => {
+  const toggle = (): void => {
     if (isOpen) expandedResults.delete(result);
     else expandedResults.add(result);
     setOpen(!isOpen);
   };
   const last = tables.at(-1);
-  const place = view && placeText(result, view);
+  const locationText = view && rowLocationText(result, view);
   return (
     <>
       <p className={styles['by']}>
@@ -45,12 +45,12 @@ export function CameFrom({ endpoint, result }: CameFromProps) {
           </>
         ) : (
           <>
-            {last?.message} <Committed result={result} />
+            {last?.message} <CommitSummary result={result} />
           </>
         )}{' '}
-        {place ? (
-          <button type="button" aria-expanded={isOpen} onClick={turn}>
-            {place}
+        {locationText ? (
+          <button type="button" aria-expanded={isOpen} onClick={toggle}>
+            {locationText}
           </button>
         ) : null}
       </p>
@@ -60,13 +60,13 @@ export function CameFrom({ endpoint, result }: CameFromProps) {
 }
 
 /** What was written has a way of its own. */
-const Committed = ({ result: { response } }: Pick<CameFromProps, 'result'>) =>
+const CommitSummary = ({ result: { response } }: Pick<ResultSummaryProps, 'result'>) =>
   response.txn === null ? null : (
     <>
       Committed in {formatShortDuration(response.latencyUs)}, as{' '}
-      <To kind="transaction" id={response.txn}>
+      <EntityLink kind="transaction" id={response.txn}>
         transaction {response.txn}
-      </To>
+      </EntityLink>
       .
     </>
   );
@@ -77,18 +77,20 @@ function sourceText(
 ): string {
   if (from === RESTORED_INSTANCE_ID) return ', from the restored volume.';
   if (waits?.at(-1)?.type === 'forward-answered') return `, forwarded through ${from}.`;
-  const who = endpoint === CLUSTER_ENDPOINT ? 'the writer' : from;
-  return fetchedPage ? `: ${who} read the page from storage.` : `, from ${who}’s buffer cache.`;
+  const source = endpoint === CLUSTER_ENDPOINT ? 'the writer' : from;
+  return fetchedPage
+    ? `: ${source} read the page from storage.`
+    : `, from ${source}’s buffer cache.`;
 }
 
 /** The page of the rows, or how many such rows may be on; null where none were looked for. */
-function placeText({ pages, tables }: SqlResultOutcome, view: ClusterView): string | null {
+function rowLocationText({ pages, tables }: SqlResultOutcome, view: ClusterView): string | null {
   const leaves = pages.filter(({ kind }) => kind === 'leaf');
   const [leaf, other] = leaves;
   if (!leaf) return null;
   if (other) return `Matching rows can be on ${formatCount(leaves.length, 'page')}.`;
   const group = groupOfPage({ view }, leaf.page);
-  const place = `on page ${leaf.page}${group ? `, in protection group ${group.id}` : ''}.`;
-  if (leaf.transaction === null) return `A matching row would be ${place}`;
-  return `${plural(Math.max(1, tables[0]?.rows.length ?? 0), 'The row is', 'The rows are')} ${place}`;
+  const locationText = `on page ${leaf.page}${group ? `, in protection group ${group.id}` : ''}.`;
+  if (leaf.transaction === null) return `A matching row would be ${locationText}`;
+  return `${plural(Math.max(1, tables[0]?.rows.length ?? 0), 'The row is', 'The rows are')} ${locationText}`;
 }

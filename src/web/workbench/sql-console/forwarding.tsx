@@ -8,41 +8,55 @@ import { usePage } from '../hooks/page.ts';
 import { Term } from '../kit/term.tsx';
 import styles from './forwarding.module.css';
 
-const LEVELS = ['eventual', 'session', 'global'] as const;
-const SET = /^set [^;]*aurora_replica_read_consistency[^;]*;\s*/i;
-const CHANGE = /^(insert|replace|update|delete)\b/i;
+const CONSISTENCY_LEVELS = ['eventual', 'session', 'global'] as const;
+const SET_CONSISTENCY_PATTERN = /^set [^;]*aurora_replica_read_consistency[^;]*;\s*/i;
+const DML_PATTERN = /^(insert|replace|update|delete)\b/i;
 
 /** Below an answer: what it waited for at the replica, and the way to the other levels. */
-export function Forwarding({ entry: { text, outcome } }: { readonly entry: SqlHistoryEntry }) {
+export function WriteForwardingDetails({
+  entry: { text, outcome },
+}: {
+  readonly entry: SqlHistoryEntry;
+}) {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // Its code may come after the history has scrolled to the newest answer.
     box.current?.closest('article:last-child')?.scrollIntoView({ block: 'end' });
   }, []);
   const waits = outcome.kind === 'result' ? outcome.response.waits : undefined;
-  if (!waits && !CHANGE.test(text)) return null;
+  if (!waits && !DML_PATTERN.test(text)) return null;
   return (
     <div ref={box} className={styles['forwarding']}>
       {waits ? (
-        <Waits waits={waits} text={text} />
+        <ReplicaWaitList waits={waits} text={text} />
       ) : (
-        <Again text={text} level="session">
+        <RetryAtLevelButton text={text} level="session">
           Forward it to the writer
-        </Again>
+        </RetryAtLevelButton>
       )}
     </div>
   );
 }
 
 /** A read right after a write, which did not wait for it and has it all the same. */
-const isLucky = (wait: ReplicaWait, index: number, all: readonly ReplicaWait[]): boolean =>
+const sawOwnWriteByChance = (
+  wait: ReplicaWait,
+  index: number,
+  all: readonly ReplicaWait[],
+): boolean =>
   wait.type === 'read-admitted' &&
   wait.level === 'eventual' &&
   wait.written > 0 &&
   wait.written <= wait.vdl &&
   all[index - 1]?.type === 'forward-answered';
 
-function Waits({ waits, text }: { readonly waits: readonly ReplicaWait[]; readonly text: string }) {
+function ReplicaWaitList({
+  waits,
+  text,
+}: {
+  readonly waits: readonly ReplicaWait[];
+  readonly text: string;
+}) {
   // Against at least a round trip and a commit, so that the bars of two answers can be compared.
   const fullUs = Math.max(2_500, ...waits.map(({ waitedUs }) => waitedUs));
   const read = waits.find((each) => each.type === 'read-admitted');
@@ -51,21 +65,21 @@ function Waits({ waits, text }: { readonly waits: readonly ReplicaWait[]; readon
       <ul aria-label="Wait times on the replica">
         {waits.map((wait, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: waits keep the order of their statements.
-          <Wait key={index} wait={wait} fullUs={fullUs} />
+          <ReplicaWaitRow key={index} wait={wait} fullUs={fullUs} />
         ))}
       </ul>
-      {waits.some(isLucky) ? (
+      {waits.some(sawOwnWriteByChance) ? (
         <p>
           This time your write reached the replica before your read. That order is not guaranteed,
           so try the statements again.
         </p>
       ) : null}
-      {read && SET.test(text) ? (
+      {read && SET_CONSISTENCY_PATTERN.test(text) ? (
         <p className={styles['others']}>
-          {LEVELS.filter((level) => level !== read.level).map((level) => (
-            <Again key={level} text={text} level={level}>
+          {CONSISTENCY_LEVELS.filter((level) => level !== read.level).map((level) => (
+            <RetryAtLevelButton key={level} text={text} level={level}>
               Try {level} consistency
-            </Again>
+            </RetryAtLevelButton>
           ))}
         </p>
       ) : null}
@@ -73,7 +87,7 @@ function Waits({ waits, text }: { readonly waits: readonly ReplicaWait[]; readon
   );
 }
 
-function Wait({ wait, fullUs }: { readonly wait: ReplicaWait; readonly fullUs: Micros }) {
+function ReplicaWaitRow({ wait, fullUs }: { readonly wait: ReplicaWait; readonly fullUs: Micros }) {
   const { kind, waitedUs, replica } = wait;
   const isRead = wait.type === 'read-admitted';
   return (
@@ -98,25 +112,25 @@ function Wait({ wait, fullUs }: { readonly wait: ReplicaWait; readonly fullUs: M
   );
 }
 
-interface AgainProps {
+interface RetryAtLevelButtonProps {
   readonly text: string;
   readonly level: ReadConsistency;
   readonly children: ReactNode;
 }
 
 /** Puts the same statements into the box, at a level. */
-function Again({ text, level, children }: AgainProps) {
+function RetryAtLevelButton({ text, level, children }: RetryAtLevelButtonProps) {
   const { store } = usePage();
-  const offer = (): void => {
+  const fillDraft = (): void => {
     const { activeSession, setDraft } = store.getState();
     setDraft(
       activeSession,
-      `${printStatement({ kind: 'set-consistency', level })};\n${text.replace(SET, '')}`,
+      `${printStatement({ kind: 'set-consistency', level })};\n${text.replace(SET_CONSISTENCY_PATTERN, '')}`,
     );
     document.getElementById('sql')?.focus();
   };
   return (
-    <button type="button" onClick={offer}>
+    <button type="button" onClick={fillDraft}>
       {children}
     </button>
   );

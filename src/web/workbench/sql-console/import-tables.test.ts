@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createPausedTestApp } from '../../../app/app.testkit.ts';
 import { MAX_IMPORT_ROWS } from '../../../sql/import/tables.ts';
-import { importTables, tablesIn } from './import-tables.ts';
+import { importTables, planFileImport } from './import-tables.ts';
 
 /** What the page says of a file, and what a question is answered afterwards. */
 async function dropped(name: string, text: string, question: string) {
@@ -166,7 +166,7 @@ it('has room for as many rows as it says, and names the limit beyond', async () 
     `t.csv: imported 1 table with ${MAX_IMPORT_ROWS} rows.`,
     [[MAX_IMPORT_ROWS]],
   ]);
-  expect(await tablesIn('t.csv', sheetOf(MAX_IMPORT_ROWS + 1))).toMatchObject({
+  expect(await planFileImport('t.csv', sheetOf(MAX_IMPORT_ROWS + 1))).toMatchObject({
     tables: [],
     warnings: [expect.stringContaining(`The limit is ${MAX_IMPORT_ROWS} rows per file`)],
   });

@@ -9,7 +9,7 @@ import { importSqlDump } from '../../../sql/import/dump.ts';
 import type { ImportPlan } from '../../../sql/import/tables.ts';
 import { formatCount } from '../../../text/format.ts';
 
-type Around = Pick<AppServices, 'player' | 'store' | 'sqlRunner'>;
+type ImportContext = Pick<AppServices, 'player' | 'store' | 'sqlRunner'>;
 
 const STEP_US = 20_000;
 /** A script that is not answered in so many steps waits for somebody. */
@@ -22,37 +22,37 @@ interface Failure {
 }
 
 const INTERRUPTED: Failure = { message: 'Another action interrupted the import.', isFatal: true };
-const SILENT: Failure = { message: 'The database did not respond.', isFatal: true };
+const NO_RESPONSE: Failure = { message: 'The database did not respond.', isFatal: true };
 
 /** Spreadsheets separate by what their language leaves free, and may say so in a first line. */
 function parseDelimited(text: string): readonly (readonly string[])[] {
   const [directive = '', separator] = /^sep=(.)\r?\n/i.exec(text) ?? [];
   const rest = text.slice(directive.length);
-  const [head = ''] = rest.replace(/"[^"]*"/g, '').split(/[\r\n]/, 1);
-  const likeliest = greatest([',', ';', '\t'], (each: string) => head.split(each).length);
+  const [firstLine = ''] = rest.replace(/"[^"]*"/g, '').split(/[\r\n]/, 1);
+  const likeliest = greatest([',', ';', '\t'], (each: string) => firstLine.split(each).length);
   return dsvFormat(separator ?? likeliest ?? ',').parseRows(rest);
 }
 
-const nameOf = (fileName: string): string =>
+const nameFromFile = (fileName: string): string =>
   fileName
     .replace(/\.\w+$|`/g, '')
     .trim()
     .slice(0, 60) || 'sheet';
 
 /** What a `.sql` or `.csv` file has of tables that fit. */
-export const tablesIn = (fileName: string, text: string): Promise<ImportPlan> =>
+export const planFileImport = (fileName: string, text: string): Promise<ImportPlan> =>
   /\.sql$/i.test(fileName)
     ? importSqlDump(text)
-    : importCsvRows(nameOf(fileName), parseDelimited(text));
+    : importCsvRows(nameFromFile(fileName), parseDelimited(text));
 
-const lastOutcome = ({ store }: Around, id: number) =>
+const lastOutcome = ({ store }: ImportContext, id: number) =>
   store
     .getState()
     .sessions.find((session) => session.id === id)
     ?.history.at(-1)?.outcome;
 
 /** Runs a script in a session, and lets time pass until it is answered. Gives what went wrong, or null. */
-async function run(page: Around, id: number, script: string): Promise<Failure | null> {
+async function runScript(page: ImportContext, id: number, script: string): Promise<Failure | null> {
   const { player, store, sqlRunner } = page;
   store.getState().setDraft(id, script);
   await sqlRunner.run(id);
@@ -61,22 +61,22 @@ async function run(page: Around, id: number, script: string): Promise<Failure | 
     if (!(await player.settled())) return INTERRUPTED;
     sqlRunner.refresh();
   }
-  const came = lastOutcome(page, id);
-  if (came?.kind === 'result') return null;
-  return came?.kind === 'problem' ? { message: came.message, isFatal: false } : SILENT;
+  const outcome = lastOutcome(page, id);
+  if (outcome?.kind === 'result') return null;
+  return outcome?.kind === 'problem' ? { message: outcome.message, isFatal: false } : NO_RESPONSE;
 }
 
-async function runAll(page: Around, id: number, scripts: readonly string[]) {
+async function runScripts(page: ImportContext, id: number, scripts: readonly string[]) {
   for (const script of scripts) {
-    const problem = await run(page, id, script);
+    const problem = await runScript(page, id, script);
     if (problem !== null) return problem;
   }
   return null;
 }
 
 /** Uses the database of this name, or with a number behind it the first that has none of the tables to be made. */
-async function usedDatabase(
-  page: Around,
+async function selectDatabase(
+  page: ImportContext,
   id: number,
   requestedName: string,
   tables: ImportPlan['tables'],
@@ -84,22 +84,22 @@ async function usedDatabase(
   for (let number = 1; ; number++) {
     const database = number === 1 ? requestedName : `${requestedName}_${number}`;
     const script = `CREATE DATABASE IF NOT EXISTS ${printIdentifier(database)}; USE ${printIdentifier(database)}; SHOW TABLES`;
-    const refused = await run(page, id, script);
-    const came = lastOutcome(page, id);
-    const existing = (came?.kind === 'result' && came.tables.at(-1)?.rows.flat()) || [];
+    const failure = await runScript(page, id, script);
+    const outcome = lastOutcome(page, id);
+    const existing = (outcome?.kind === 'result' && outcome.tables.at(-1)?.rows.flat()) || [];
     const isTaken = tables.some(
       (table) => table.hasCreate && existing.some((other) => isSameName(`${other}`, table.name)),
     );
-    if (refused !== null || !isTaken) return { database, refused };
+    if (failure !== null || !isTaken) return { database, failure };
   }
 }
 
 /** A table that is refused keeps no other from going in. */
-async function runTables(page: Around, id: number, tables: ImportPlan['tables']) {
+async function runTables(page: ImportContext, id: number, tables: ImportPlan['tables']) {
   const imported: ImportPlan['tables'][0][] = [];
   const problems: string[] = [];
   for (const table of tables) {
-    const problem = await runAll(page, id, table.scripts);
+    const problem = await runScripts(page, id, table.scripts);
     if (problem === null) imported.push(table);
     else problems.push(`Table ${table.name} was not fully imported. ${problem.message}`);
     if (problem?.isFatal) break;
@@ -108,12 +108,16 @@ async function runTables(page: Around, id: number, tables: ImportPlan['tables'])
 }
 
 /** Makes tables of a file, in the database that it uses or one of its name, in a session of its own, and says what came of it. */
-export async function importTables(page: Around, fileName: string, text: string): Promise<void> {
+export async function importTables(
+  page: ImportContext,
+  fileName: string,
+  text: string,
+): Promise<void> {
   const { toast, openSession, setDraft, setLanding, showPanel } = page.store.getState();
-  const { database, tables, warnings } = await tablesIn(fileName, text);
+  const { database, tables, warnings } = await planFileImport(fileName, text);
   if (tables.length === 0) {
-    const why = warnings[0] ?? 'The file has no CREATE TABLE statement.';
-    toast(`No tables were imported from ${fileName}. ${why}`, {
+    const reason = warnings[0] ?? 'The file has no CREATE TABLE statement.';
+    toast(`No tables were imported from ${fileName}. ${reason}`, {
       tone: 'problem',
       details: warnings,
     });
@@ -123,17 +127,17 @@ export async function importTables(page: Around, fileName: string, text: string)
   showPanel('sql');
   page.player.pause();
   const id = openSession(CLUSTER_ENDPOINT);
-  const requestedName = database ?? nameOf(fileName);
-  const { database: used, refused } = await usedDatabase(page, id, requestedName, tables);
+  const requestedName = database ?? nameFromFile(fileName);
+  const { database: used, failure } = await selectDatabase(page, id, requestedName, tables);
   const { whole: imported, problems } =
-    refused === null
+    failure === null
       ? await runTables(page, id, tables)
-      : { whole: [], problems: [refused.message] };
+      : { whole: [], problems: [failure.message] };
   if (imported[0]) setDraft(id, `SELECT * FROM ${printIdentifier(imported[0].name)} LIMIT 10`);
   const details = [...problems, ...warnings];
   const rows = sum(imported, (table) => table.rows);
   const where = used === requestedName ? '' : ` into database ${used}`;
-  const done = `${fileName}: imported ${formatCount(imported.length, 'table')} with ${formatCount(rows, 'row')}${where}.`;
-  if (details.length === 0) toast(done);
-  else toast(`${done} Some parts were changed or skipped.`, { tone: 'problem', details });
+  const message = `${fileName}: imported ${formatCount(imported.length, 'table')} with ${formatCount(rows, 'row')}${where}.`;
+  if (details.length === 0) toast(message);
+  else toast(`${message} Some parts were changed or skipped.`, { tone: 'problem', details });
 }

@@ -3,17 +3,19 @@ import { isLookingForWriter } from '../../../app/answers/hindrance.ts';
 import type { ResultTable, SqlHistoryEntry, SqlSession } from '../../../app/store/app-store.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../../sim/aurora/volume/topology.ts';
-import { useApp, useCommand, usePage, useSummary } from '../hooks/page.ts';
+import { useAppState, useCommand, usePage, useRunSummary } from '../hooks/page.ts';
 import { useElementSize } from '../hooks/use-element-size.ts';
-import { loadedLater } from '../kit/later.tsx';
+import { lazyComponent } from '../kit/later.tsx';
 import { keepFocusInRegion } from '../layout/regions.ts';
-import { CameFrom, type SqlResultOutcome } from './came-from.tsx';
+import { ResultSummary, type SqlResultOutcome } from './came-from.tsx';
 import styles from './sql-console.module.css';
 
-const LazyExplainPath = loadedLater(
+const LazyExplainPath = lazyComponent(
   async () => (await import('../way/pages-way.tsx')).ExplainRowLocation,
 );
-const Forwarding = loadedLater(async () => (await import('./forwarding.tsx')).Forwarding);
+const WriteForwardingDetails = lazyComponent(
+  async () => (await import('./forwarding.tsx')).WriteForwardingDetails,
+);
 
 const EXAMPLES: readonly (readonly [label: string, sql: string])[] = [
   ['Read one order', 'SELECT * FROM orders WHERE id = 1010'],
@@ -27,7 +29,7 @@ const EXAMPLES: readonly (readonly [label: string, sql: string])[] = [
 export function SessionHistory({ session }: { readonly session: SqlSession }) {
   const box = useRef<HTMLDivElement>(null);
   const { history } = session;
-  const waits = useSummary(({ view }) =>
+  const waitingText = useRunSummary(({ view }) =>
     view && isLookingForWriter(session, view) ? 'looking for the writer' : 'waiting for a response',
   );
   const lastWaiting = history.findLast(isWaiting);
@@ -44,8 +46,10 @@ export function SessionHistory({ session }: { readonly session: SqlSession }) {
         <Entry
           key={entry.id}
           entry={entry}
-          offersSkip={entry === lastWaiting}
-          waits={isWaiting(history[i - 1]) ? 'waiting for the previous statement' : waits}
+          showsSkip={entry === lastWaiting}
+          waitingText={
+            isWaiting(history[i - 1]) ? 'waiting for the previous statement' : waitingText
+          }
         />
       ))}
     </div>
@@ -56,7 +60,7 @@ const isWaiting = (entry: SqlHistoryEntry | undefined): boolean =>
   entry?.outcome.kind === 'waiting';
 
 /** True if the statement was forwarded or held, or was refused by a replica that could forward it. */
-const isOfForwarding = ({ outcome }: SqlHistoryEntry): boolean =>
+const involvesForwarding = ({ outcome }: SqlHistoryEntry): boolean =>
   outcome.kind === 'result'
     ? 'waits' in outcome.response
     : outcome.kind === 'problem' && outcome.canForward === true;
@@ -97,11 +101,11 @@ const ENDPOINT_NAMES: Readonly<Record<string, string>> = {
 interface EntryProps {
   readonly entry: SqlHistoryEntry;
   /** What it does while there is no answer. */
-  readonly waits: string;
-  readonly offersSkip: boolean;
+  readonly waitingText: string;
+  readonly showsSkip: boolean;
 }
 
-function Entry({ entry, waits, offersSkip }: EntryProps) {
+function Entry({ entry, waitingText, showsSkip }: EntryProps) {
   const { text, endpoint, at, outcome } = entry;
   const endpointName = ENDPOINT_NAMES[endpoint] ?? endpoint;
   return (
@@ -114,29 +118,30 @@ function Entry({ entry, waits, offersSkip }: EntryProps) {
       </code>
       {outcome.kind === 'waiting' ? (
         <p className={styles['by']}>
-          <span className={styles['waits']}>{waits}</span> {offersSkip ? <Skip /> : null}
+          <span className={styles['waits']}>{waitingText}</span>{' '}
+          {showsSkip ? <SkipAheadButton /> : null}
         </p>
       ) : outcome.kind === 'problem' ? (
         <p className={styles['problem']}>{outcome.message}</p>
       ) : (
         <QueryResponse endpoint={endpoint} result={outcome} />
       )}
-      {isOfForwarding(entry) ? <Forwarding entry={entry} /> : null}
+      {involvesForwarding(entry) ? <WriteForwardingDetails entry={entry} /> : null}
     </article>
   );
 }
 
 /** Seconds take an hour at the pace of messages, and on a phone the console covers the line of time. */
-function Skip() {
+function SkipAheadButton() {
   const skip = useCommand('skip');
-  const isEnabled = useApp(() => skip.enabled() === true);
+  const isEnabled = useAppState(() => skip.enabled() === true);
   if (!isEnabled) return null;
-  const pressed = (): void => {
+  const onClick = (): void => {
     keepFocusInRegion();
     void skip.run();
   };
   return (
-    <button type="button" className={styles['skip']} onClick={pressed}>
+    <button type="button" className={styles['skip']} onClick={onClick}>
       Skip ahead
     </button>
   );
@@ -163,7 +168,7 @@ function QueryResponse({ endpoint, result }: QueryResponseProps) {
           <Result key={index} table={table} isLast={index === tables.length - 1} />
         ),
       )}
-      {tables.at(-1)?.isExplain ? null : <CameFrom endpoint={endpoint} result={result} />}
+      {tables.at(-1)?.isExplain ? null : <ResultSummary endpoint={endpoint} result={result} />}
     </>
   );
 }
@@ -197,9 +202,9 @@ function Result({ table: { columns, rows, message }, isLast }: ResultProps) {
               </tr>
             </thead>
             <tbody>
-              {rows.map((row, place) => (
+              {rows.map((row, rowIndex) => (
                 // biome-ignore lint/suspicious/noArrayIndexKey: an answer stays as it is, and rows may be alike.
-                <tr key={place}>
+                <tr key={rowIndex}>
                   {row.map((cell, index) => (
                     // biome-ignore lint/suspicious/noArrayIndexKey: the same.
                     <td key={index} data-null={cell === null || undefined}>

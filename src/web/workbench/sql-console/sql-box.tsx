@@ -4,19 +4,19 @@ import { submitSqlDraft } from '../../../app/answers/answering.ts';
 import type { SqlSession } from '../../../app/store/app-store.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { nodeStatus } from '../../../status/components/machines.ts';
-import { usePage, useView } from '../hooks/page.ts';
+import { useClusterView, usePage } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import styles from './sql-console.module.css';
-import { More, Steady, WriteOne } from './traffic.tsx';
+import { LoadOptionsButton, SingleWriteButton, SteadyLoadToggle } from './traffic.tsx';
 
 /** Run where nothing was typed. */
 const EXAMPLE = 'SELECT * FROM orders\nWHERE id = 1010';
 
 /** Where SQL is typed. Enter runs it, Shift+Enter makes a new line, the up arrow brings back what was. */
-export function SqlBox({ session }: { readonly session: SqlSession }) {
+export function SqlEditor({ session }: { readonly session: SqlSession }) {
   const page = usePage();
   const { store } = page;
-  const recall = useRecall(session);
+  const recall = useHistoryRecall(session);
   const { id, draft } = session;
 
   const submit = (event?: FormEvent): void => {
@@ -35,8 +35,8 @@ export function SqlBox({ session }: { readonly session: SqlSession }) {
   return (
     <form className={styles['box']} onSubmit={submit}>
       <div className={styles['to']}>
-        <Endpoint session={session} />
-        <More />
+        <EndpointSelect session={session} />
+        <LoadOptionsButton />
       </div>
       <label>
         <span className="visually-hidden">SQL</span>
@@ -54,29 +54,29 @@ export function SqlBox({ session }: { readonly session: SqlSession }) {
         />
       </label>
       <div className={styles['send']}>
-        <Button kind="primary" submits>
+        <Button kind="primary" isSubmit>
           Run
         </Button>
-        <WriteOne />
-        <Steady />
+        <SingleWriteButton />
+        <SteadyLoadToggle />
       </div>
     </form>
   );
 }
 
-const nameOf = ({ id, role }: InstanceView): string => {
+const instanceLabel = ({ id, role }: InstanceView): string => {
   if (role === 'replica') return `replica ${id}`;
   return `${id}, the ${role === 'zombie' ? 'old ' : ''}writer`;
 };
 
 function instanceText(instance: InstanceView): string {
   const { tone, label } = nodeStatus(instance);
-  return `${nameOf(instance)}${tone === 'well' ? '' : ` (${label})`}`;
+  return `${instanceLabel(instance)}${tone === 'well' ? '' : ` (${label})`}`;
 }
 
-function Endpoint({ session }: { readonly session: SqlSession }) {
+function EndpointSelect({ session }: { readonly session: SqlSession }) {
   const { store } = usePage();
-  const view = useView();
+  const view = useClusterView();
   return (
     <label className={styles['endpoint']}>
       <span className="visually-hidden">Send to</span>
@@ -98,7 +98,7 @@ function Endpoint({ session }: { readonly session: SqlSession }) {
 }
 
 /** Walks through what was typed before, without losing what is being typed now. */
-function useRecall({ id, draft, history }: SqlSession) {
+function useHistoryRecall({ id, draft, history }: SqlSession) {
   const { store } = usePage();
   const at = useRef<number | null>(null);
   const unsent = useRef('');
@@ -111,14 +111,14 @@ function useRecall({ id, draft, history }: SqlSession) {
   const move = ({ key, currentTarget }: KeyboardEvent<HTMLTextAreaElement>): boolean => {
     const { selectionStart, selectionEnd, value } = currentTarget;
     const oneLine = !value.includes('\n');
-    const here = at.current ?? history.length;
-    if (key === 'ArrowUp' && here > 0 && (oneLine || selectionEnd === 0)) show(here - 1);
+    const current = at.current ?? history.length;
+    if (key === 'ArrowUp' && current > 0 && (oneLine || selectionEnd === 0)) show(current - 1);
     else if (
       key === 'ArrowDown' &&
       at.current !== null &&
       (oneLine || selectionStart === value.length)
     )
-      show(here + 1);
+      show(current + 1);
     else return false;
     return true;
   };

@@ -1,20 +1,20 @@
 import { X } from 'lucide-react';
 import { closeSqlSession } from '../../../app/commands/acts.ts';
 import { sessionNumber } from '../../../app/store/sql-sessions.ts';
-import { useApp, usePage } from '../hooks/page.ts';
+import { useAppState, usePage } from '../hooks/page.ts';
 import { IconButton } from '../kit/button.tsx';
 import { Tab, TabList } from '../kit/tabs.tsx';
 import { SessionHistory } from './session-history.tsx';
-import { SqlBox } from './sql-box.tsx';
+import { SqlEditor } from './sql-box.tsx';
 import styles from './sql-console.module.css';
 
 /** What somebody has asked the database, and a box to ask it more. */
 export function SqlConsole() {
-  const active = useApp((state) => state.activeSession);
-  const session = useApp(({ sessions }) => sessions.find(({ id }) => id === active));
-  const isOneOfMany = useApp(({ sessions }) => sessions.length > 1);
+  const active = useAppState((state) => state.activeSession);
+  const session = useAppState(({ sessions }) => sessions.find(({ id }) => id === active));
+  const hasTabs = useAppState(({ sessions }) => sessions.length > 1);
   if (!session) return null;
-  const ofTab = {
+  const tabPanelProps = {
     role: 'tabpanel',
     id: `sessions-${active}-panel`,
     'aria-labelledby': `sessions-${active}-tab`,
@@ -22,19 +22,19 @@ export function SqlConsole() {
   return (
     <div className={styles['console']}>
       <h2 className="visually-hidden">Console</h2>
-      {isOneOfMany ? <Sessions /> : null}
-      <div className={styles['session']} {...(isOneOfMany ? ofTab : {})}>
+      {hasTabs ? <SessionTabs /> : null}
+      <div className={styles['session']} {...(hasTabs ? tabPanelProps : {})}>
         <SessionHistory session={session} />
-        <SqlBox key={active} session={session} />
+        <SqlEditor key={active} session={session} />
       </div>
     </div>
   );
 }
 
-function Sessions() {
+function SessionTabs() {
   const { player, store } = usePage();
-  const sessions = useApp((state) => state.sessions);
-  const active = useApp((state) => state.activeSession);
+  const sessions = useAppState((state) => state.sessions);
+  const active = useAppState((state) => state.activeSession);
   return (
     <div className={styles['head']}>
       <TabList label="Sessions">

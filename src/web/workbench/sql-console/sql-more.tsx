@@ -4,27 +4,27 @@ import type { ReactElement } from 'react';
 import { currentWorkload } from '../../../app/run/workload.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import { formatNumber } from '../../../text/format.ts';
-import { useApp, useCommand, usePage, useSummary } from '../hooks/page.ts';
-import { useIntervene } from '../hooks/use-perform.ts';
+import { useAppState, useCommand, usePage, useRunSummary } from '../hooks/page.ts';
+import { useApplyAct } from '../hooks/use-perform.ts';
 import styles from '../kit/menu.module.css';
-import { OpenedMenu } from '../kit/opened-menu.tsx';
+import { AutoOpenMenu } from '../kit/opened-menu.tsx';
 
 /** Transactions a second on offer. */
-const RATES = [20, 100, 400, 1_000, 4_000];
+const TPS_OPTIONS = [20, 100, 400, 1_000, 4_000];
 
 /** More sessions than this are more than anybody can watch. */
 const MAX_SESSIONS = 4;
 
 /** Other traffic than one write, how much of it there is, and another session. */
-export function SqlMore({ trigger }: { readonly trigger: ReactElement }) {
+export function LoadOptionsMenu({ trigger }: { readonly trigger: ReactElement }) {
   const { store } = usePage();
-  const canOpen = useApp(({ sessions }) => sessions.length < MAX_SESSIONS);
+  const canOpen = useAppState(({ sessions }) => sessions.length < MAX_SESSIONS);
   return (
-    <OpenedMenu trigger={trigger} label="Load and session options" region="panel">
-      <Once id="read" />
-      <Once id="burst" />
+    <AutoOpenMenu trigger={trigger} label="Load and session options" region="panel">
+      <CommandItem id="read" />
+      <CommandItem id="burst" />
       <DropdownMenu.Separator className={styles['line']} />
-      <Rates />
+      <WorkloadRateItems />
       {canOpen ? (
         <>
           <DropdownMenu.Separator className={styles['line']} />
@@ -36,13 +36,13 @@ export function SqlMore({ trigger }: { readonly trigger: ReactElement }) {
           </DropdownMenu.Item>
         </>
       ) : null}
-    </OpenedMenu>
+    </AutoOpenMenu>
   );
 }
 
-function Once({ id }: { readonly id: string }) {
+function CommandItem({ id }: { readonly id: string }) {
   const command = useCommand(id);
-  useSummary((summary) => summary.view);
+  useRunSummary((summary) => summary.view);
   const enabled = command.enabled();
   return (
     <DropdownMenu.Item
@@ -59,13 +59,13 @@ function Once({ id }: { readonly id: string }) {
   );
 }
 
-function Rates() {
+function WorkloadRateItems() {
   const { player } = usePage();
-  const intervene = useIntervene();
-  useSummary((summary) => summary.interventions);
+  const intervene = useApplyAct();
+  useRunSummary((summary) => summary.interventions);
   const workload = currentWorkload(player);
   const { perSecond } = workload;
-  const offered = RATES.includes(perSecond) ? RATES : [perSecond, ...RATES];
+  const options = TPS_OPTIONS.includes(perSecond) ? TPS_OPTIONS : [perSecond, ...TPS_OPTIONS];
   return (
     <DropdownMenu.RadioGroup
       aria-label="Transactions per second"
@@ -75,7 +75,7 @@ function Rates() {
       }
     >
       <DropdownMenu.Label className={styles['label']}>Steady load</DropdownMenu.Label>
-      {offered.map((rate) => (
+      {options.map((rate) => (
         <DropdownMenu.RadioItem key={rate} value={String(rate)} className={styles['item']}>
           {formatNumber(rate)} transactions per second
           <DropdownMenu.ItemIndicator className={styles['check']}>

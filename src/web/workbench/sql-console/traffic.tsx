@@ -1,19 +1,19 @@
 import { Ellipsis } from 'lucide-react';
 import { currentWorkload } from '../../../app/run/workload.ts';
-import { useCommand, usePage, useSummary } from '../hooks/page.ts';
+import { useCommand, usePage, useRunSummary } from '../hooks/page.ts';
 import { Button, IconButton } from '../kit/button.tsx';
-import { OpensLater, openedLater } from '../kit/opens-later.tsx';
+import { LazyPopupTrigger, lazyPopup } from '../kit/opens-later.tsx';
 
-const SqlMore = openedLater(async () => (await import('./sql-more.tsx')).SqlMore);
+const LoadOptionsMenu = lazyPopup(async () => (await import('./sql-more.tsx')).LoadOptionsMenu);
 
 /** One write without typing. */
-export function WriteOne() {
+export function SingleWriteButton() {
   const command = useCommand('write');
-  useSummary((summary) => summary.view);
+  useRunSummary((summary) => summary.view);
   const enabled = command.enabled();
   return (
     <Button
-      keys={command.keys[0]}
+      shortcut={command.keys[0]}
       title={enabled === true ? command.title() : enabled}
       aria-disabled={enabled !== true}
       onClick={() => void command.run()}
@@ -24,14 +24,14 @@ export function WriteOne() {
 }
 
 /** Applications that write and read by themselves. */
-export function Steady() {
+export function SteadyLoadToggle() {
   const { player } = usePage();
   const command = useCommand('workload');
-  useSummary((summary) => summary.interventions);
-  useSummary((summary) => summary.position);
+  useRunSummary((summary) => summary.interventions);
+  useRunSummary((summary) => summary.position);
   return (
     <Button
-      keys={command.keys[0]}
+      shortcut={command.keys[0]}
       title={command.title()}
       aria-pressed={currentWorkload(player).on}
       onClick={() => void command.run()}
@@ -42,9 +42,9 @@ export function Steady() {
 }
 
 /** What is wanted less often. */
-export const More = () => (
-  <OpensLater
-    what={SqlMore}
+export const LoadOptionsButton = () => (
+  <LazyPopupTrigger
+    popup={LoadOptionsMenu}
     trigger={<IconButton label="Load and session options" icon={Ellipsis} aria-haspopup="menu" />}
   />
 );

@@ -1,41 +1,45 @@
 import { DropdownMenu } from 'radix-ui';
 import { Fragment, useState } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
-import { AT_HAND, actionsFor } from '../actions/actions.ts';
-import type { Action, ActionGroup } from '../actions/power-action.ts';
-import { foreseeable } from '../foresight/foreseeable.ts';
-import { MenuForesight } from '../foresight/menu-foresight.tsx';
-import { type PreviewPlacement, useForesight } from '../foresight/use-foresight.ts';
-import { useApp, useCommand, usePage, useView } from '../hooks/page.ts';
-import { useMedia } from '../hooks/use-media.ts';
-import { usePanel } from '../hooks/use-panel.ts';
-import { usePerform } from '../hooks/use-perform.ts';
-import { factsOf } from '../inspector/facts/facts.ts';
+import { INLINE_ACTION_COUNT, menuActionsFor } from '../actions/actions.ts';
+import type { MenuAction, MenuActionGroup } from '../actions/power-action.ts';
+import { previewableAct } from '../foresight/foreseeable.ts';
+import { MenuPreview } from '../foresight/menu-foresight.tsx';
+import { type PreviewPlacement, useActionPreview } from '../foresight/use-foresight.ts';
+import { useAppState, useClusterView, useCommand, usePage } from '../hooks/page.ts';
+import { useMediaQuery } from '../hooks/use-media.ts';
+import { useOpenPanel } from '../hooks/use-panel.ts';
+import { useRunMenuAction } from '../hooks/use-perform.ts';
+import { entityDetails } from '../inspector/facts/facts.ts';
 import styles from '../kit/menu.module.css';
 
 /** What stands together; what is mended keeps the place where it was broken. */
-const GROUPS: readonly (readonly ActionGroup[])[] = [['Workload'], ['Fault', 'Heal'], ['Change']];
+const MENU_SECTIONS: readonly (readonly MenuActionGroup[])[] = [
+  ['Workload'],
+  ['Fault', 'Heal'],
+  ['Change'],
+];
 
 /** The button that asked for the menu, else the one over the drawing; without either, the middle of the page. */
-const anchorOf = ({ id }: EntityRef): HTMLElement | null =>
+const findAnchorElement = ({ id }: EntityRef): HTMLElement | null =>
   document.querySelector<HTMLElement>('[data-opens-menu]:focus') ??
   document.querySelector<HTMLElement>(`[data-target="${CSS.escape(id)}"]`);
 
 /** Everything that can be done to one thing, beside that thing. */
-export function OpenActionMenu({ subject }: { readonly subject: EntityRef }) {
+export function ActionMenuPopup({ subject }: { readonly subject: EntityRef }) {
   const { store } = usePage();
-  const view = useView();
-  const perform = usePerform();
+  const view = useClusterView();
+  const perform = useRunMenuAction();
   // Without a pointer each item says below its name what it does, and a low window has room for items alone.
-  const hasFoot = useMedia('(hover: hover) and (min-height: 800px)');
-  const [anchor] = useState(() => anchorOf(subject));
+  const hasFooter = useMediaQuery('(hover: hover) and (min-height: 800px)');
+  const [anchor] = useState(() => findAnchorElement(subject));
   const box = anchor?.getBoundingClientRect();
   if (!view) return null;
   const isBelow = anchor?.hasAttribute('data-opens-menu') ?? false;
   // There the first of them stand beside the button.
-  const actions = actionsFor(view, subject).slice(isBelow ? AT_HAND : 0);
-  const place = hasFoot ? 'menu' : 'beside';
-  const choose = (action: Action): void => {
+  const actions = menuActionsFor(view, subject).slice(isBelow ? INLINE_ACTION_COUNT : 0);
+  const previewPlacement = hasFooter ? 'menu' : 'beside';
+  const onChoose = (action: MenuAction): void => {
     store.getState().select(subject);
     perform(action);
   };
@@ -75,12 +79,12 @@ export function OpenActionMenu({ subject }: { readonly subject: EntityRef }) {
             anchor?.focus();
           }}
         >
-          {GROUPS.map((kinds) => {
+          {MENU_SECTIONS.map((kinds) => {
             const sectionActions = actions.filter(({ group }) => kinds.includes(group));
             return sectionActions.length === 0 ? null : (
               <Fragment key={kinds.join()}>
                 {sectionActions.map((action) => (
-                  <Item key={action.id} {...{ action, place, choose }} />
+                  <ActionMenuItem key={action.id} {...{ action, previewPlacement, onChoose }} />
                 ))}
                 <DropdownMenu.Separator className={styles['line']} />
               </Fragment>
@@ -89,13 +93,13 @@ export function OpenActionMenu({ subject }: { readonly subject: EntityRef }) {
           {actions
             .filter(({ group }) => group === 'Inspect')
             .map((action) => (
-              <Item key={action.id} {...{ action, place, choose }} />
+              <ActionMenuItem key={action.id} {...{ action, previewPlacement, onChoose }} />
             ))}
-          <Looks subject={subject} />
-          {hasFoot ? (
-            <MenuForesight
-              first={actions.find((action) => foreseeable(action) !== null)}
-              all={actions}
+          <InspectMenuItems subject={subject} />
+          {hasFooter ? (
+            <MenuPreview
+              defaultAction={actions.find((action) => previewableAct(action) !== null)}
+              actions={actions}
             />
           ) : null}
         </DropdownMenu.Content>
@@ -105,12 +109,12 @@ export function OpenActionMenu({ subject }: { readonly subject: EntityRef }) {
 }
 
 /** Ways to look at it, and to let others look. */
-function Looks({ subject }: { readonly subject: EntityRef }) {
+function InspectMenuItems({ subject }: { readonly subject: EntityRef }) {
   const { store } = usePage();
-  const view = useView();
+  const view = useClusterView();
   const copyLink = useCommand('copy-link');
-  const panel = usePanel();
-  const isSelected = useApp(
+  const panel = useOpenPanel();
+  const isSelected = useAppState(
     ({ selection }) => selection?.kind === subject.kind && selection.id === subject.id,
   );
   const { select, requestChart, openPanel } = store.getState();
@@ -125,7 +129,7 @@ function Looks({ subject }: { readonly subject: EntityRef }) {
           Show in the Inspect panel
         </DropdownMenu.Item>
       )}
-      {view && factsOf(view, subject)?.chart ? (
+      {view && entityDetails(view, subject)?.statePath ? (
         <DropdownMenu.Item className={styles['item']} onSelect={() => inspect(requestChart)}>
           Show statechart
         </DropdownMenu.Item>
@@ -147,31 +151,33 @@ function Looks({ subject }: { readonly subject: EntityRef }) {
   );
 }
 
-interface ItemProps {
-  readonly action: Action;
+interface ActionMenuItemProps {
+  readonly action: MenuAction;
   /** Where it says what it would do. */
-  readonly place: PreviewPlacement;
-  choose(action: Action): void;
+  readonly previewPlacement: PreviewPlacement;
+  onChoose(action: MenuAction): void;
 }
 
 /** What cannot be done now can still be reached, and says why. */
-function Item({ action, place, choose }: ItemProps) {
-  const { label, keys, blocked, description } = action;
-  const previewHandlers = useForesight(foreseeable(action), place);
+function ActionMenuItem({ action, previewPlacement, onChoose }: ActionMenuItemProps) {
+  const { label, keys, disabledReason, description } = action;
+  const previewHandlers = useActionPreview(previewableAct(action), previewPlacement);
   return (
     <DropdownMenu.Item
       className={styles['item']}
-      aria-disabled={blocked !== undefined}
+      aria-disabled={disabledReason !== undefined}
       {...previewHandlers}
       onSelect={(event) => {
-        if (blocked) event.preventDefault();
-        else choose(action);
+        if (disabledReason) event.preventDefault();
+        else onChoose(action);
       }}
     >
       <span>
         {label}
-        {blocked ? <small>{blocked}</small> : null}
-        {description && !blocked ? <small className={styles['says']}>{description}</small> : null}
+        {disabledReason ? <small>{disabledReason}</small> : null}
+        {description && !disabledReason ? (
+          <small className={styles['says']}>{description}</small>
+        ) : null}
       </span>
       {keys ? (
         <span className={styles['keys']} aria-hidden="true">

@@ -2,18 +2,18 @@ import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState }
 import type { Camera } from '../../../graphics/render/camera.ts';
 import type { PictureSize } from '../../../graphics/scene/drawing/picture.ts';
 import { type ClusterLayout, clusterTopologyOf } from '../../../graphics/scene/layout/layout.ts';
-import { useApp, usePage, useSummary } from '../hooks/page.ts';
-import { useShowing } from '../hooks/showing.ts';
-import { STILL, useCamera } from '../hooks/use-camera.ts';
-import { useMedia } from '../hooks/use-media.ts';
+import { useAppState, usePage, useRunSummary } from '../hooks/page.ts';
+import { useViewExport } from '../hooks/showing.ts';
+import { IDENTITY_TRANSFORM, useCamera } from '../hooks/use-camera.ts';
+import { useMediaQuery } from '../hooks/use-media.ts';
 import { useReducedMotion } from '../hooks/use-reduced-motion.ts';
-import { useZoomable } from '../hooks/use-zoomable.ts';
-import { loadedLater } from '../kit/later.tsx';
+import { useRegisterZoomTarget } from '../hooks/use-zoomable.ts';
+import { lazyComponent } from '../kit/later.tsx';
 import { ClusterPicture } from '../painting/cluster-picture.ts';
 import styles from './cluster-view.module.css';
-import { useMessagePick } from './use-message-pick.ts';
+import { useSelectMessageOnClick } from './use-message-pick.ts';
 
-const OverlayGrid = loadedLater(async () => (await import('../panels.tsx')).OverlayGrid);
+const OverlayGrid = lazyComponent(async () => (await import('../panels.tsx')).OverlayGrid);
 
 /** A panel pulled up over the stage leaves a strip of it: in less than this nothing can be told. */
 const MIN_HEIGHT_PX = 96;
@@ -22,24 +22,26 @@ const MIN_HEIGHT_PX = 96;
 export function ClusterView() {
   const { api } = usePage();
   const element = useRef<HTMLDivElement>(null);
-  const { picture, viewport } = usePicture(element);
-  const layoutIn = useClusterLayout(picture);
-  const layout = useMemo(() => viewport && layoutIn(viewport), [viewport, layoutIn]);
-  const { camera, transform } = useZoom(element, picture, layout);
-  useMessagePick(element, picture, camera);
-  const lost = useLostContext(element);
-  useShowing(({ theme, size: other }) => {
-    const placed = other ? layoutIn({ widthPx: other.width, heightPx: other.height }) : layout;
-    return picture?.snapshot(theme, placed) ?? null;
+  const { picture, viewport } = useClusterPicture(element);
+  const layoutFor = useClusterLayout(picture);
+  const layout = useMemo(() => viewport && layoutFor(viewport), [viewport, layoutFor]);
+  const { camera, transform } = useClusterZoom(element, picture, layout);
+  useSelectMessageOnClick(element, picture, camera);
+  const isContextLost = useCanvasContextLost(element);
+  useViewExport(({ theme, size: requestedSize }) => {
+    const snapshotLayout = requestedSize
+      ? layoutFor({ widthPx: requestedSize.width, heightPx: requestedSize.height })
+      : layout;
+    return picture?.snapshot(theme, snapshotLayout) ?? null;
   });
-  const killMode = useApp((state) => state.killMode);
-  const hasKilled = useSummary(({ interventions }) =>
+  const killMode = useAppState((state) => state.killMode);
+  const hasKilled = useRunSummary(({ interventions }) =>
     interventions.some(({ act }) => act.op === 'crash' || act.op === 'crash-zone'),
   );
   useSyncDisplayOptions(picture);
   useLayoutEffect(() => {
     if (!picture || !layout) return;
-    picture.place(layout);
+    picture.setLayout(layout);
     api.setDisplayList(() => picture.displayList());
     api.setReady();
   }, [picture, layout, api]);
@@ -57,7 +59,7 @@ export function ClusterView() {
           transform={transform}
         />
       ) : null}
-      {lost ? (
+      {isContextLost ? (
         <p role="alert" className={styles['lost']}>
           The browser temporarily cleared the diagram. It will be redrawn automatically, and its
           buttons still work.
@@ -68,58 +70,58 @@ export function ClusterView() {
 }
 
 /** Takes over the picture that is there already, or makes one. */
-function usePicture(element: RefObject<HTMLElement | null>) {
-  const { picture: first, player } = usePage();
+function useClusterPicture(element: RefObject<HTMLElement | null>) {
+  const { picture: initialPicture, player } = usePage();
   const [picture, setPicture] = useState<ClusterPicture | null>(null);
   const [viewport, setViewport] = useState<PictureSize | null>(null);
   // Before the browser paints: what is already drawn must not be gone for a frame.
   useLayoutEffect(() => {
     if (!element.current) return;
-    const made = first.take() ?? new ClusterPicture(element.current, player);
-    element.current.prepend(made.frame);
-    made.onResize = () => setViewport(made.host.viewport);
-    made.onResize();
-    setPicture(made);
-    return () => made.destroy();
-  }, [element, first, player]);
+    const instance = initialPicture.take() ?? new ClusterPicture(element.current, player);
+    element.current.prepend(instance.frame);
+    instance.onResize = () => setViewport(instance.host.viewport);
+    instance.onResize();
+    setPicture(instance);
+    return () => instance.destroy();
+  }, [element, initialPicture, player]);
   return { picture, viewport };
 }
 
 /** Where everything stands in some room, for this cluster; the same function as long as nothing about that changes. */
 function useClusterLayout(picture: ClusterPicture | null) {
-  const coarsePointer = useMedia('(pointer: coarse)');
-  const focusGroup = useApp((state) => state.focusGroup);
+  const coarsePointer = useMediaQuery('(pointer: coarse)');
+  const focusGroup = useAppState((state) => state.focusGroup);
   // Zones and nodes are in sight anyway.
-  const selected = useApp(({ selection }) =>
+  const selected = useAppState(({ selection }) =>
     selection?.kind === 'node' || selection?.kind === 'zone' ? null : (selection?.id ?? null),
   );
   // A view is new at every event; what decides about places hardly ever changes.
-  const view = useSummary((summary) => summary.view);
-  const fleet = view && JSON.stringify(clusterTopologyOf(view));
+  const view = useRunSummary((summary) => summary.view);
+  const topologyKey = view && JSON.stringify(clusterTopologyOf(view));
   return useMemo(() => {
     const options = { coarsePointer, focusGroup, selected };
     return (viewport: PictureSize) =>
-      fleet && picture ? picture.layoutIn(viewport, options) : null;
-  }, [picture, fleet, coarsePointer, focusGroup, selected]);
+      topologyKey && picture ? picture.computeLayout(viewport, options) : null;
+  }, [picture, topologyKey, coarsePointer, focusGroup, selected]);
 }
 
 /** Zoom and pan; the buttons move with the picture. */
-function useZoom(
+function useClusterZoom(
   element: RefObject<HTMLElement | null>,
   picture: ClusterPicture | null,
   layout: ClusterLayout | null,
 ) {
   const camera = useRef<Camera | null>(null);
-  const [transform, setTransform] = useState(STILL);
-  const isClose = useRef(false);
+  const [transform, setTransform] = useState(IDENTITY_TRANSFORM);
+  const isZoomedIn = useRef(false);
   useCamera(element, {
     viewport: layout?.viewport ?? null,
-    handle: camera,
-    moved(transform) {
-      if (transform.k === 1 && !isClose.current) return;
-      isClose.current = transform.k > 1;
-      picture?.host.setCamera(transform);
-      setTransform(transform);
+    cameraRef: camera,
+    onTransform(next) {
+      if (next.k === 1 && !isZoomedIn.current) return;
+      isZoomedIn.current = next.k > 1;
+      picture?.host.setCamera(next);
+      setTransform(next);
     },
   });
   const { store } = usePage();
@@ -127,7 +129,7 @@ function useZoom(
     layout?.hitTargets.find(
       (each) => each.id === id || each.segments?.some((segmentId) => segmentId === id),
     );
-  useZoomable({
+  useRegisterZoomTarget({
     zoomIn: () => {
       const target = findHitTarget(store.getState().selection?.id);
       // The middle of the picture has nothing but wires.
@@ -151,16 +153,16 @@ function useZoom(
 
 function useSyncDisplayOptions(picture: ClusterPicture | null): void {
   const reducedMotion = useReducedMotion();
-  const moreContrast = useMedia('(prefers-contrast: more)');
-  const labels = useApp((state) => state.settings.labels);
-  const selection = useApp((state) => state.selection);
-  const hover = useApp((state) => state.hover);
-  const focusGroup = useApp((state) => state.focusGroup);
-  const followedTxn = useApp((state) => state.followedTxn);
-  const awaited = useSummary(({ status }) => status.awaited);
+  const moreContrast = useMediaQuery('(prefers-contrast: more)');
+  const labels = useAppState((state) => state.settings.labels);
+  const selection = useAppState((state) => state.selection);
+  const hover = useAppState((state) => state.hover);
+  const focusGroup = useAppState((state) => state.focusGroup);
+  const followedTxn = useAppState((state) => state.followedTxn);
+  const awaited = useRunSummary(({ status }) => status.awaited);
   useLayoutEffect(() => {
-    const meant = { selection, hover, focusGroup, followedTxn, awaited };
-    picture?.setDisplayOptions({ ...meant, reducedMotion, moreContrast, labels });
+    const highlights = { selection, hover, focusGroup, followedTxn, awaited };
+    picture?.setDisplayOptions({ ...highlights, reducedMotion, moreContrast, labels });
   }, [
     picture,
     selection,
@@ -175,18 +177,18 @@ function useSyncDisplayOptions(picture: ClusterPicture | null): void {
 }
 
 /** A browser short of memory may take a canvas away; it tells when, and when it is back. */
-function useLostContext(container: RefObject<HTMLElement | null>): boolean {
+function useCanvasContextLost(container: RefObject<HTMLElement | null>): boolean {
   const [lost, setLost] = useState(false);
   useEffect(() => {
     const element = container.current;
-    const away = (): void => setLost(true);
-    const back = (): void => setLost(false);
+    const onLost = (): void => setLost(true);
+    const onRestored = (): void => setLost(false);
     // These events do not bubble, but they can be caught on their way down.
-    element?.addEventListener('contextlost', away, true);
-    element?.addEventListener('contextrestored', back, true);
+    element?.addEventListener('contextlost', onLost, true);
+    element?.addEventListener('contextrestored', onRestored, true);
     return () => {
-      element?.removeEventListener('contextlost', away, true);
-      element?.removeEventListener('contextrestored', back, true);
+      element?.removeEventListener('contextlost', onLost, true);
+      element?.removeEventListener('contextrestored', onRestored, true);
     };
   }, [container]);
   return lost;

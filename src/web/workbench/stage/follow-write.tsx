@@ -8,12 +8,12 @@ import { formatShortDuration } from '../../../graphics/scene/drawing/amount-word
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { TxnId } from '../../../sim/database/ids.ts';
 import { usePage } from '../hooks/page.ts';
-import { useTransaction } from '../hooks/use-transaction.ts';
+import { useTransactionHistory } from '../hooks/use-transaction.ts';
 import { IconButton } from '../kit/button.tsx';
 import styles from './follow-write.module.css';
 
 /** As long as a column is wide; the whole title is read aloud and shown when pointed at. */
-const SHORT: Readonly<Record<TraceStageKind, string>> = {
+const SHORT_STAGE_LABELS: Readonly<Record<TraceStageKind, string>> = {
   statement: 'Statement',
   records: 'Redo',
   sent: 'Sent',
@@ -25,7 +25,7 @@ const SHORT: Readonly<Record<TraceStageKind, string>> = {
   stragglers: 'Last acks',
 };
 
-const NOTHING_YET = {
+const EMPTY_PROGRESS = {
   stages: (Object.keys(TRACE_STAGE_TITLES) as readonly TraceStageKind[]).map(
     (kind): TraceStage => ({
       kind,
@@ -39,10 +39,10 @@ const NOTHING_YET = {
 };
 
 /** One write on its way: the stages it goes through, each with its own clock. */
-export function FollowWrite({ txn }: { readonly txn: TxnId }) {
+export function FollowedTransactionBar({ txn }: { readonly txn: TxnId }) {
   const { store } = usePage();
-  const lookup = useTransaction(txn);
-  const { stages, currentStage } = lookup?.kind === 'told' ? lookup.trace : NOTHING_YET;
+  const lookup = useTransactionHistory(txn);
+  const { stages, currentStage } = lookup?.kind === 'told' ? lookup.trace : EMPTY_PROGRESS;
   const startUs = stages.find(({ doneAt }) => doneAt !== null)?.doneAt?.timeUs ?? null;
   return (
     <section className={styles['strip']} aria-label={`Following transaction ${txn}`}>
@@ -57,10 +57,10 @@ export function FollowWrite({ txn }: { readonly txn: TxnId }) {
       </p>
       <ol className={styles['stages']} tabIndex={0}>
         {stages.map((stage) => (
-          <Stage
+          <StageButton
             key={stage.kind}
             stage={stage}
-            present={stage.kind === currentStage}
+            isCurrent={stage.kind === currentStage}
             startUs={startUs}
           />
         ))}
@@ -74,22 +74,26 @@ export function FollowWrite({ txn }: { readonly txn: TxnId }) {
   );
 }
 
-interface StageProps {
+interface StageButtonProps {
   readonly stage: TraceStage;
-  readonly present: boolean;
+  readonly isCurrent: boolean;
   readonly startUs: number | null;
 }
 
-function Stage({ stage: { kind, title, done, doneAt, points }, present, startUs }: StageProps) {
+function StageButton({
+  stage: { kind, title, done, doneAt, points },
+  isCurrent,
+  startUs,
+}: StageButtonProps) {
   const { player } = usePage();
   const last = points.at(-1);
-  const clock = doneAt ? sinceText(doneAt.timeUs, startUs) : present ? 'now' : '';
+  const clock = doneAt ? formatStageTime(doneAt.timeUs, startUs) : isCurrent ? 'now' : '';
   const detail = last ? `${title}. ${last.actor}: ${last.text}` : title;
   return (
     <li
       className={styles['stage']}
       data-done={done || undefined}
-      aria-current={present ? 'step' : undefined}
+      aria-current={isCurrent ? 'step' : undefined}
     >
       <button
         type="button"
@@ -99,7 +103,7 @@ function Stage({ stage: { kind, title, done, doneAt, points }, present, startUs 
       >
         <i aria-hidden="true">{done ? <Check /> : null}</i>
         <span className={styles['name']} aria-hidden="true">
-          {SHORT[kind]}
+          {SHORT_STAGE_LABELS[kind]}
         </span>
         <span className="visually-hidden">{title}</span>
         <span className={styles['clock']}>{clock}</span>
@@ -109,7 +113,7 @@ function Stage({ stage: { kind, title, done, doneAt, points }, present, startUs 
 }
 
 /** The first stage shows the clock; the others what has passed since. */
-const sinceText = (timeUs: number, startUs: number | null): string =>
+const formatStageTime = (timeUs: number, startUs: number | null): string =>
   startUs === null || timeUs === startUs
     ? formatClockTime(timeUs)
     : `+${formatShortDuration(timeUs - startUs)}`;

@@ -5,7 +5,11 @@ import { LOG_LEGEND } from '../../../graphics/scene/log/legend.ts';
 import { SPACETIME_LEGEND } from '../../../graphics/scene/spacetime/legend.ts';
 
 /** What the marks on the stage mean: on the page, in files and on paper. */
-export const MARKS: readonly (readonly [glyph: string, name: string, says: string])[] = [
+export const CLUSTER_LEGEND_ROWS: readonly (readonly [
+  glyph: string,
+  name: string,
+  says: string,
+])[] = [
   ['redo', 'Redo record', 'amber square, sent by the writer to each segment of a protection group'],
   ['undo', 'Undo record', 'a redo record that rolls back one of a transaction’s changes'],
   ['ack', 'Acknowledgment', 'green ring, sent back to the writer'],
@@ -41,14 +45,14 @@ const CLUSTER_LEGEND_NOTE =
   'Each ruler is a segment’s redo log, in LSN order. A bar is a record that some segments still lack, and it turns green when the writer has the ack. A notch is a missing record. The hexagon below the writer is the current protection group. Hatching means down, and a three-quarter ring means crash recovery.';
 
 /** Marks of the views that draw them themselves. */
-export const DRAWN: Partial<Readonly<Record<ViewTab, readonly LegendEntry[]>>> = {
+export const LEGEND_ENTRIES_BY_VIEW: Partial<Readonly<Record<ViewTab, readonly LegendEntry[]>>> = {
   log: LOG_LEGEND,
   spacetime: SPACETIME_LEGEND,
   fleet: FLEET_LEGEND,
 };
 
 /** What is not a mark of its own. */
-export const NOTES: Partial<Readonly<Record<ViewTab, string>>> = {
+export const LEGEND_NOTES_BY_VIEW: Partial<Readonly<Record<ViewTab, string>>> = {
   cluster: CLUSTER_LEGEND_NOTE,
   spacetime:
     'Highlighted messages could have affected the write, or the item under the pointer. A break across the lanes marks skipped idle time and shows its length.',

@@ -7,20 +7,24 @@ import {
   type LegendEntry,
 } from '../../../graphics/scene/drawing/legend.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
-import { useApp, usePage } from '../hooks/page.ts';
+import { useAppState, usePage } from '../hooks/page.ts';
 import { useTheme } from '../hooks/use-theme.ts';
 import { IconButton } from '../kit/button.tsx';
-import { StageGlyph } from '../kit/glyphs/glyph.tsx';
+import { SceneGlyph } from '../kit/glyphs/glyph.tsx';
 import styles from './legend.module.css';
-import { DRAWN, MARKS, NOTES } from './legend-rows.ts';
+import {
+  CLUSTER_LEGEND_ROWS,
+  LEGEND_ENTRIES_BY_VIEW,
+  LEGEND_NOTES_BY_VIEW,
+} from './legend-rows.ts';
 
 /** What the marks of the view in sight mean: the same shapes, named. */
 export function Legend() {
   const { store } = usePage();
-  const view = useApp((state) => state.tab);
+  const view = useAppState((state) => state.tab);
   const theme = useTheme();
-  const drawn = DRAWN[view];
-  const note = NOTES[view];
+  const entries = LEGEND_ENTRIES_BY_VIEW[view];
+  const note = LEGEND_NOTES_BY_VIEW[view];
   return (
     <section className={styles['legend']} aria-label="Legend">
       <span className={styles['close']}>
@@ -30,20 +34,20 @@ export function Legend() {
           onClick={() => store.getState().setLegend(false)}
         />
       </span>
-      {view === 'cluster' ? <Glyphs /> : null}
-      {drawn ? <Drawn entries={drawn} theme={theme} /> : null}
+      {view === 'cluster' ? <ClusterLegendList /> : null}
+      {entries ? <ViewLegendList entries={entries} theme={theme} /> : null}
       {note ? <p>{note}</p> : null}
     </section>
   );
 }
 
-function Glyphs() {
+function ClusterLegendList() {
   return (
     <dl>
-      {MARKS.map(([glyph, name, description]) => (
+      {CLUSTER_LEGEND_ROWS.map(([glyph, name, description]) => (
         <div key={glyph}>
           <dt>
-            <StageGlyph name={glyph} />
+            <SceneGlyph name={glyph} />
             {name}
           </dt>
           <dd>{description}</dd>
@@ -53,13 +57,13 @@ function Glyphs() {
   );
 }
 
-interface DrawnProps {
+interface ViewLegendListProps {
   readonly entries: readonly LegendEntry[];
   readonly theme: Theme;
 }
 
-function Drawn({ entries, theme }: DrawnProps) {
-  const pictures = useMemo(() => {
+function ViewLegendList({ entries, theme }: ViewLegendListProps) {
+  const imageUrls = useMemo(() => {
     // Letters in these pictures are single: any width will do.
     const measure = () => 0;
     return entries.map(
@@ -72,7 +76,7 @@ function Drawn({ entries, theme }: DrawnProps) {
       {entries.map(({ name, description }, i) => (
         <div key={name}>
           <dt>
-            <img src={pictures[i]} alt="" {...LEGEND_SYMBOL_SIZE} />
+            <img src={imageUrls[i]} alt="" {...LEGEND_SYMBOL_SIZE} />
             {name}
           </dt>
           <dd>{description}</dd>

@@ -14,15 +14,15 @@ export function nextHitTargetForKey(
   key: string,
   ctrl: boolean,
 ): GridHitTarget | undefined {
-  const isAlike = ({ entity }: GridHitTarget): boolean => entity.kind === from.entity.kind;
+  const isSameKind = ({ entity }: GridHitTarget): boolean => entity.kind === from.entity.kind;
   if (isArrowKey(key)) {
     const isSideways = key === 'ArrowLeft' || key === 'ArrowRight';
-    const among = isSideways ? targets.filter(isAlike) : targets;
-    return nearest(among, from, key, (target) => target);
+    const candidates = isSideways ? targets.filter(isSameKind) : targets;
+    return nearest(candidates, from, key, (target) => target);
   }
-  const among = ctrl
+  const candidates = ctrl
     ? targets
-    : targets.filter((target) => target.row === from.row && isAlike(target));
-  if (key === 'Home') return among[0];
-  return key === 'End' ? among.at(-1) : undefined;
+    : targets.filter((target) => target.row === from.row && isSameKind(target));
+  if (key === 'Home') return candidates[0];
+  return key === 'End' ? candidates.at(-1) : undefined;
 }

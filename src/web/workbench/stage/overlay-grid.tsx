@@ -5,19 +5,20 @@ import type { Rect } from '../../../graphics/scene/drawing/display.ts';
 import type { ClusterLayout, GridHitTarget } from '../../../graphics/scene/layout/layout.ts';
 import { focusedGroup } from '../../../graphics/scene/machines/quorum-readings.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { type Action, powerAction } from '../actions/power-action.ts';
-import { foreseeable } from '../foresight/foreseeable.ts';
-import { type PreviewPlacement, useForesight } from '../foresight/use-foresight.ts';
-import { useApp, usePage, useSummary } from '../hooks/page.ts';
-import { useMedia } from '../hooks/use-media.ts';
-import { usePerform } from '../hooks/use-perform.ts';
-import { useSlowSummary } from '../hooks/use-slow-summary.ts';
+import { type MenuAction, powerMenuAction } from '../actions/power-action.ts';
+import { previewableAct } from '../foresight/foreseeable.ts';
+import { type PreviewPlacement, useActionPreview } from '../foresight/use-foresight.ts';
+import { useAppState, usePage, useRunSummary } from '../hooks/page.ts';
+import { useMediaQuery } from '../hooks/use-media.ts';
+import { useRunMenuAction } from '../hooks/use-perform.ts';
+import { useThrottledSummary } from '../hooks/use-slow-summary.ts';
 import { nextHitTargetForKey } from './neighbour.ts';
 import styles from './overlay-grid.module.css';
-import { entityAccessibleName, namesOf } from './spot-names.ts';
+import { entityAccessibleName, highlightKeysOf } from './spot-names.ts';
 
 /** Whether a thing is pointed out: by its name, or with all of its kind. */
-const isMeant = (at: string, name: string): boolean => at === name || name.startsWith(`${at}:`);
+const matchesHighlight = (selector: string, name: string): boolean =>
+  selector === name || name.startsWith(`${selector}:`);
 
 interface OverlayGridProps {
   readonly hitTargets: readonly GridHitTarget[];
@@ -31,13 +32,13 @@ interface OverlayGridProps {
  * voices and screen readers alike. One tab stop; arrows go to the nearest neighbour.
  */
 export function OverlayGrid({ hitTargets, hexagon, transform: { k, x, y } }: OverlayGridProps) {
-  const slowView = useSlowSummary(1_000).view;
+  const throttledView = useThrottledSummary(1_000).view;
   const place = usePreviewPlacement();
   const [current, setCurrent] = useState('');
   const grid = useRef<HTMLDivElement>(null);
-  const rows = useMemo(() => rowsOf(hitTargets), [hitTargets]);
-  if (!slowView) return null;
-  const tabStop = hitTargets.some(({ id }) => id === current) ? current : hitTargets[0]?.id;
+  const rows = useMemo(() => groupByRow(hitTargets), [hitTargets]);
+  if (!throttledView) return null;
+  const tabStopId = hitTargets.some(({ id }) => id === current) ? current : hitTargets[0]?.id;
 
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     // With these, arrows go back and forward in the browser.
@@ -70,45 +71,45 @@ export function OverlayGrid({ hitTargets, hexagon, transform: { k, x, y } }: Ove
       {rows.map((row) => (
         <div role="row" key={row[0]?.row} className={styles['row']}>
           {row.map((hitTarget) => (
-            <Cell
+            <GridCell
               key={hitTarget.id}
               hitTarget={hitTarget}
-              name={entityAccessibleName(slowView, hitTarget.entity)}
-              tabStop={hitTarget.id === tabStop}
-              place={place}
+              name={entityAccessibleName(throttledView, hitTarget.entity)}
+              isTabStop={hitTarget.id === tabStopId}
+              previewPlacement={place}
             />
           ))}
         </div>
       ))}
-      <GroupAtHand view={slowView} hexagon={hexagon} />
+      <FocusedGroupHighlight view={throttledView} hexagon={hexagon} />
     </div>
   );
 }
 
-interface GroupAtHandProps {
+interface FocusedGroupHighlightProps {
   readonly view: ClusterView;
   readonly hexagon: ClusterLayout['hexagon'];
 }
 
 /** Points out the group that the hexagon shows: what can be pressed there leads to another one, if to any. */
-function GroupAtHand({ view, hexagon: { x, y, r } }: GroupAtHandProps) {
-  const group = useApp(({ focusGroup }) => focusedGroup(view, focusGroup));
-  const pointed = useApp((state) =>
-    state.highlighted.some((at) => isMeant(at, `group:${group?.id}`)),
+function FocusedGroupHighlight({ view, hexagon: { x, y, r } }: FocusedGroupHighlightProps) {
+  const group = useAppState(({ focusGroup }) => focusedGroup(view, focusGroup));
+  const pointed = useAppState((state) =>
+    state.highlighted.some((selector) => matchesHighlight(selector, `group:${group?.id}`)),
   );
   if (!pointed) return null;
   const box = { x: x - r, y: y - r, w: 2 * r, h: 2 * r };
-  return <span aria-hidden="true" className={styles['at-hand']} style={placeOf(box)} />;
+  return <span aria-hidden="true" className={styles['at-hand']} style={positionStyle(box)} />;
 }
 
 /** In the line above the stage; where that has no room of its own, beside the control. */
 function usePreviewPlacement(): PreviewPlacement {
-  const killMode = useApp((state) => state.killMode);
-  const isLow = useMedia('(max-height: 639px)');
-  return isLow && !killMode ? 'beside' : 'stage';
+  const killMode = useAppState((state) => state.killMode);
+  const isShortWindow = useMediaQuery('(max-height: 639px)');
+  return isShortWindow && !killMode ? 'beside' : 'stage';
 }
 
-function rowsOf(hitTargets: readonly GridHitTarget[]): readonly (readonly GridHitTarget[])[] {
+function groupByRow(hitTargets: readonly GridHitTarget[]): readonly (readonly GridHitTarget[])[] {
   const rows = new Map<number, GridHitTarget[]>();
   for (const hitTarget of hitTargets)
     rows.set(hitTarget.row, [...(rows.get(hitTarget.row) ?? []), hitTarget]);
@@ -116,50 +117,60 @@ function rowsOf(hitTargets: readonly GridHitTarget[]): readonly (readonly GridHi
 }
 
 /** What switches a machine off or on again; the same action as long as it does the same, and null for no machine. */
-function usePower(idOf: ((view: ClusterView) => string) | null) {
-  const json = useSummary(({ view }) =>
-    view && idOf ? JSON.stringify(powerAction(view, idOf(view))) : 'null',
+function usePowerAction(idOf: ((view: ClusterView) => string) | null) {
+  const json = useRunSummary(({ view }) =>
+    view && idOf ? JSON.stringify(powerMenuAction(view, idOf(view))) : 'null',
   );
-  return useMemo(() => JSON.parse(json) as Action | null, [json]);
+  return useMemo(() => JSON.parse(json) as MenuAction | null, [json]);
 }
 
-interface CellProps {
+interface GridCellProps {
   readonly hitTarget: GridHitTarget;
   readonly name: string;
-  readonly tabStop: boolean;
+  readonly isTabStop: boolean;
   /** Where it says what it would do. */
-  readonly place: PreviewPlacement;
+  readonly previewPlacement: PreviewPlacement;
 }
 
 /** Everything about it stands still while time runs on: it is not rendered again for each summary. */
-const Cell = memo(function Cell({ hitTarget, name, tabStop, place }: CellProps) {
+const GridCell = memo(function Cell({
+  hitTarget,
+  name,
+  isTabStop,
+  previewPlacement,
+}: GridCellProps) {
   const { store } = usePage();
-  const perform = usePerform();
-  const names = useMemo(() => namesOf(hitTarget), [hitTarget]);
-  const selected = useApp(
-    ({ selection }) => selection !== null && names.includes(`${selection.kind}:${selection.id}`),
+  const perform = useRunMenuAction();
+  const highlightKeys = useMemo(() => highlightKeysOf(hitTarget), [hitTarget]);
+  const selected = useAppState(
+    ({ selection }) =>
+      selection !== null && highlightKeys.includes(`${selection.kind}:${selection.id}`),
   );
-  const pointed = useApp((state) =>
-    state.highlighted.some((at) => names.some((name) => isMeant(at, name))),
+  const pointed = useAppState((state) =>
+    state.highlighted.some((selector) =>
+      highlightKeys.some((name) => matchesHighlight(selector, name)),
+    ),
   );
-  const killMode = useApp((state) => state.killMode);
+  const killMode = useAppState((state) => state.killMode);
   const subject = hitTarget.entity;
   const { select, openMenu, setHover } = store.getState();
   const isGroup = subject.kind === 'group';
-  const isAtHand = useApp(
+  const isPinnedGroup = useAppState(
     ({ focusPinned, focusGroup }) => isGroup && focusPinned && String(focusGroup) === hitTarget.id,
   );
   const killable = !isGroup && subject.kind !== 'client' && subject.kind !== 'service';
-  const kills = usePower(killMode && killable ? (view) => killTargetId(view, subject) : null);
-  const { onPointerEnter, onPointerLeave, ...previewHandlers } = useForesight(
-    kills && foreseeable(kills),
-    place,
+  const killAction = usePowerAction(
+    killMode && killable ? (view) => killTargetId(view, subject) : null,
+  );
+  const { onPointerEnter, onPointerLeave, ...previewHandlers } = useActionPreview(
+    killAction && previewableAct(killAction),
+    previewPlacement,
   );
 
   const onClick = (): void => {
-    if (kills) perform(kills);
+    if (killAction) perform(killAction);
     // Pressed again, it lets the picture go on with whatever is written.
-    else if (isGroup) store.getState().setFocusGroup(isAtHand ? null : Number(hitTarget.id));
+    else if (isGroup) store.getState().setFocusGroup(isPinnedGroup ? null : Number(hitTarget.id));
     else select(subject);
   };
   return (
@@ -169,11 +180,11 @@ const Cell = memo(function Cell({ hitTarget, name, tabStop, place }: CellProps) 
         data-target={hitTarget.id}
         data-kind={subject.kind}
         data-pointed={pointed || undefined}
-        tabIndex={tabStop ? 0 : -1}
+        tabIndex={isTabStop ? 0 : -1}
         className={styles['target']}
-        style={placeOf(hitTarget)}
+        style={positionStyle(hitTarget)}
         aria-label={name}
-        aria-pressed={isGroup ? isAtHand : undefined}
+        aria-pressed={isGroup ? isPinnedGroup : undefined}
         onClick={onClick}
         onContextMenu={(event) => {
           event.preventDefault();
@@ -192,7 +203,9 @@ const Cell = memo(function Cell({ hitTarget, name, tabStop, place }: CellProps) 
           onPointerLeave(event);
         }}
       />
-      {hitTarget.powerButton ? <PowerButton hitTarget={hitTarget} place={place} /> : null}
+      {hitTarget.powerButton ? (
+        <PowerButton hitTarget={hitTarget} previewPlacement={previewPlacement} />
+      ) : null}
     </div>
   );
 });
@@ -204,27 +217,30 @@ function killTargetId(view: ClusterView, { kind, id }: EntityRef): string {
   return segments.find((segment) => segment.id === id)?.host ?? id;
 }
 
-function PowerButton({ hitTarget, place }: Pick<CellProps, 'hitTarget' | 'place'>) {
-  const perform = usePerform();
-  const action = usePower(() => hitTarget.id);
-  const previewHandlers = useForesight(action && foreseeable(action), place);
+function PowerButton({
+  hitTarget,
+  previewPlacement,
+}: Pick<GridCellProps, 'hitTarget' | 'previewPlacement'>) {
+  const perform = useRunMenuAction();
+  const action = usePowerAction(() => hitTarget.id);
+  const previewHandlers = useActionPreview(action && previewableAct(action), previewPlacement);
   if (!hitTarget.powerButton || !action) return null;
   return (
     <button
       type="button"
       tabIndex={-1}
       className={styles['power']}
-      style={placeOf(hitTarget.powerButton)}
+      style={positionStyle(hitTarget.powerButton)}
       aria-label={action.label}
-      title={action.blocked}
-      aria-disabled={action.blocked !== undefined}
+      title={action.disabledReason}
+      aria-disabled={action.disabledReason !== undefined}
       {...previewHandlers}
       onClick={() => perform(action)}
     />
   );
 }
 
-const placeOf = ({ x, y, w, h }: Rect) => ({
+const positionStyle = ({ x, y, w, h }: Rect) => ({
   insetInlineStart: x,
   insetBlockStart: y,
   inlineSize: w,

@@ -13,10 +13,10 @@ import { findHostView, findInstanceView, nodeStatus } from '../../../status/comp
 import { serviceStatus } from '../../../status/components/services.ts';
 import { findZoneView, zoneStatus } from '../../../status/components/zones.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
-import { segmentOf, segmentsOf } from '../actions/segments.ts';
+import { findSegment, findSegments } from '../actions/segments.ts';
 
 /** What a spot is called where things are pointed out: by itself, and by the copies that it stands for. */
-export const namesOf = ({
+export const highlightKeysOf = ({
   entity: { kind, id },
   segments = [],
 }: GridHitTarget): readonly string[] => [
@@ -38,37 +38,37 @@ export function entityAccessibleName(view: ClusterView, { kind, id }: EntityRef)
       return `Availability Zone ${id}, ${zone ? zoneStatus(view, zone).label : 'unknown'}`;
     }
     case 'service':
-      return serviceName(view, id);
+      return describeService(view, id);
     case 'instance':
-      return instanceName(findInstanceView(view, id));
+      return describeInstance(findInstanceView(view, id));
     case 'segment':
-      return describeSegment(view, segmentOf(view, id));
+      return describeSegment(view, findSegment(view, id));
     default: {
       const host = findHostView(view, id);
-      return host ? hostName(view, host) : id;
+      return host ? describeStorageNode(view, host) : id;
     }
   }
 }
 
-function serviceName(view: ClusterView, id: string): string {
+function describeService(view: ClusterView, id: string): string {
   const status = serviceStatus(view, id)?.label ?? 'not created yet';
   if (id === 'S3')
     return `Object store, ${status}, backed up to LSN ${view.store?.backedUpTo ?? 0}`;
   return `${id === 'control' ? 'Control plane' : 'Restored volume'}, ${status}`;
 }
 
-const PARTS: Readonly<Record<InstanceView['role'], string>> = {
+const ROLE_LABELS: Readonly<Record<InstanceView['role'], string>> = {
   writer: 'Writer',
   zombie: 'Old writer',
   replica: 'Replica',
 };
 
-function instanceName(instance: InstanceView | undefined): string {
+function describeInstance(instance: InstanceView | undefined): string {
   if (!instance) return '';
   const { id, role, readPoint } = instance;
   const idSuffix = role === 'writer' && id === INITIAL_WRITER_ID ? '' : ` ${id}`;
-  const point = role === 'replica' ? 'read point' : 'VDL';
-  return `${PARTS[role]}${idSuffix}, ${nodeStatus(instance).label}, ${point} ${readPoint}`;
+  const lsnLabel = role === 'replica' ? 'read point' : 'VDL';
+  return `${ROLE_LABELS[role]}${idSuffix}, ${nodeStatus(instance).label}, ${lsnLabel} ${readPoint}`;
 }
 
 function describeSegment(view: ClusterView, segment: SegmentView | undefined): string {
@@ -79,13 +79,13 @@ function describeSegment(view: ClusterView, segment: SegmentView | undefined): s
   return `Segment PG ${group} slot ${slot} on ${host}, ${status}, SCL ${scl}${gap}`;
 }
 
-function hostName(view: ClusterView, host: HostView): string {
-  const segments = segmentsOf(view, host.segments);
-  const holds = formatList(segments.map(({ group, slot }) => `PG ${group} slot ${slot}`));
+function describeStorageNode(view: ClusterView, host: HostView): string {
+  const segments = findSegments(view, host.segments);
+  const segmentList = formatList(segments.map(({ group, slot }) => `PG ${group} slot ${slot}`));
   return [
     `Storage node ${host.id}`,
     nodeStatusWithSegments(view, host).label,
-    ...(holds ? [`holds ${holds}`] : []),
+    ...(segmentList ? [`holds ${segmentList}`] : []),
     ...segments.filter(({ ahead }) => ahead.length > 0).map(describeMissingRecords),
   ].join(', ');
 }

@@ -7,7 +7,7 @@ import type { ClusterPicture } from '../painting/cluster-picture.ts';
  * A click on a message in flight selects what it carries, before whatever lies under it. In kill mode
  * clicks mean something else.
  */
-export function useMessagePick(
+export function useSelectMessageOnClick(
   container: RefObject<HTMLElement | null>,
   picture: ClusterPicture | null,
   camera: RefObject<Camera | null>,
@@ -16,17 +16,17 @@ export function useMessagePick(
   useEffect(() => {
     const element = container.current;
     if (!element || !picture) return;
-    const pick = (event: MouseEvent): void => {
+    const onClick = (event: MouseEvent): void => {
       if (store.getState().killMode) return;
       const { left, top } = element.getBoundingClientRect();
       const { k = 1, x = 0, y = 0 } = camera.current?.transform ?? {};
-      const target = picture.at((event.clientX - left - x) / k, (event.clientY - top - y) / k);
+      const target = picture.hitTest((event.clientX - left - x) / k, (event.clientY - top - y) / k);
       if (!target?.entity) return;
       event.preventDefault();
       event.stopPropagation();
       store.getState().select(target.entity);
     };
-    element.addEventListener('click', pick, true);
-    return () => element.removeEventListener('click', pick, true);
+    element.addEventListener('click', onClick, true);
+    return () => element.removeEventListener('click', onClick, true);
   }, [container, picture, camera, store]);
 }

@@ -6,19 +6,19 @@ import { APPENDIX_TITLES } from '../../../lessons/contents.ts';
 import type { Chapter } from '../../../lessons/steps/step.ts';
 import styles from './story.module.css';
 
-const ICONS = {
+const VERDICT_ICONS = {
   'true with a nuance': CircleAlert,
   corrected: CircleX,
 } as const satisfies Record<MisconceptionVerdict, unknown>;
 
 /** What one may have read about the matter of a chapter, and how it is. */
-export function Cards({ chapter }: { readonly chapter: Chapter }) {
-  const cards = MISCONCEPTIONS.filter(({ id }) => chapter.corrections.includes(id));
-  if (cards.length === 0) return null;
+export function ChapterMisconceptions({ chapter }: { readonly chapter: Chapter }) {
+  const misconceptions = MISCONCEPTIONS.filter(({ id }) => chapter.corrections.includes(id));
+  if (misconceptions.length === 0) return null;
   return (
     <section aria-label={APPENDIX_TITLES.read} className={styles['cards']}>
-      {cards.map((card) => (
-        <Card key={card.id} card={card} />
+      {misconceptions.map((card) => (
+        <MisconceptionCard key={card.id} misconception={card} />
       ))}
     </section>
   );
@@ -26,7 +26,7 @@ export function Cards({ chapter }: { readonly chapter: Chapter }) {
 
 /** What is made of something that one may have read: a mark, and the word. */
 function VerdictLabel({ verdict }: { readonly verdict: MisconceptionVerdict }) {
-  const Icon = ICONS[verdict];
+  const Icon = VERDICT_ICONS[verdict];
   return (
     <p className={styles['verdict']}>
       <Icon className={styles['icon']} aria-hidden="true" /> {VERDICT_LABELS[verdict]}
@@ -34,20 +34,20 @@ function VerdictLabel({ verdict }: { readonly verdict: MisconceptionVerdict }) {
   );
 }
 
-interface CardProps {
-  readonly card: Misconception;
+interface MisconceptionCardProps {
+  readonly misconception: Misconception;
   /** What leads on from here. */
   readonly children?: ReactNode;
 }
 
 /** Something that one may have read: the verdict, how it is, and who says so. */
-export function Card({ card, children }: CardProps) {
+export function MisconceptionCard({ misconception, children }: MisconceptionCardProps) {
   return (
-    <article className={styles['card']} data-verdict={card.verdict}>
-      <p className={styles['read']}>“{card.claim}”</p>
-      <VerdictLabel verdict={card.verdict} />
-      <p>{card.correction}</p>
-      <p className={styles['source']}>Source: {card.source}</p>
+    <article className={styles['card']} data-verdict={misconception.verdict}>
+      <p className={styles['read']}>“{misconception.claim}”</p>
+      <VerdictLabel verdict={misconception.verdict} />
+      <p>{misconception.correction}</p>
+      <p className={styles['source']}>Source: {misconception.source}</p>
       {children}
     </article>
   );

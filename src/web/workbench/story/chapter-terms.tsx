@@ -3,7 +3,7 @@ import { prerequisiteTerms } from '../../../lessons/glossary/chapter-terms.ts';
 import { GLOSSARY, type GlossaryEntry, type TermKey } from '../../../lessons/glossary/glossary.ts';
 import type { Chapter } from '../../../lessons/steps/step.ts';
 import styles from './chapter-terms.module.css';
-import type { ReadingPlace } from './use-story.ts';
+import type { CurrentStoryStep } from './use-story.ts';
 
 interface TermsProps {
   readonly terms: readonly TermKey[];
@@ -11,16 +11,16 @@ interface TermsProps {
 
 /** The terms that a reader who starts at this chapter needs. Only its first step lists them. */
 export function useChapterTerms(
-  { chapter, stepNumber }: ReadingPlace,
+  { chapter, stepIndex }: CurrentStoryStep,
   chapters: readonly Chapter[],
 ): readonly TermKey[] {
   return useMemo(
-    () => (stepNumber === 0 ? prerequisiteTerms(chapter, chapters) : []),
-    [chapter, chapters, stepNumber],
+    () => (stepIndex === 0 ? prerequisiteTerms(chapter, chapters) : []),
+    [chapter, chapters, stepIndex],
   );
 }
 
-export const termsLabel = (terms: readonly TermKey[]): string =>
+export const prerequisiteTermsLabel = (terms: readonly TermKey[]): string =>
   `Terms from earlier chapters (${terms.length})`;
 
 /** The definitions, collapsed to one line until the reader opens them. */
@@ -28,13 +28,13 @@ export function ChapterTerms({ terms }: TermsProps) {
   if (terms.length === 0) return null;
   return (
     <details className={styles['terms']}>
-      <summary>{termsLabel(terms)}</summary>
-      <Definitions terms={terms} />
+      <summary>{prerequisiteTermsLabel(terms)}</summary>
+      <TermDefinitions terms={terms} />
     </details>
   );
 }
 
-export function Definitions({ terms }: TermsProps) {
+export function TermDefinitions({ terms }: TermsProps) {
   return (
     <dl className={styles['definitions']}>
       {terms.map((key) => {

@@ -9,15 +9,15 @@ import {
 import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
 import { formatStepRef } from '../../../lessons/steps/place.ts';
 import type { Chapter } from '../../../lessons/steps/step.ts';
-import { useApp, usePage } from '../hooks/page.ts';
+import { useAppState, usePage } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import styles from './story.module.css';
 
 /** All chapters, and the puzzles in their place among them. */
-export function Contents({ chapters }: { readonly chapters: readonly Chapter[] }) {
+export function TableOfContents({ chapters }: { readonly chapters: readonly Chapter[] }) {
   const { story } = usePage();
-  const { done, last } = useApp((state) => state.settings.story);
-  const begun = last !== null;
+  const { done, last } = useAppState((state) => state.settings.story);
+  const hasStarted = last !== null;
   return (
     <>
       <p>
@@ -25,14 +25,14 @@ export function Contents({ chapters }: { readonly chapters: readonly Chapter[] }
         step.
       </p>
       <Button kind="primary" icon={Play} onClick={() => void story.open()}>
-        {begun ? 'Continue the story' : 'Start the story'}
+        {hasStarted ? 'Continue the story' : 'Start the story'}
       </Button>
       <ol start={0} className={styles['chapters']}>
         {chaptersWithPuzzles(chapters).map((chapter) =>
           'steps' in chapter ? (
-            <ChapterLine key={chapter.id} chapter={chapter} done={done} />
+            <ChapterItem key={chapter.id} chapter={chapter} completed={done} />
           ) : (
-            <PuzzlesLine key={chapter.id} done={done} />
+            <PuzzlesItem key={chapter.id} completed={done} />
           ),
         )}
       </ol>
@@ -44,17 +44,17 @@ export function Contents({ chapters }: { readonly chapters: readonly Chapter[] }
   );
 }
 
-function ChapterLine({
+function ChapterItem({
   chapter,
-  done,
+  completed,
 }: {
   readonly chapter: Chapter;
-  readonly done: readonly string[];
+  readonly completed: readonly string[];
 }) {
   const { story } = usePage();
   const [first] = chapter.steps;
-  const isRead = chapter.steps.every(({ id }) =>
-    done.includes(formatStepRef({ chapter: chapter.id, step: id })),
+  const isCompleted = chapter.steps.every(({ id }) =>
+    completed.includes(formatStepRef({ chapter: chapter.id, step: id })),
   );
   return (
     <li>
@@ -68,7 +68,7 @@ function ChapterLine({
           <span className={styles['title']}>{chapter.title}</span>
           <span className={styles['subtitle']}>{chapter.question}</span>
         </span>
-        {isRead ? (
+        {isCompleted ? (
           <Check className={styles['icon']} data-good aria-label="completed" />
         ) : (
           <span className={styles['number']}>{chapter.minutes} min</span>
@@ -78,9 +78,9 @@ function ChapterLine({
   );
 }
 
-function PuzzlesLine({ done }: { readonly done: readonly string[] }) {
+function PuzzlesItem({ completed }: { readonly completed: readonly string[] }) {
   const { store } = usePage();
-  const solved = PUZZLES.filter((puzzle) => done.includes(puzzleProgressKey(puzzle))).length;
+  const solved = PUZZLES.filter((puzzle) => completed.includes(puzzleProgressKey(puzzle))).length;
   return (
     <li>
       <button

@@ -1,32 +1,33 @@
 import type { TermKey } from '../../../lessons/glossary/glossary.ts';
 
-interface Mark {
+interface TermHighlight {
   /** The mark of the stage that the word stands for. */
   readonly glyph: string | null;
   /** Kinds of things on the stage, as the page selects them. */
-  readonly kinds: readonly string[];
+  readonly selectors: readonly string[];
 }
 
-const NONE: Mark = { glyph: null, kinds: [] };
+const NO_HIGHLIGHT: TermHighlight = { glyph: null, selectors: [] };
 
-const MARKS: Partial<Readonly<Record<TermKey, Mark>>> = {
-  'redo record': { glyph: 'redo', kinds: [] },
-  LSN: { glyph: 'redo', kinds: [] },
-  MTR: { glyph: 'redo', kinds: [] },
-  acknowledgement: { glyph: 'ack', kinds: [] },
-  'commit record': { glyph: 'redo', kinds: [] },
-  VDL: { glyph: 'durable', kinds: [] },
-  PGCL: { glyph: 'durable', kinds: [] },
-  gossip: { glyph: 'gossip', kinds: [] },
-  page: { glyph: 'page', kinds: [] },
-  hydration: { glyph: 'hydration', kinds: [] },
-  backup: { glyph: 'backup', kinds: [] },
-  PG: { glyph: null, kinds: ['group'] },
-  segment: { glyph: null, kinds: ['segment'] },
-  node: { glyph: null, kinds: ['node'] },
-  AZ: { glyph: null, kinds: ['zone'] },
-  writer: { glyph: null, kinds: ['instance:W'] },
+const TERM_HIGHLIGHTS: Partial<Readonly<Record<TermKey, TermHighlight>>> = {
+  'redo record': { glyph: 'redo', selectors: [] },
+  LSN: { glyph: 'redo', selectors: [] },
+  MTR: { glyph: 'redo', selectors: [] },
+  acknowledgement: { glyph: 'ack', selectors: [] },
+  'commit record': { glyph: 'redo', selectors: [] },
+  VDL: { glyph: 'durable', selectors: [] },
+  PGCL: { glyph: 'durable', selectors: [] },
+  gossip: { glyph: 'gossip', selectors: [] },
+  page: { glyph: 'page', selectors: [] },
+  hydration: { glyph: 'hydration', selectors: [] },
+  backup: { glyph: 'backup', selectors: [] },
+  PG: { glyph: null, selectors: ['group'] },
+  segment: { glyph: null, selectors: ['segment'] },
+  node: { glyph: null, selectors: ['node'] },
+  AZ: { glyph: null, selectors: ['zone'] },
+  writer: { glyph: null, selectors: ['instance:W'] },
 };
 
 /** How a word of the glossary is marked in the text and pointed out on the stage. */
-export const markOf = (term: TermKey): Mark => MARKS[term] ?? NONE;
+export const termHighlightOf = (term: TermKey): TermHighlight =>
+  TERM_HIGHLIGHTS[term] ?? NO_HIGHLIGHT;

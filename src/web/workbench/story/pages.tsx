@@ -4,51 +4,51 @@ import type { StoryIndexTab } from '../../../app/store/story.ts';
 import { APPENDIX_TITLES, PUZZLES_CHAPTER } from '../../../lessons/contents.ts';
 import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
 import type { Chapter } from '../../../lessons/steps/step.ts';
-import { useApp, usePage } from '../hooks/page.ts';
+import { useAppState, usePage } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
-import { Contents } from './contents.tsx';
-import { Corrections } from './corrections.tsx';
+import { TableOfContents } from './contents.tsx';
+import { MisconceptionList } from './corrections.tsx';
 import { PuzzlePanel } from './puzzle-panel.tsx';
-import { Puzzles } from './puzzles.tsx';
+import { PuzzleList } from './puzzles.tsx';
 import styles from './story.module.css';
-import { useArrival } from './use-arrival.ts';
+import { useHeadingFocus } from './use-arrival.ts';
 
-type ListName = Exclude<StoryIndexTab, 'questions'>;
+type ListPageName = Exclude<StoryIndexTab, 'questions'>;
 
-const TITLES: Readonly<Record<ListName, string>> = {
+const PAGE_TITLES: Readonly<Record<ListPageName, string>> = {
   read: APPENDIX_TITLES.read,
   chapters: 'The story',
   puzzles: PUZZLES_CHAPTER.title,
 };
 
-interface PagesProps {
-  readonly page: ListName;
+interface StoryListPageProps {
+  readonly page: ListPageName;
   readonly chapters: readonly Chapter[];
 }
 
 /** The lists of the story, to which that of the questions leads. */
-export function Pages({ page, chapters }: PagesProps) {
-  const now = useApp((state) => state.puzzle);
-  const puzzle = PUZZLES.find(({ id }) => id === now?.id);
-  if (page === 'puzzles' && puzzle && now) {
+export function StoryListPage({ page, chapters }: StoryListPageProps) {
+  const activePuzzle = useAppState((state) => state.puzzle);
+  const puzzle = PUZZLES.find(({ id }) => id === activePuzzle?.id);
+  if (page === 'puzzles' && puzzle && activePuzzle) {
     return (
-      <List key={puzzle.id} title={puzzle.title}>
-        <PuzzlePanel puzzle={puzzle} hints={now.hintsShown} />
-      </List>
+      <PageLayout key={puzzle.id} title={puzzle.title}>
+        <PuzzlePanel puzzle={puzzle} hintsShown={activePuzzle.hintsShown} />
+      </PageLayout>
     );
   }
   return (
-    <List key={page} title={TITLES[page]}>
-      {page === 'chapters' ? <Contents chapters={chapters} /> : null}
-      {page === 'puzzles' ? <Puzzles /> : null}
-      {page === 'read' ? <Corrections chapters={chapters} /> : null}
-    </List>
+    <PageLayout key={page} title={PAGE_TITLES[page]}>
+      {page === 'chapters' ? <TableOfContents chapters={chapters} /> : null}
+      {page === 'puzzles' ? <PuzzleList /> : null}
+      {page === 'read' ? <MisconceptionList chapters={chapters} /> : null}
+    </PageLayout>
   );
 }
 
-function List({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+function PageLayout({ title, children }: { readonly title: string; readonly children: ReactNode }) {
   const { store } = usePage();
-  const heading = useArrival();
+  const heading = useHeadingFocus();
   return (
     <section className={styles['page']} aria-label={title}>
       <Button

@@ -1,25 +1,25 @@
 import { Check, X } from 'lucide-react';
 import type { StoryController } from '../../../app/story/storyteller.ts';
 import type { PredictionQuiz } from '../../../lessons/steps/step.ts';
-import { useApp } from '../hooks/page.ts';
-import { Prose } from './prose.tsx';
+import { useAppState } from '../hooks/page.ts';
+import { StoryText } from './prose.tsx';
 import styles from './story.module.css';
 
 interface PredictionFormProps {
   readonly prediction: PredictionQuiz;
   readonly controller: StoryController;
   /** The step's text, shown above the prediction. */
-  readonly after: string;
+  readonly precedingText: string;
 }
 
 /** A guess before the run. It is never counted; what is said to it comes at once. */
-export function PredictionForm({ prediction, controller, after }: PredictionFormProps) {
-  const choice = useApp((state) => state.story?.choice ?? null);
+export function PredictionForm({ prediction, controller, precedingText }: PredictionFormProps) {
+  const choice = useAppState((state) => state.story?.choice ?? null);
   const selected = choice === null ? null : (prediction.choices[choice] ?? null);
   return (
     <section className={styles['prediction']} aria-label="Your prediction">
       <p className={styles['asks']} id="story-asks">
-        <Prose text={prediction.question} after={after} />
+        <StoryText text={prediction.question} precedingText={precedingText} />
       </p>
       <ul aria-labelledby="story-asks">
         {prediction.choices.map(({ text, correct }, i) => (
@@ -44,7 +44,7 @@ export function PredictionForm({ prediction, controller, after }: PredictionForm
       </ul>
       {selected ? (
         <p className={styles['feedback']}>
-          <Prose text={selected.feedback} after={after} />
+          <StoryText text={selected.feedback} precedingText={precedingText} />
         </p>
       ) : null}
     </section>

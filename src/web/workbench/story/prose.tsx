@@ -3,69 +3,69 @@ import { parseProseWithAutoTerms } from '../../../lessons/glossary/explained.ts'
 import { isTermKey, type TermKey } from '../../../lessons/glossary/glossary.ts';
 import type { ProseToken } from '../../../lessons/glossary/prose.ts';
 import { usePage } from '../hooks/page.ts';
-import { StageGlyph } from '../kit/glyphs/glyph.tsx';
+import { SceneGlyph } from '../kit/glyphs/glyph.tsx';
 import { Term } from '../kit/term.tsx';
-import { markOf } from './marks.ts';
+import { termHighlightOf } from './marks.ts';
 import styles from './story.module.css';
 
-interface ProseProps {
+interface StoryTextProps {
   readonly text: string;
   /** What the run told, for {names} in the text. */
-  readonly figures?: ReadonlyMap<string, string>;
+  readonly values?: ReadonlyMap<string, string>;
   /** A text shown above this one. Its terms are not marked again automatically. */
-  readonly after?: string;
+  readonly precedingText?: string;
 }
 
 const NO_VALUES: ReadonlyMap<string, string> = new Map();
 
 /** A text of the story: its words of the glossary explain themselves and point at the stage, its figures are the run's. */
-export function Prose({ text, figures = NO_VALUES, after }: ProseProps) {
-  const pieces = useMemo(() => parseProseWithAutoTerms(text, after), [text, after]);
-  return pieces.map((piece, i) => (
+export function StoryText({ text, values = NO_VALUES, precedingText }: StoryTextProps) {
+  const tokens = useMemo(() => parseProseWithAutoTerms(text, precedingText), [text, precedingText]);
+  return tokens.map((piece, i) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of a text keep their order.
-    <PieceOfProse key={i} piece={piece} figures={figures} />
+    <StoryTextToken key={i} token={piece} values={values} />
   ));
 }
 
-function PieceOfProse({
-  piece,
-  figures,
-}: { readonly piece: ProseToken } & Required<Pick<ProseProps, 'figures'>>) {
-  if (piece.kind === 'text') return piece.text;
-  if (piece.kind === 'figure') {
-    return <span className={styles['figure']}>{figures.get(piece.name) ?? '…'}</span>;
+function StoryTextToken({
+  token,
+  values,
+}: { readonly token: ProseToken } & Required<Pick<StoryTextProps, 'values'>>) {
+  if (token.kind === 'text') return token.text;
+  if (token.kind === 'figure') {
+    return <span className={styles['figure']}>{values.get(token.name) ?? '…'}</span>;
   }
-  if (!isTermKey(piece.term)) return piece.text;
-  if (piece.automatic) return <Term name={piece.term}>{piece.text}</Term>;
-  return <HighlightingTerm term={piece.term} text={piece.text} />;
+  if (!isTermKey(token.term)) return token.text;
+  if (token.automatic) return <Term name={token.term}>{token.text}</Term>;
+  return <HighlightingTerm term={token.term} text={token.text} />;
 }
 
 /** A word with its mark; pointed at, what it means is pointed out on the stage as well. */
 function HighlightingTerm({ term, text }: { readonly term: TermKey; readonly text: string }) {
   const { store } = usePage();
-  const { glyph, kinds } = markOf(term);
+  const { glyph, selectors } = termHighlightOf(term);
   // A long term may wrap, but its glyph stays with its first word.
-  const [first = ''] = text.split(' ');
+  const [firstWord = ''] = text.split(' ');
   /** What the step itself points out. */
-  const before = useRef<readonly string[]>([]);
+  const previousHighlight = useRef<readonly string[]>([]);
   const show = (): void => {
     const { highlighted, setHighlighted } = store.getState();
-    if (kinds.length === 0 || highlighted === kinds) return;
-    before.current = highlighted;
-    setHighlighted(kinds);
+    if (selectors.length === 0 || highlighted === selectors) return;
+    previousHighlight.current = highlighted;
+    setHighlighted(selectors);
   };
   const hide = (): void => {
     const { highlighted, setHighlighted } = store.getState();
-    if (highlighted === kinds) setHighlighted(before.current);
+    if (highlighted === selectors) setHighlighted(previousHighlight.current);
   };
   return (
     <span onPointerEnter={show} onPointerLeave={hide} onFocus={show} onBlur={hide}>
       <Term name={term}>
         <span className={styles['unbroken']}>
-          {glyph ? <StageGlyph name={glyph} /> : null}
-          {first}
+          {glyph ? <SceneGlyph name={glyph} /> : null}
+          {firstWord}
         </span>
-        {text.slice(first.length)}
+        {text.slice(firstWord.length)}
       </Term>
     </span>
   );

@@ -3,42 +3,42 @@ import { restartPuzzle } from '../../../app/story/puzzling.ts';
 import type { PuzzleVerdict } from '../../../lessons/puzzles/judge.ts';
 import type { Puzzle } from '../../../lessons/puzzles/puzzle.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
-import { useCommand, usePage, useSummary } from '../hooks/page.ts';
+import { useCommand, usePage, useRunSummary } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import styles from './pages.module.css';
-import { Prose } from './prose.tsx';
-import story from './story.module.css';
-import { useJudgement } from './use-judgement.ts';
+import { StoryText } from './prose.tsx';
+import storyStyles from './story.module.css';
+import { usePuzzleResult } from './use-judgement.ts';
 
 interface PuzzlePanelProps {
   readonly puzzle: Puzzle;
-  readonly hints: number;
+  readonly hintsShown: number;
 }
 
 /** A puzzle that is open: what to bring about, what may not be, and how it stands. */
-export function PuzzlePanel({ puzzle, hints }: PuzzlePanelProps) {
+export function PuzzlePanel({ puzzle, hintsShown }: PuzzlePanelProps) {
   const page = usePage();
   const { setPuzzle } = page.store.getState();
-  const { judgement, check } = useJudgement(puzzle);
+  const { result, check } = usePuzzleResult(puzzle);
   return (
     <div className={styles['puzzle']}>
       <p className={styles['goal']}>
-        <Target className={story['icon']} aria-hidden="true" />{' '}
+        <Target className={storyStyles['icon']} aria-hidden="true" />{' '}
         <span>
-          <Prose text={puzzle.goal} />
+          <StoryText text={puzzle.goal} />
         </span>
       </p>
       <section aria-labelledby="puzzle-rules">
         <h3 id="puzzle-rules">Rules</h3>
         <ul className={styles['rules']}>
           {puzzle.rules.map(({ id, message }) => (
-            <li key={id} data-broken={judgement?.violation?.rule === id || undefined}>
-              <Prose text={message} after={puzzle.goal} />
+            <li key={id} data-broken={result?.violation?.rule === id || undefined}>
+              <StoryText text={message} precedingText={puzzle.goal} />
             </li>
           ))}
         </ul>
       </section>
-      <Outcome judgement={judgement} />
+      <PuzzleResult result={result} />
       <div className={styles['buttons']}>
         <Button kind="primary" icon={Check} onClick={check}>
           Check
@@ -50,22 +50,22 @@ export function PuzzlePanel({ puzzle, hints }: PuzzlePanelProps) {
           All puzzles
         </Button>
       </div>
-      <Hints puzzle={puzzle} hints={hints} />
+      <PuzzleHints puzzle={puzzle} hintsShown={hintsShown} />
     </div>
   );
 }
 
 /** How the run stands, said as soon as it changes. */
-function Outcome({ judgement }: { readonly judgement: PuzzleVerdict | null }) {
+function PuzzleResult({ result }: { readonly result: PuzzleVerdict | null }) {
   const copyLink = useCommand('copy-link');
-  const solved = judgement?.solvedAt ?? null;
-  const plays = useSummary(({ state }) => state === 'playing');
+  const solved = result?.solvedAt ?? null;
+  const isPlaying = useRunSummary(({ state }) => state === 'playing');
   return (
     <div className={styles['outcome']}>
       <p role="status" data-solved={solved !== null || undefined}>
-        {solved ? <Check className={story['icon']} data-good aria-hidden="true" /> : null}
-        {judgement?.violation ? <X className={story['icon']} aria-hidden="true" /> : null}{' '}
-        {judgement ? sentenceOf(judgement, plays) : ''}
+        {solved ? <Check className={storyStyles['icon']} data-good aria-hidden="true" /> : null}
+        {result?.violation ? <X className={storyStyles['icon']} aria-hidden="true" /> : null}{' '}
+        {result ? describeResult(result, isPlaying) : ''}
       </p>
       {solved ? (
         <Button icon={Link} onClick={() => void copyLink.run()}>
@@ -76,9 +76,9 @@ function Outcome({ judgement }: { readonly judgement: PuzzleVerdict | null }) {
   );
 }
 
-function sentenceOf({ solvedAt, violation }: PuzzleVerdict, plays: boolean): string {
+function describeResult({ solvedAt, violation }: PuzzleVerdict, isPlaying: boolean): string {
   if (solvedAt) return `Solved at ${formatClockTime(solvedAt.timeUs)}, with no rules broken.`;
-  if (!violation && plays)
+  if (!violation && isPlaying)
     return 'The simulation is running. Pause it or click Check to see the result.';
   if (!violation)
     return 'Not solved yet, and no rules broken. You may need to let the simulation run longer.';
@@ -86,25 +86,25 @@ function sentenceOf({ solvedAt, violation }: PuzzleVerdict, plays: boolean): str
   return `Rule broken at ${formatClockTime(violation.at.timeUs)}: ${violation.message} Undo your action, or start over.`;
 }
 
-function Hints({ puzzle, hints }: PuzzlePanelProps) {
+function PuzzleHints({ puzzle, hintsShown }: PuzzlePanelProps) {
   const { setPuzzle } = usePage().store.getState();
-  const left = puzzle.hints.length - hints;
+  const remaining = puzzle.hints.length - hintsShown;
   return (
     <section aria-labelledby="puzzle-hints" className={styles['hints']}>
       <h3 id="puzzle-hints">Hints</h3>
       <ol aria-live="polite">
-        {puzzle.hints.slice(0, hints).map((hint) => (
+        {puzzle.hints.slice(0, hintsShown).map((hint) => (
           <li key={hint}>
-            <Prose text={hint} after={puzzle.goal} />
+            <StoryText text={hint} precedingText={puzzle.goal} />
           </li>
         ))}
       </ol>
       <Button
         icon={Lightbulb}
-        aria-disabled={left === 0}
-        onClick={() => left > 0 && setPuzzle({ id: puzzle.id, hintsShown: hints + 1 })}
+        aria-disabled={remaining === 0}
+        onClick={() => remaining > 0 && setPuzzle({ id: puzzle.id, hintsShown: hintsShown + 1 })}
       >
-        {left === 0 ? 'No more hints' : `Show a hint (${left} left)`}
+        {remaining === 0 ? 'No more hints' : `Show a hint (${remaining} left)`}
       </Button>
     </section>
   );

@@ -1,14 +1,14 @@
 import { Check } from 'lucide-react';
 import { openPuzzle, puzzleProgressKey } from '../../../app/story/puzzling.ts';
 import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
-import { useApp, usePage } from '../hooks/page.ts';
+import { useAppState, usePage } from '../hooks/page.ts';
 import styles from './pages.module.css';
-import story from './story.module.css';
+import storyStyles from './story.module.css';
 
 /** The puzzles, to choose one. */
-export function Puzzles() {
+export function PuzzleList() {
   const page = usePage();
-  const done = useApp((state) => state.settings.story.done);
+  const completed = useAppState((state) => state.settings.story.done);
   return (
     <>
       <p>
@@ -20,16 +20,16 @@ export function Puzzles() {
           <li key={puzzle.id}>
             <button
               type="button"
-              className={story['chapter']}
+              className={storyStyles['chapter']}
               onClick={() => openPuzzle(page, puzzle)}
             >
-              <span className={story['number']}>{PUZZLES.indexOf(puzzle) + 1}</span>
+              <span className={storyStyles['number']}>{PUZZLES.indexOf(puzzle) + 1}</span>
               <span>
-                <span className={story['title']}>{puzzle.title}</span>
-                <span className={story['subtitle']}>{puzzle.goal}</span>
+                <span className={storyStyles['title']}>{puzzle.title}</span>
+                <span className={storyStyles['subtitle']}>{puzzle.goal}</span>
               </span>
-              {done.includes(puzzleProgressKey(puzzle)) ? (
-                <Check className={story['icon']} data-good aria-label="solved" />
+              {completed.includes(puzzleProgressKey(puzzle)) ? (
+                <Check className={storyStyles['icon']} data-good aria-label="solved" />
               ) : null}
             </button>
           </li>

@@ -5,22 +5,22 @@ import { APPENDIX_TITLES, PUZZLES_CHAPTER } from '../../../lessons/contents.ts';
 import type { QuestionName } from '../../../lessons/questions/names.ts';
 import { QUESTION_SUMMARIES } from '../../../lessons/questions/words.ts';
 import { parseStepRef } from '../../../lessons/steps/place.ts';
-import { glyphOf } from '../../landing/questions/glyphs.ts';
-import { useApp, usePage } from '../hooks/page.ts';
+import { createQuestionGlyph } from '../../landing/questions/glyphs.ts';
+import { useAppState, usePage } from '../hooks/page.ts';
 import styles from './questions.module.css';
-import { useArrival } from './use-arrival.ts';
+import { useHeadingFocus } from './use-arrival.ts';
 
-const LISTS: readonly (readonly [page: StoryIndexTab, title: string])[] = [
+const LIST_PAGE_LINKS: readonly (readonly [page: StoryIndexTab, title: string])[] = [
   ['chapters', 'Chapters'],
   ['puzzles', PUZZLES_CHAPTER.title],
   ['read', 'Misconceptions'],
 ];
 
 /** The twelve questions, each with a stage of its own; below them, quietly, all else there is to read. */
-export function Questions() {
+export function QuestionList() {
   const { questions, store } = usePage();
-  const seen = useApp((state) => state.settings.seen);
-  const heading = useArrival();
+  const seen = useAppState((state) => state.settings.seen);
+  const heading = useHeadingFocus();
   return (
     <div className={styles['page']}>
       <h2 ref={heading} tabIndex={-1} className="visually-hidden">
@@ -30,7 +30,7 @@ export function Questions() {
         {QUESTION_SUMMARIES.map(({ name, question }) => (
           <li key={name}>
             <button type="button" onClick={() => void questions.show(name)}>
-              <Glyph of={name} />
+              <QuestionGlyph question={name} />
               {seen.includes(name) ? <Check role="img" aria-label="Viewed:" /> : null}
               <span>{question}</span>
             </button>
@@ -38,8 +38,8 @@ export function Questions() {
         ))}
       </ol>
       <nav className={styles['lists']} aria-label="Further reading">
-        <GoOn />
-        {LISTS.map(([page, title]) => (
+        <ContinueStoryButton />
+        {LIST_PAGE_LINKS.map(([page, title]) => (
           <button key={page} type="button" onClick={() => store.getState().setStoryPage(page)}>
             {title}
           </button>
@@ -52,19 +52,22 @@ export function Questions() {
 }
 
 /** The same small picture as in the list on the stage of the questions. */
-const Glyph = ({ of }: { readonly of: QuestionName }) => (
-  <i aria-hidden="true" ref={(place) => place?.replaceChildren(glyphOf(of))} />
+const QuestionGlyph = ({ question }: { readonly question: QuestionName }) => (
+  <i
+    aria-hidden="true"
+    ref={(element) => element?.replaceChildren(createQuestionGlyph(question))}
+  />
 );
 
 /** Where somebody has begun to read. */
-function GoOn() {
+function ContinueStoryButton() {
   const { story } = usePage();
-  const last = useApp((state) => state.settings.story.last);
-  const place = last === null ? null : parseStepRef(last);
-  if (!place) return null;
+  const last = useAppState((state) => state.settings.story.last);
+  const location = last === null ? null : parseStepRef(last);
+  if (!location) return null;
   return (
     <button type="button" data-begun onClick={() => void story.open()}>
-      Continue chapter {chapterNumberOf({ id: place.chapter })}
+      Continue chapter {chapterNumberOf({ id: location.chapter })}
     </button>
   );
 }

@@ -3,69 +3,69 @@ import { useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { StoryController } from '../../../app/story/storyteller.ts';
 import { formatStepRef } from '../../../lessons/steps/place.ts';
-import { STORY_ID } from '../../landing/simple-stage.ts';
+import { STORY_PANEL_ID } from '../../landing/simple-stage.ts';
 import { usePage } from '../hooks/page.ts';
 import { Button, IconButton } from '../kit/button.tsx';
-import { Definitions, termsLabel, useChapterTerms } from './chapter-terms.tsx';
+import { prerequisiteTermsLabel, TermDefinitions, useChapterTerms } from './chapter-terms.tsx';
 import { PredictionForm } from './prediction.tsx';
-import { Prose } from './prose.tsx';
+import { StoryText } from './prose.tsx';
 import styles from './stage-story.module.css';
-import { type ReadingPlace, useReading, useStoryteller } from './use-story.ts';
+import { type CurrentStoryStep, useCurrentStoryStep, useStoryController } from './use-story.ts';
 
 /** The story on the simple stage: a step's words where the stage's own sentence is, below a large picture. */
-export function StageStory() {
-  const { controller } = useStoryteller();
-  const reading = useReading(controller);
-  const place = document.getElementById(STORY_ID);
-  if (!controller || !reading || !place) return null;
-  return createPortal(<Step reading={reading} controller={controller} />, place);
+export function LandingStory() {
+  const { controller } = useStoryController();
+  const reading = useCurrentStoryStep(controller);
+  const container = document.getElementById(STORY_PANEL_ID);
+  if (!controller || !reading || !container) return null;
+  return createPortal(<LandingStep current={reading} controller={controller} />, container);
 }
 
 interface StepProps {
-  readonly reading: ReadingPlace;
+  readonly current: CurrentStoryStep;
   readonly controller: StoryController;
 }
 
-function Step({ reading, controller }: StepProps) {
+function LandingStep({ current, controller }: StepProps) {
   const { story } = usePage();
-  const { now, chapter, chapterNumber, step, stepNumber } = reading;
-  const terms = useChapterTerms(reading, controller.chapters);
+  const { progress, chapter, chapterNumber, step, stepIndex } = current;
+  const terms = useChapterTerms(current, controller.chapters);
   // There is no room for both, so the definitions replace the text until the step or its result changes.
-  const view = `${formatStepRef(now)} ${now.done}`;
+  const contentKey = `${formatStepRef(progress)} ${progress.done}`;
   const [termsShownFor, setTermsShownFor] = useState<string | null>(null);
-  const showsTerms = termsShownFor === view;
+  const showsTerms = termsShownFor === contentKey;
   return (
     <article className={styles['step']} aria-label={`${chapter.title}: ${step.title}`}>
       <header className={styles['head']}>
-        <h2>{stepNumber === 0 ? chapter.title : step.title}</h2>
+        <h2>{stepIndex === 0 ? chapter.title : step.title}</h2>
         <p>
-          Chapter {chapterNumber}, step {stepNumber + 1} of {chapter.steps.length}
+          Chapter {chapterNumber}, step {stepIndex + 1} of {chapter.steps.length}
           {terms.length > 0 ? (
-            <button type="button" onClick={() => setTermsShownFor(showsTerms ? null : view)}>
-              {showsTerms ? 'Back to the step' : termsLabel(terms)}
+            <button type="button" onClick={() => setTermsShownFor(showsTerms ? null : contentKey)}>
+              {showsTerms ? 'Back to the step' : prerequisiteTermsLabel(terms)}
             </button>
           ) : null}
         </p>
       </header>
       <div
-        key={`${view} ${showsTerms}`}
+        key={`${contentKey} ${showsTerms}`}
         className={styles['text']}
         role="group"
-        aria-label={showsTerms ? termsLabel(terms) : 'Step text'}
+        aria-label={showsTerms ? prerequisiteTermsLabel(terms) : 'Step text'}
         tabIndex={0}
       >
         {showsTerms ? (
-          <Definitions terms={terms} />
+          <TermDefinitions terms={terms} />
         ) : (
-          <Text reading={reading} controller={controller} />
+          <StepText current={current} controller={controller} />
         )}
       </div>
       <div className={styles['turn']}>
         <IconButton label="Leave the story" icon={X} onClick={() => story.close()} />
         <IconButton label="Back" icon={ArrowLeft} onClick={() => controller.back()} />
-        <StepActionPrompt reading={reading} controller={controller} />
+        <StepActionPrompt current={current} controller={controller} />
         <Button
-          kind={now.done ? 'primary' : 'plain'}
+          kind={progress.done ? 'primary' : 'plain'}
           icon={ArrowRight}
           onClick={() => controller.next()}
         >
@@ -76,33 +76,37 @@ function Step({ reading, controller }: StepProps) {
   );
 }
 
-function Text({ reading: { now, step }, controller }: StepProps) {
+function StepText({ current: { progress, step }, controller }: StepProps) {
   return (
     <>
       <p>
-        {now.done ? (
-          <Prose text={step.outcome} figures={now.figures} />
+        {progress.done ? (
+          <StoryText text={step.outcome} values={progress.figures} />
         ) : (
-          <Prose text={step.intro} />
+          <StoryText text={step.intro} />
         )}
       </p>
-      {step.prediction && !now.done ? (
-        <PredictionForm prediction={step.prediction} controller={controller} after={step.intro} />
+      {step.prediction && !progress.done ? (
+        <PredictionForm
+          prediction={step.prediction}
+          controller={controller}
+          precedingText={step.intro}
+        />
       ) : null}
     </>
   );
 }
 
 /** What to do, or what to do instead where somebody has gone elsewhere. */
-function StepActionPrompt({ reading: { now, step }, controller }: StepProps) {
-  if (now.hasLeftRun) {
+function StepActionPrompt({ current: { progress, step }, controller }: StepProps) {
+  if (progress.hasLeftRun) {
     return (
       <Button icon={RotateCcw} onClick={() => controller.restartStep()}>
         Return to the story
       </Button>
     );
   }
-  if (now.done) return null;
+  if (progress.done) return null;
   return (
     <>
       <p>{step.action.label}</p>

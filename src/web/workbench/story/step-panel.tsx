@@ -13,46 +13,46 @@ import { ANIMATION_SKIPPED_MESSAGE, type StoryController } from '../../../app/st
 import { chapterNumberOf } from '../../../lessons/chapters/chapter-number.ts';
 import { formatStepRef } from '../../../lessons/steps/place.ts';
 import type { Chapter } from '../../../lessons/steps/step.ts';
-import { useApp, usePage } from '../hooks/page.ts';
+import { useAppState, usePage } from '../hooks/page.ts';
 import { Button, IconButton } from '../kit/button.tsx';
-import { Cards } from './cards.tsx';
+import { ChapterMisconceptions } from './cards.tsx';
 import { ChapterTerms, useChapterTerms } from './chapter-terms.tsx';
 import { PredictionForm } from './prediction.tsx';
-import { Prose } from './prose.tsx';
+import { StoryText } from './prose.tsx';
 import styles from './story.module.css';
-import { useArrival } from './use-arrival.ts';
-import type { ReadingPlace } from './use-story.ts';
+import { useHeadingFocus } from './use-arrival.ts';
+import type { CurrentStoryStep } from './use-story.ts';
 
 interface StepPanelProps {
-  readonly reading: ReadingPlace;
+  readonly current: CurrentStoryStep;
   readonly controller: StoryController;
 }
 
 /** One step: what it says, what to do, what came of it. */
-export function StepPanel({ reading, controller }: StepPanelProps) {
-  const { now, chapter, chapterNumber, step, stepNumber } = reading;
-  const presenting = useApp((state) => state.presenting);
-  const terms = useChapterTerms(reading, controller.chapters);
-  const last = chapter.steps.length - 1;
-  const box = useRef<HTMLDivElement>(null);
-  const name = formatStepRef(now);
+export function StepPanel({ current, controller }: StepPanelProps) {
+  const { progress, chapter, chapterNumber, step, stepIndex } = current;
+  const presenting = useAppState((state) => state.presenting);
+  const terms = useChapterTerms(current, controller.chapters);
+  const lastStepIndex = chapter.steps.length - 1;
+  const scrollContainer = useRef<HTMLDivElement>(null);
+  const stepKey = formatStepRef(progress);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new step begins at its top.
   useEffect(() => {
-    box.current?.scrollTo({ top: 0 });
+    scrollContainer.current?.scrollTo({ top: 0 });
     // On a phone it is the whole panel that scrolls.
-    box.current?.parentElement?.scrollIntoView({ block: 'start' });
-  }, [name]);
-  const heading = useArrival(`${name} ${now.hasLeftRun}`);
+    scrollContainer.current?.parentElement?.scrollIntoView({ block: 'start' });
+  }, [stepKey]);
+  const heading = useHeadingFocus(`${stepKey} ${progress.hasLeftRun}`);
   return (
     <article
       className={styles['step']}
-      onKeyDown={(event) => turnByKey(event, controller)}
+      onKeyDown={(event) => onPageKey(event, controller)}
       aria-label={`${chapter.title}: ${step.title}`}
     >
-      <Head reading={reading} last={controller.chapters.at(-1) ?? chapter} />
+      <StepHeader current={current} lastChapter={controller.chapters.at(-1) ?? chapter} />
       {/* A long text scrolls by key. */}
       <div
-        ref={box}
+        ref={scrollContainer}
         className={styles['text']}
         role="group"
         aria-label="Step text"
@@ -60,34 +60,46 @@ export function StepPanel({ reading, controller }: StepPanelProps) {
         data-presenting={presenting || undefined}
       >
         <h2 ref={heading} tabIndex={-1}>
-          {stepNumber === 0 ? chapter.title : step.title}
+          {stepIndex === 0 ? chapter.title : step.title}
         </h2>
-        {stepNumber === 0 ? <p className={styles['question']}>{chapter.question}</p> : null}
+        {stepIndex === 0 ? <p className={styles['question']}>{chapter.question}</p> : null}
         <ChapterTerms key={chapter.id} terms={terms} />
         <p>
-          <Prose text={step.intro} />
+          <StoryText text={step.intro} />
         </p>
         {step.prediction ? (
-          <PredictionForm prediction={step.prediction} controller={controller} after={step.intro} />
+          <PredictionForm
+            prediction={step.prediction}
+            controller={controller}
+            precedingText={step.intro}
+          />
         ) : null}
-        <StepActionPrompt reading={reading} controller={controller} />
-        {now.done ? <Outcome reading={reading} /> : null}
-        {now.done && stepNumber === last ? <Cards chapter={chapter} /> : null}
+        <StepActionPrompt current={current} controller={controller} />
+        {progress.done ? <StepResult current={current} /> : null}
+        {progress.done && stepIndex === lastStepIndex ? (
+          <ChapterMisconceptions chapter={chapter} />
+        ) : null}
         {presenting ? <p className={styles['notes']}>{step.presenterNotes}</p> : null}
       </div>
-      <Turn
+      <StepNavigation
         controller={controller}
-        first={chapterNumber === 0 && stepNumber === 0}
-        reading={reading}
+        isFirstStep={chapterNumber === 0 && stepIndex === 0}
+        current={current}
       />
     </article>
   );
 }
 
-function Head({ reading, last }: { readonly reading: ReadingPlace; readonly last: Chapter }) {
+function StepHeader({
+  current,
+  lastChapter,
+}: {
+  readonly current: CurrentStoryStep;
+  readonly lastChapter: Chapter;
+}) {
   const { story, store } = usePage();
-  const watching = useApp((state) => state.autoplay);
-  const { chapter, chapterNumber, stepNumber } = reading;
+  const watching = useAppState((state) => state.autoplay);
+  const { chapter, chapterNumber, stepIndex } = current;
   const leave = (): void => {
     store.getState().setStoryPage('chapters');
     story.close();
@@ -96,7 +108,7 @@ function Head({ reading, last }: { readonly reading: ReadingPlace; readonly last
     <div className={styles['head']}>
       <IconButton label="All chapters" icon={List} onClick={leave} />
       <p>
-        Chapter {chapterNumber} of {chapterNumberOf(last)} · step {stepNumber + 1} of{' '}
+        Chapter {chapterNumber} of {chapterNumberOf(lastChapter)} · step {stepIndex + 1} of{' '}
         {chapter.steps.length}
       </p>
       <IconButton
@@ -108,7 +120,7 @@ function Head({ reading, last }: { readonly reading: ReadingPlace; readonly last
       <progress
         className={styles['progress']}
         max={chapter.steps.length}
-        value={stepNumber + (reading.now.done ? 1 : 0)}
+        value={stepIndex + (current.progress.done ? 1 : 0)}
         aria-label="Chapter progress"
       />
     </div>
@@ -116,9 +128,9 @@ function Head({ reading, last }: { readonly reading: ReadingPlace; readonly last
 }
 
 /** What to do, and whoever rather watches has it done. */
-function StepActionPrompt({ reading, controller }: StepPanelProps) {
-  const { now, step } = reading;
-  if (now.hasLeftRun) {
+function StepActionPrompt({ current, controller }: StepPanelProps) {
+  const { progress, step } = current;
+  if (progress.hasLeftRun) {
     return (
       // Another button than "Show me": whoever pressed this one does not stand on that one unawares.
       <div key="away" className={styles['away']} role="status">
@@ -129,7 +141,7 @@ function StepActionPrompt({ reading, controller }: StepPanelProps) {
       </div>
     );
   }
-  if (now.done) return null;
+  if (progress.done) return null;
   return (
     <div key="deed" className={styles['deed']}>
       <p className={styles['todo']}>
@@ -138,9 +150,9 @@ function StepActionPrompt({ reading, controller }: StepPanelProps) {
       <Button kind="primary" icon={Play} onClick={() => controller.show()}>
         Show me
       </Button>
-      {now.showsHint ? (
+      {progress.showsHint ? (
         <p className={styles['hint']}>
-          <Prose text={step.hint} after={step.intro} />
+          <StoryText text={step.hint} precedingText={step.intro} />
         </p>
       ) : null}
     </div>
@@ -148,8 +160,8 @@ function StepActionPrompt({ reading, controller }: StepPanelProps) {
 }
 
 /** What came of it, in the place of what there was to do. */
-function Outcome({ reading: { now, step } }: Pick<StepPanelProps, 'reading'>) {
-  const heading = useArrival();
+function StepResult({ current: { progress, step } }: Pick<StepPanelProps, 'current'>) {
+  const heading = useHeadingFocus();
   const text = useRef<HTMLParagraphElement>(null);
   useEffect(() => {
     text.current?.scrollIntoView({ block: 'nearest' });
@@ -159,39 +171,42 @@ function Outcome({ reading: { now, step } }: Pick<StepPanelProps, 'reading'>) {
       <h3 ref={heading} tabIndex={-1} className="visually-hidden">
         Result
       </h3>
-      {now.skippedAnimation ? <p className={styles['hint']}>{ANIMATION_SKIPPED_MESSAGE}</p> : null}
+      {progress.skippedAnimation ? (
+        <p className={styles['hint']}>{ANIMATION_SKIPPED_MESSAGE}</p>
+      ) : null}
       <p ref={text} className={styles['out']}>
-        <Prose text={step.outcome} figures={now.figures} after={step.intro} />
+        <StoryText text={step.outcome} values={progress.figures} precedingText={step.intro} />
       </p>
     </>
   );
 }
 
 /** A presenter's remote sends these. */
-function turnByKey(event: KeyboardEvent, controller: StoryController): void {
+function onPageKey(event: KeyboardEvent, controller: StoryController): void {
   if (event.key !== 'PageDown' && event.key !== 'PageUp') return;
   event.preventDefault();
   if (event.key === 'PageDown') controller.next();
   else controller.back();
 }
 
-interface TurnProps extends StepPanelProps {
-  readonly first: boolean;
+interface StepNavigationProps extends StepPanelProps {
+  readonly isFirstStep: boolean;
 }
 
-function Turn({ reading, controller, first }: TurnProps) {
-  const { now, chapter, stepNumber } = reading;
-  const ends = stepNumber === chapter.steps.length - 1 && chapter === controller.chapters.at(-1);
+function StepNavigation({ current, controller, isFirstStep }: StepNavigationProps) {
+  const { progress, chapter, stepIndex } = current;
+  const isLastStep =
+    stepIndex === chapter.steps.length - 1 && chapter === controller.chapters.at(-1);
   return (
     <div className={styles['turn']}>
-      <Button icon={ArrowLeft} aria-disabled={first} onClick={() => controller.back()}>
+      <Button icon={ArrowLeft} aria-disabled={isFirstStep} onClick={() => controller.back()}>
         Back
       </Button>
       <span className={styles['space']} />
       <Button
-        kind={now.done ? 'primary' : 'plain'}
+        kind={progress.done ? 'primary' : 'plain'}
         icon={ArrowRight}
-        aria-disabled={ends}
+        aria-disabled={isLastStep}
         onClick={() => controller.next()}
       >
         Next

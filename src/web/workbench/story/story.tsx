@@ -1,39 +1,44 @@
 import { RotateCcw } from 'lucide-react';
 import { STORY_LOAD_ERROR } from '../../../app/story/story-shelf.ts';
-import { useApp } from '../hooks/page.ts';
+import { useAppState } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
-import { loadedLater } from '../kit/later.tsx';
-import { Questions } from './questions.tsx';
+import { lazyComponent } from '../kit/later.tsx';
+import { QuestionList } from './questions.tsx';
 import { StepPanel } from './step-panel.tsx';
 import styles from './story.module.css';
-import { useReading, useStoryteller } from './use-story.ts';
+import { useCurrentStoryStep, useStoryController } from './use-story.ts';
 
-const Pages = loadedLater(async () => (await import('./pages.tsx')).Pages);
+const StoryListPage = lazyComponent(async () => (await import('./pages.tsx')).StoryListPage);
 
 /** The step somebody is at, or the questions, or one of the other lists. */
-export function Story() {
+export function StoryPanel() {
   return (
     <div className={styles['story']}>
-      <Shown />
+      <StoryContent />
     </div>
   );
 }
 
-function Shown() {
-  const { controller, failed, tryAgain } = useStoryteller();
-  const reading = useReading(controller);
-  const page = useApp((state) => state.storyPage);
-  const isRead = useApp((state) => state.story !== null);
-  if (controller && reading) return <StepPanel reading={reading} controller={controller} />;
+function StoryContent() {
+  const { controller, failed, retry } = useStoryController();
+  const reading = useCurrentStoryStep(controller);
+  const page = useAppState((state) => state.storyPage);
+  const isStoryOpen = useAppState((state) => state.story !== null);
+  if (controller && reading) return <StepPanel current={reading} controller={controller} />;
   // They need no chapters.
-  if (page === 'questions' && !isRead) return <Questions />;
+  if (page === 'questions' && !isStoryOpen) return <QuestionList />;
   if (controller)
-    return <Pages page={page === 'questions' ? 'chapters' : page} chapters={controller.chapters} />;
+    return (
+      <StoryListPage
+        page={page === 'questions' ? 'chapters' : page}
+        chapters={controller.chapters}
+      />
+    );
   if (!failed) return <div aria-busy="true" />;
   return (
     <div className={styles['page']}>
       <p>{STORY_LOAD_ERROR}</p>
-      <Button icon={RotateCcw} onClick={tryAgain}>
+      <Button icon={RotateCcw} onClick={retry}>
         Try again
       </Button>
     </div>

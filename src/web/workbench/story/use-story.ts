@@ -3,52 +3,52 @@ import type { ActiveStoryStep } from '../../../app/store/story.ts';
 import type { StoryController } from '../../../app/story/storyteller.ts';
 import { chapterNumberOf } from '../../../lessons/chapters/chapter-number.ts';
 import type { Chapter, StoryStep } from '../../../lessons/steps/step.ts';
-import { useApp, usePage } from '../hooks/page.ts';
+import { useAppState, usePage } from '../hooks/page.ts';
 
-interface Loading {
+interface StoryControllerState {
   /** Null until its chapters are there. */
   readonly controller: StoryController | null;
   /** They could not be had. */
   readonly failed: boolean;
-  tryAgain(): void;
+  retry(): void;
 }
 
 /** The storyteller, as soon as somebody has its chapters loaded. */
-export function useStoryteller(): Loading {
+export function useStoryController(): StoryControllerState {
   const { story } = usePage();
   const [controller, setController] = useState<StoryController | null>(null);
   const [failed, setFailed] = useState(false);
-  const tryAgain = useCallback(() => {
+  const retry = useCallback(() => {
     setFailed(false);
-    void story.load().then((found) => {
-      setController(found);
-      setFailed(found === null);
+    void story.load().then((loaded) => {
+      setController(loaded);
+      setFailed(loaded === null);
     });
   }, [story]);
   // Somebody else may have them loaded: a command, or a link.
-  const isOpen = useApp((state) => state.story !== null);
+  const isOpen = useAppState((state) => state.story !== null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a step that is open says that they are there.
-  useEffect(tryAgain, [tryAgain, isOpen]);
-  return { controller, failed, tryAgain };
+  useEffect(retry, [retry, isOpen]);
+  return { controller, failed, retry };
 }
 
 /** The step somebody is at, its number from 0, and its chapter with the number readers know it by. */
-export interface ReadingPlace {
-  readonly now: ActiveStoryStep;
+export interface CurrentStoryStep {
+  readonly progress: ActiveStoryStep;
   readonly chapter: Chapter;
   readonly chapterNumber: number;
   readonly step: StoryStep;
-  readonly stepNumber: number;
+  readonly stepIndex: number;
 }
 
 /** Null while nobody reads. */
-export function useReading(controller: StoryController | null): ReadingPlace | null {
-  const now = useApp((state) => state.story);
-  if (!now || !controller) return null;
-  const chapter = controller.chapters.find(({ id }) => id === now.chapter);
-  const stepNumber = chapter?.steps.findIndex(({ id }) => id === now.step) ?? -1;
-  const step = chapter?.steps[stepNumber];
+export function useCurrentStoryStep(controller: StoryController | null): CurrentStoryStep | null {
+  const progress = useAppState((state) => state.story);
+  if (!progress || !controller) return null;
+  const chapter = controller.chapters.find(({ id }) => id === progress.chapter);
+  const stepIndex = chapter?.steps.findIndex(({ id }) => id === progress.step) ?? -1;
+  const step = chapter?.steps[stepIndex];
   return chapter && step
-    ? { now, chapter, chapterNumber: chapterNumberOf(chapter), step, stepNumber }
+    ? { progress, chapter, chapterNumber: chapterNumberOf(chapter), step, stepIndex }
     : null;
 }

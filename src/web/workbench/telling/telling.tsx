@@ -1,74 +1,87 @@
 import { useEffect, useState } from 'react';
 import type { ActionPreviewState, Toast } from '../../../app/store/app-store.ts';
 import { VIEW_TABS } from '../../../app/store/views.ts';
-import { FORESEEN_ID, previewPlacementOf } from '../foresight/use-foresight.ts';
-import { useApp, useCommand, usePage, useSummary } from '../hooks/page.ts';
-import { useDoneBelow } from '../hooks/use-done-below.ts';
-import { useHelp } from '../hooks/use-help.ts';
+import { PREVIEW_ELEMENT_ID, previewPlacementOf } from '../foresight/use-foresight.ts';
+import { useAppState, useCommand, usePage, useRunSummary } from '../hooks/page.ts';
+import { useInlineUndoToast } from '../hooks/use-done-below.ts';
+import { useSuggestedAction } from '../hooks/use-help.ts';
 import { useKillMode } from '../hooks/use-kill-mode.ts';
 import { Button } from '../kit/button.tsx';
 import { TermText } from '../kit/term-text.tsx';
-import { useToastTime } from '../notices/toast.tsx';
-import { Rules } from './rules.tsx';
+import { useToastAutoDismiss } from '../notices/toast.tsx';
+import { ViolationIndicator } from './rules.tsx';
 import styles from './telling.module.css';
 
 /** One sentence below the picture, with the button that helps; what the thing pointed at would do takes its place. */
 export function CaptionBar() {
-  const foreseen = useApp((state) => state.preview);
+  const foreseen = useAppState((state) => state.preview);
   const answer =
     foreseen && previewPlacementOf(foreseen.controlId) === 'stage' ? foreseen.result : null;
   return (
     <div className={styles['telling']}>
-      {answer ? <Foreseen preview={answer} /> : <StatusCaption />}
-      <Rules />
+      {answer ? <PreviewCaption preview={answer} /> : <StatusCaption />}
+      <ViolationIndicator />
     </div>
   );
 }
 
-function Foreseen({ preview }: { readonly preview: NonNullable<ActionPreviewState['result']> }) {
-  const [first, ...more] = preview.sentences;
+function PreviewCaption({
+  preview,
+}: {
+  readonly preview: NonNullable<ActionPreviewState['result']>;
+}) {
+  const [first, ...rest] = preview.sentences;
   return (
-    <div id={FORESEEN_ID} className={styles['words']}>
+    <div id={PREVIEW_ELEMENT_ID} className={styles['words']}>
       <p className={styles['says']}>{first ?? 'Previewing the outcome…'}</p>
-      <p className={styles['more']}>{more.join(' ')}</p>
+      <p className={styles['more']}>{rest.join(' ')}</p>
     </div>
   );
 }
 
 /** Sentences of more letters are written smaller. */
-const LONG = 76;
+const SMALL_FONT_MIN_LENGTH = 76;
 /** The longest headline that fits two lines on a phone at full size. */
 const PHONE_MAX_LENGTH = 52;
 
 /** What the view in sight says first, else what is so; a table says how to read it until something is the matter. */
 function useCaption() {
-  const tab = useApp((state) => state.tab);
-  const viewCaption = useApp((state) => state.viewCaption);
-  const { headline, action, awaits } = useSummary((summary) => summary.status);
-  const help = useHelp();
+  const tab = useAppState((state) => state.tab);
+  const viewCaption = useAppState((state) => state.viewCaption);
+  const { headline, action, awaits } = useRunSummary((summary) => summary.status);
+  const suggestedAction = useSuggestedAction();
   // The laboratory is about other runs.
-  const isAmiss = tab !== 'lab' && (action !== null || awaits);
+  const needsAttention = tab !== 'lab' && (action !== null || awaits);
   if (viewCaption)
     return {
       ...viewCaption,
-      isSmall: viewCaption.text.length > LONG,
-      more: isAmiss ? headline : '',
+      isSmall: viewCaption.text.length > SMALL_FONT_MIN_LENGTH,
+      detail: needsAttention ? headline : '',
     };
-  if (tab === 'cluster' || isAmiss)
-    return { text: headline, action: help, isSmall: headline.length > LONG, more: null };
+  if (tab === 'cluster' || needsAttention)
+    return {
+      text: headline,
+      action: suggestedAction,
+      isSmall: headline.length > SMALL_FONT_MIN_LENGTH,
+      detail: null,
+    };
   const howToRead = VIEW_TABS.find(({ id }) => id === tab)?.description ?? '';
-  return { text: howToRead, action: null, isSmall: true, more: null };
+  return { text: howToRead, action: null, isSmall: true, detail: null };
 }
 
 /** The sentence and its deed; beneath it what was just done, else one line more. */
 function StatusCaption() {
-  const { text, action, isSmall, more } = useCaption();
+  const { text, action, isSmall, detail } = useCaption();
   const killMode = useKillMode();
-  const done = useDoneBelow();
+  const toast = useInlineUndoToast();
   const headline = killMode ? 'Click a node, instance, or AZ to kill it.' : text;
-  const below =
-    more === null ? <Last headline={headline} /> : <SecondLine text={more} headline={headline} />;
-  const next = action && (
+  const secondLine =
+    detail === null ? (
+      <StatusDetailLine headline={headline} />
+    ) : (
+      <SecondLine text={detail} headline={headline} />
+    );
+  const actionButton = action && (
     <Button kind="primary" onClick={action.run}>
       {action.label}
     </Button>
@@ -81,16 +94,16 @@ function StatusCaption() {
         data-long={headline.length > PHONE_MAX_LENGTH || undefined}
       >
         <p className={styles['says']}>{killMode ? headline : <TermText text={headline} />}</p>
-        {done ? (
+        {toast ? (
           <p className={styles['more']} role="status">
-            {done.text}
+            {toast.text}
           </p>
         ) : (
-          below
+          secondLine
         )}
       </div>
-      {killMode ? <LeaveKillMode /> : next}
-      {done ? <Undo done={done} /> : null}
+      {killMode ? <ExitKillModeButton /> : actionButton}
+      {toast ? <UndoButton toast={toast} /> : null}
     </>
   );
 }
@@ -98,27 +111,27 @@ function StatusCaption() {
 function SecondLine({ text, headline }: { readonly text: string; readonly headline: string }) {
   return (
     <p className={styles['more']}>
-      <TermText text={text} after={headline} />
+      <TermText text={text} precedingText={headline} />
     </p>
   );
 }
 
-function LeaveKillMode() {
+function ExitKillModeButton() {
   const { store } = usePage();
   return (
-    <Button keys="Esc" onClick={() => store.getState().setKillMode(false)}>
+    <Button shortcut="Esc" onClick={() => store.getState().setKillMode(false)}>
       Done
     </Button>
   );
 }
 
 /** The way back from what was just done, for as long as a notice stands. */
-function Undo({ done }: { readonly done: Toast }) {
+function UndoButton({ toast }: { readonly toast: Toast }) {
   const command = useCommand('undo');
-  const reading = useToastTime(done.id);
+  const timerHandlers = useToastAutoDismiss(toast.id);
   return (
-    <span {...reading}>
-      <Button kind="quiet" keys={command.keys[0]} onClick={() => void command.run()}>
+    <span {...timerHandlers}>
+      <Button kind="quiet" shortcut={command.keys[0]} onClick={() => void command.run()}>
         Undo
       </Button>
     </span>
@@ -127,38 +140,42 @@ function Undo({ done }: { readonly done: Toast }) {
 
 /** Whether time has gone on while it stands, and what is so is still so: then what happened is what is new. */
 function useHasStepped(): boolean {
-  const isPaused = useSummary(({ state }) => state === 'paused');
-  const says = useSummary(({ status }) => status.headline);
-  const count = useSummary((summary) => summary.count);
-  const [since, setSince] = useState({ isPaused, says, count });
-  if (since.isPaused !== isPaused || since.says !== says) setSince({ isPaused, says, count });
-  return isPaused && since.says === says && since.count !== count;
+  const isPaused = useRunSummary(({ state }) => state === 'paused');
+  const says = useRunSummary(({ status }) => status.headline);
+  const count = useRunSummary((summary) => summary.count);
+  const [baseline, setBaseline] = useState({ isPaused, says, count });
+  if (baseline.isPaused !== isPaused || baseline.says !== says)
+    setBaseline({ isPaused, says, count });
+  return isPaused && baseline.says === says && baseline.count !== count;
 }
 
 /** How long a step back says what it undid, before what happened last is said again. */
-const UNDID_MS = 2_500;
+const STEP_BACK_NOTICE_MS = 2_500;
 
 /** Why that is so, else what happened last. Read aloud by the status region, not from here. */
-function Last({ headline }: { readonly headline: string }) {
-  const tab = useApp((state) => state.tab);
-  const why = useSummary((summary) => summary.status.detail);
-  const last = useSummary((summary) => summary.caption);
-  const undid = useSummary((summary) => summary.undoCaption);
-  const count = useSummary((summary) => summary.count);
+function StatusDetailLine({ headline }: { readonly headline: string }) {
+  const tab = useAppState((state) => state.tab);
+  const why = useRunSummary((summary) => summary.status.detail);
+  const lastEventText = useRunSummary((summary) => summary.caption);
+  const undid = useRunSummary((summary) => summary.undoCaption);
+  const count = useRunSummary((summary) => summary.count);
   const hasStepped = useHasStepped();
-  const [over, setOver] = useState(-1);
+  const [expiredAtCount, setExpiredAtCount] = useState(-1);
   useEffect(() => {
     if (undid === '') return;
-    const timer = setTimeout(() => setOver(count), UNDID_MS);
+    const timer = setTimeout(() => setExpiredAtCount(count), STEP_BACK_NOTICE_MS);
     return () => {
       clearTimeout(timer);
-      setOver(-1);
+      setExpiredAtCount(-1);
     };
   }, [undid, count]);
   if (tab === 'lab') return null;
-  const isUndone = undid !== '' && over !== count;
-  const current = hasStepped ? last : why || last;
+  const showsStepBack = undid !== '' && expiredAtCount !== count;
+  const current = hasStepped ? lastEventText : why || lastEventText;
   return (
-    <SecondLine text={isUndone ? `Stepped back over: ${undid}` : current} headline={headline} />
+    <SecondLine
+      text={showsStepBack ? `Stepped back over: ${undid}` : current}
+      headline={headline}
+    />
   );
 }

@@ -9,41 +9,41 @@ import { useCommand, usePage } from '../hooks/page.ts';
 import { Button, IconButton } from '../kit/button.tsx';
 import styles from './rules.module.css';
 
-interface ViolationsProps {
-  readonly all: readonly Violation[];
-  close(): void;
+interface ViolationsCardProps {
+  readonly violations: readonly Violation[];
+  onClose(): void;
 }
 
 /** The rules that did not hold, each with its moment and what shows it; and whose fault that is. */
-export function Violations({ all, close }: ViolationsProps) {
+export function ViolationsCard({ violations, onClose }: ViolationsCardProps) {
   return (
     <section className={styles['card']} aria-label="Invariant violations" role="alert">
-      <IconButton className={styles['close']} label="Dismiss" icon={X} onClick={close} />
-      {all.map((violation, index) => (
-        <Broken key={violation.invariant} violation={violation} first={index === 0} />
+      <IconButton className={styles['close']} label="Dismiss" icon={X} onClick={onClose} />
+      {violations.map((violation, index) => (
+        <ViolationDetails key={violation.invariant} violation={violation} isFirst={index === 0} />
       ))}
-      <Whose all={all} />
+      <ViolationCause violations={violations} />
     </section>
   );
 }
 
-interface BrokenProps {
+interface ViolationDetailsProps {
   readonly violation: Violation;
   /** The others often follow from it: they are folded. */
-  readonly first: boolean;
+  readonly isFirst: boolean;
 }
 
-function Broken({ violation, first }: BrokenProps) {
+function ViolationDetails({ violation, isFirst }: ViolationDetailsProps) {
   const { player } = usePage();
   const copyLink = useCommand('copy-link');
   const { invariant, title, says, at, evidence } = violation;
   return (
-    <details open={first}>
+    <details open={isFirst}>
       <summary>
         {invariant}: {title}
       </summary>
       <p>{says}</p>
-      <Shown evidence={evidence} />
+      <EvidenceList evidence={evidence} />
       <div className={styles['moment']}>
         <Button kind="primary" onClick={() => player.seek(at)}>
           Go to {formatClockTime(at.timeUs)}
@@ -63,7 +63,7 @@ function Broken({ violation, first }: BrokenProps) {
 }
 
 /** The records, pages, copies and instances that show it: pressing one selects it. */
-function Shown({ evidence }: { readonly evidence: Evidence }) {
+function EvidenceList({ evidence }: { readonly evidence: Evidence }) {
   const { store } = usePage();
   const { lsns = [], pages = [], segments = [], instances = [] } = evidence;
   const entities: readonly (readonly [EntityRef['kind'], string, string])[] = [
@@ -89,11 +89,11 @@ function Shown({ evidence }: { readonly evidence: Evidence }) {
 const MAX_EVIDENCE_ITEMS = 12;
 
 /** A rule that was broken on purpose is expected to be noticed; anything else is a bug of ours. */
-function Whose({ all }: { readonly all: readonly Violation[] }) {
+function ViolationCause({ violations }: { readonly violations: readonly Violation[] }) {
   const { player } = usePage();
   const { mutations, engine } = player.run().scenario.config;
   const activeMutations = PROTOCOL_MUTATIONS.filter(({ id }) => mutations.includes(id));
-  const found = new Set(all.map(({ invariant }) => invariant));
+  const violated = new Set(violations.map(({ invariant }) => invariant));
   if (activeMutations.length === 0)
     return (
       <p className={styles['whose']}>
@@ -102,10 +102,12 @@ function Whose({ all }: { readonly all: readonly Violation[] }) {
           : 'This run uses an older engine version, including its bugs. You can replay it with the current engine in Scenario settings.'}
       </p>
     );
-  const expected = activeMutations.some(({ caughtBy }) => caughtBy.some((id) => found.has(id)));
+  const isExpected = activeMutations.some(({ caughtBy }) =>
+    caughtBy.some((id) => violated.has(id)),
+  );
   return (
     <p className={styles['whose']}>
-      {expected
+      {isExpected
         ? 'As expected, because this run deliberately breaks a protocol rule: '
         : 'This run deliberately breaks a protocol rule: '}
       {formatList(activeMutations.map(({ title }) => `“${title}”`))}.{' '}

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { Captions, vttText } from './captions.ts';
+import { CaptionTrack, formatWebVtt } from './captions.ts';
 
 describe('captions', () => {
   it('passes over a sentence that would be gone before anybody has read it', () => {
-    const captions = new Captions();
+    const captions = new CaptionTrack();
     const shown = [
-      captions.at(0, 'One.'),
-      captions.at(0.5, 'Two.'),
-      captions.at(1, 'Three.'),
-      captions.at(1.3, 'Four.'),
-      captions.at(2, 'Four.'),
+      captions.textAt(0, 'One.'),
+      captions.textAt(0.5, 'Two.'),
+      captions.textAt(1, 'Three.'),
+      captions.textAt(1.3, 'Four.'),
+      captions.textAt(2, 'Four.'),
     ];
     expect(shown).toEqual(['One.', 'One.', 'One.', 'Four.', 'Four.']);
     expect(captions.cues(2.5)).toEqual([
@@ -19,15 +19,15 @@ describe('captions', () => {
   });
 
   it('leaves out where nothing is said', () => {
-    const captions = new Captions();
-    captions.at(0, '');
-    captions.at(2, 'Now.');
+    const captions = new CaptionTrack();
+    captions.textAt(0, '');
+    captions.textAt(2, 'Now.');
     expect(captions.cues(4)).toEqual([{ fromS: 2, toS: 4, text: 'Now.' }]);
   });
 
   it('writes WebVTT, in which text stays text', () => {
     const cues = [{ fromS: 0, toS: 61.5, text: 'A < B & C --> D' }];
-    expect(vttText(cues, 'a --> b\n\n00:00')).toBe(
+    expect(formatWebVtt(cues, 'a --> b\n\n00:00')).toBe(
       'WEBVTT\n\nNOTE a b 00:00\n\n00:00:00.000 --> 00:01:01.500\nA &lt; B &amp; C --&gt; D\n',
     );
   });

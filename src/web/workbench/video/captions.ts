@@ -1,5 +1,5 @@
 /** A sentence and when it is to be read, in seconds of the video. */
-export interface Cue {
+export interface CaptionCue {
   readonly fromS: number;
   readonly toS: number;
   readonly text: string;
@@ -9,11 +9,11 @@ export interface Cue {
 const MIN_CUE_DURATION_S = 1.2;
 
 /** Sentences as they can be read: one that would be gone too soon is passed over. */
-export class Captions {
-  readonly #cues: Cue[] = [];
+export class CaptionTrack {
+  readonly #cues: CaptionCue[] = [];
 
   /** What is read at a time, given what is true then. Times only grow. */
-  at(timeS: number, sentence: string): string {
+  textAt(timeS: number, sentence: string): string {
     const last = this.#cues.at(-1);
     if (
       last === undefined ||
@@ -27,24 +27,24 @@ export class Captions {
   }
 
   /** All of them, the last one up to the end. */
-  cues(endS: number): readonly Cue[] {
+  cues(endS: number): readonly CaptionCue[] {
     return this.#cues
       .map((cue, i) => (i === this.#cues.length - 1 ? { ...cue, toS: endS } : cue))
       .filter(({ text }) => text !== '');
   }
 }
 
-const stamp = (timeS: number): string =>
+const formatVttTimestamp = (timeS: number): string =>
   // An hour has 3.6 million milliseconds, and a video never as many.
   new Date(Math.round(timeS * 1_000)).toISOString().slice(11, -1);
 
-const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;' };
+const HTML_ESCAPES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;' };
 
 /** Subtitles as a WebVTT file. `note`: where they come from. */
-export function vttText(cues: readonly Cue[], note: string): string {
+export function formatWebVtt(cues: readonly CaptionCue[], note: string): string {
   const blocks = cues.map(
     ({ fromS, toS, text }) =>
-      `${stamp(fromS)} --> ${stamp(toS)}\n${text.replace(/[&<>]/g, (sign) => ENTITIES[sign] ?? '')}`,
+      `${formatVttTimestamp(fromS)} --> ${formatVttTimestamp(toS)}\n${text.replace(/[&<>]/g, (char) => HTML_ESCAPES[char] ?? '')}`,
   );
   return `${['WEBVTT', `NOTE ${note.replace(/(-->|\s)+/g, ' ')}`, ...blocks].join('\n\n')}\n`;
 }

@@ -9,7 +9,7 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { lastWrittenGroupId } from '../../../status/components/groups.ts';
 import { DisplayOptionsReader, type UserDisplayOptions } from '../painting/look-reader.ts';
 import { createLatestCaptionReader } from './last-said.ts';
-import type { Shoot, ShotSetting } from './shots.ts';
+import type { FrameBuilderOptions, VideoFrameBuilder } from './shots.ts';
 
 /** Room for a sentence of two lines and the clock. */
 const CAPTION_HEIGHT_PX = 116;
@@ -23,15 +23,15 @@ export type WorkbenchDisplayOptions = Pick<
 };
 
 /** The whole cluster, as the workbench has it, and what happened last. */
-export function clusterShots(
+export function createClusterFrameBuilder(
   player: RunPlayer,
-  choice: WorkbenchDisplayOptions,
-  setting: ShotSetting,
-): Shoot {
-  const { size, theme, rateUs, measure } = setting;
+  displayOptions: WorkbenchDisplayOptions,
+  options: FrameBuilderOptions,
+): VideoFrameBuilder {
+  const { size, theme, rateUs, measure } = options;
   const viewport = { widthPx: size.width, heightPx: size.height - CAPTION_HEIGHT_PX };
   const { count, eventAt } = player;
-  const looks = new DisplayOptionsReader({
+  const displayReader = new DisplayOptionsReader({
     state: () => 'playing',
     rateUs: () => rateUs,
     count,
@@ -39,25 +39,25 @@ export function clusterShots(
   });
   const latestCaption = createLatestCaptionReader(player);
   const { frame } = createClusterSceneBuilder(measure);
-  const layoutOf = layouts(viewport);
+  const layoutOf = createLayoutCache(viewport);
   return (shownUs, timeS) => {
     const view = player.view();
-    const focusGroup = choice.focusGroup ?? lastWrittenGroupId(view) ?? 0;
-    const userOptions = { ...choice, focusGroup, theme };
-    const still = {
+    const focusGroup = displayOptions.focusGroup ?? lastWrittenGroupId(view) ?? 0;
+    const userOptions = { ...displayOptions, focusGroup, theme };
+    const fixedOptions = {
       hover: null,
       awaited: null,
       reducedMotion: false,
       moreContrast: false,
     } as const;
-    const display = looks.now({ ...userOptions, ...still }, view, timeS * 1_000);
+    const display = displayReader.read({ ...userOptions, ...fixedOptions }, view, timeS * 1_000);
     const { scene, dirty } = frame(view, shownUs, layoutOf(view, focusGroup), display);
-    return { scene, dirty, sentence: latestCaption(), captionY: viewport.heightPx };
+    return { scene, dirty, caption: latestCaption(), captionY: viewport.heightPx };
   };
 }
 
 /** The same layout for as long as nobody comes or goes. */
-function layouts(viewport: ClusterLayout['viewport']) {
+function createLayoutCache(viewport: ClusterLayout['viewport']) {
   let last: { readonly key: string; readonly layout: ClusterLayout } | null = null;
   return (view: ClusterView, focusGroup: UserDisplayOptions['focusGroup']): ClusterLayout => {
     const topology = clusterTopologyOf(view);

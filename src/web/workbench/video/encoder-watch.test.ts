@@ -1,17 +1,17 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { EncoderWatch } from './encoder-watch.ts';
+import { EncoderWatchdog } from './encoder-watch.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 it('waits for a slow encoder as long as frames come, also where it leaves some out', async () => {
-  const watch = new EncoderWatch(new AbortController().signal);
+  const watch = new EncoderWatchdog(new AbortController().signal);
   const end = vi.fn();
-  void watch.during(watch.reaches(10)).then(() => end('reached'), end);
+  void watch.guard(watch.waitForFrames(10)).then(() => end('reached'), end);
   for (const frame of [0, 1, 5, 9]) {
     await vi.advanceTimersByTimeAsync(15_000);
     expect(end).not.toHaveBeenCalled();
-    watch.gave(frame);
+    watch.onFrameEncoded(frame);
   }
   await vi.advanceTimersByTimeAsync(0);
   expect(end).toHaveBeenCalledWith('reached');
@@ -19,11 +19,11 @@ it('waits for a slow encoder as long as frames come, also where it leaves some o
 });
 
 it('gives up 20 seconds after the last frame', async () => {
-  const watch = new EncoderWatch(new AbortController().signal);
+  const watch = new EncoderWatchdog(new AbortController().signal);
   const end = vi.fn();
-  watch.reaches(10).catch(end);
+  watch.waitForFrames(10).catch(end);
   await vi.advanceTimersByTimeAsync(5_000);
-  watch.gave(0);
+  watch.onFrameEncoded(0);
   await vi.advanceTimersByTimeAsync(19_000);
   expect(end).not.toHaveBeenCalled();
   await vi.advanceTimersByTimeAsync(1_000);

@@ -5,7 +5,7 @@ import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { Run } from '../../../scenario/run.ts';
 
 /** Nobody looks at this player: it only ever goes to where it is sent. */
-const unseen: FrameScheduler = {
+const offscreenScheduler: FrameScheduler = {
   now: () => performance.now(),
   request: () => 0,
   cancel: () => {},
@@ -26,5 +26,5 @@ const unseen: FrameScheduler = {
  * The same run once more, so that the one on the page stays where it is. What is recorded from the screen would have
  * the gaps of a slow machine, and keep people from using the page. Of views that components draw there is no film.
  */
-export const secondPlayer = (run: Run): RunPlayer =>
-  createPlayer(unseen, run, DEFAULT_PLAYER_HOOKS).player;
+export const createOffscreenPlayer = (run: Run): RunPlayer =>
+  createPlayer(offscreenScheduler, run, DEFAULT_PLAYER_HOOKS).player;

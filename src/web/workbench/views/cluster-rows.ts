@@ -2,7 +2,7 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { nodeStatusWithSegments } from '../../../status/components/copies.ts';
 
 /** A row for each storage node: its name, its zone, how it stands, what it holds, and what waits for its disk. */
-export function clusterRows(view: ClusterView): readonly (readonly (string | number)[])[] {
+export function clusterTableRows(view: ClusterView): readonly (readonly (string | number)[])[] {
   const { groups, hosts } = view;
   const segments = new Map(
     groups.flatMap((group) => group.segments.map((each) => [each.id, each] as const)),

@@ -1,11 +1,11 @@
 import { useEffect } from 'react';
 import type { ViewTab } from '../../../app/store/views.ts';
-import { useApp, usePage } from '../hooks/page.ts';
-import { loadedLater } from '../kit/later.tsx';
-import { RegionBoundary } from '../kit/region-boundary.tsx';
+import { useAppState, usePage } from '../hooks/page.ts';
+import { lazyComponent } from '../kit/later.tsx';
+import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
 import styles from './view.module.css';
 
-const CODE = {
+const VIEW_LOADERS = {
   log: async () => (await import('./log/log-view.tsx')).LogView,
   fleet: async () => (await import('./fleet/fleet-view.tsx')).FleetView,
   spacetime: async () => (await import('./spacetime/spacetime-view.tsx')).SpacetimeView,
@@ -15,38 +15,40 @@ const CODE = {
 } as const;
 
 /** Asks for a view's code without waiting for React, which would only once the tab has lit up. */
-export function fetchView(tab: ViewTab): void {
+export function prefetchView(tab: ViewTab): void {
   // The view itself says that it could not be loaded.
-  if (tab !== 'cluster') CODE[tab]().catch(() => {});
+  if (tab !== 'cluster') VIEW_LOADERS[tab]().catch(() => {});
 }
 
 const Placeholder = () => <div className={styles['room']} aria-busy />;
 
-const PICTURES = {
+const PICTURES_BY_VIEW = {
   cluster: Placeholder,
-  log: loadedLater(CODE.log, Placeholder),
-  fleet: loadedLater(CODE.fleet, Placeholder),
-  spacetime: loadedLater(CODE.spacetime, Placeholder),
-  metrics: loadedLater(CODE.metrics, Placeholder),
-  compare: loadedLater(CODE.compare, Placeholder),
-  lab: loadedLater(CODE.lab, Placeholder),
+  log: lazyComponent(VIEW_LOADERS.log, Placeholder),
+  fleet: lazyComponent(VIEW_LOADERS.fleet, Placeholder),
+  spacetime: lazyComponent(VIEW_LOADERS.spacetime, Placeholder),
+  metrics: lazyComponent(VIEW_LOADERS.metrics, Placeholder),
+  compare: lazyComponent(VIEW_LOADERS.compare, Placeholder),
+  lab: lazyComponent(VIEW_LOADERS.lab, Placeholder),
 } as const;
 
-const ViewTable = loadedLater<{ readonly tab: ViewTab }>(
+const ViewTable = lazyComponent<{ readonly tab: ViewTab }>(
   async () => (await import('./view-table.tsx')).ViewTable,
   Placeholder,
 );
 
 /** One way to look at the run: its picture, or the same as a table. What fails in it leaves the rest alone. */
-export function View({ tab }: { readonly tab: ViewTab }) {
+export function ViewContent({ tab }: { readonly tab: ViewTab }) {
   const { api } = usePage();
-  const asTable = useApp((state) => state.asTable);
+  const asTable = useAppState((state) => state.asTable);
   // A link may lead here without ever showing the stage.
   useEffect(() => api.setReady(), [api]);
-  const Picture = PICTURES[tab];
+  const Picture = PICTURES_BY_VIEW[tab];
   return (
     <div className={styles['view']} key={`${tab} ${asTable}`}>
-      <RegionBoundary name="View">{asTable ? <ViewTable tab={tab} /> : <Picture />}</RegionBoundary>
+      <RegionErrorBoundary name="View">
+        {asTable ? <ViewTable tab={tab} /> : <Picture />}
+      </RegionErrorBoundary>
     </div>
   );
 }

@@ -2,39 +2,39 @@ import { useState } from 'react';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import { describeDelta } from '../../../sim/database/pages/describe-delta.ts';
 import styles from './way.module.css';
-import { To } from './way.tsx';
+import { EntityLink } from './way.tsx';
 
 /** More are shown when they are asked for. */
-const FIRST = 8;
+const INITIAL_ROW_COUNT = 8;
 
 /** Redo records with what each changes, and on which page. */
-export function RecordChanges({ records }: { readonly records: readonly LogRecord[] }) {
+export function RedoRecordTable({ records }: { readonly records: readonly LogRecord[] }) {
   const [showsAll, setShowsAll] = useState(false);
-  const shown = showsAll ? records : records.slice(0, FIRST);
+  const visible = showsAll ? records : records.slice(0, INITIAL_ROW_COUNT);
   return (
     <>
       <table className={styles['rows']}>
         <tbody>
-          {shown.map(({ lsn, page, delta }) => (
+          {visible.map(({ lsn, page, delta }) => (
             <tr key={lsn}>
               <td>
-                <To kind="record" id={lsn}>
+                <EntityLink kind="record" id={lsn}>
                   {lsn}
-                </To>
+                </EntityLink>
               </td>
               <td>{describeDelta(delta)}</td>
               <td>
-                <To kind="page" id={page}>
+                <EntityLink kind="page" id={page}>
                   page {page}
-                </To>
+                </EntityLink>
               </td>
             </tr>
           ))}
         </tbody>
       </table>
-      {shown.length < records.length ? (
+      {visible.length < records.length ? (
         <button type="button" className={styles['to']} onClick={() => setShowsAll(true)}>
-          Show {records.length - shown.length} more
+          Show {records.length - visible.length} more
         </button>
       ) : null}
     </>

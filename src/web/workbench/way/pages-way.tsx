@@ -7,18 +7,18 @@ import { schemaVersionOf } from '../../../sim/database/statements/schema.ts';
 import { nodeStatusWithSegments } from '../../../status/components/copies.ts';
 import { findHostView } from '../../../status/components/machines.ts';
 import { formatCount } from '../../../text/format.ts';
-import { useView } from '../hooks/page.ts';
+import { useClusterView } from '../hooks/page.ts';
 import { useLeafSchemas } from '../hooks/use-leaf-schemas.ts';
-import { Trouble } from '../kit/glyphs/standing.tsx';
+import { UnhealthyStatusBadge } from '../kit/glyphs/standing.tsx';
 import styles from './way.module.css';
-import { StepList, StepListItem, To } from './way.tsx';
+import { EntityLink, StepList, StepListItem } from './way.tsx';
 
 /** The nodes that have a copy of a group. */
 const hostsOf = (view: ClusterView, { segments }: GroupView): readonly HostView[] =>
   segments.flatMap(({ host }) => findHostView(view, host) ?? []);
 
-const cachesOf = ({ instances }: ClusterView, page: number): readonly string[] =>
-  instances.filter(({ cache }) => cache.some((held) => held.page === page)).map(({ id }) => id);
+const instancesCaching = ({ instances }: ClusterView, page: number): readonly string[] =>
+  instances.filter(({ cache }) => cache.some((cached) => cached.page === page)).map(({ id }) => id);
 
 /** What an EXPLAIN has answered. */
 export const ExplainRowLocation = ({ rows }: { readonly rows: readonly (readonly Value[])[] }) => (
@@ -27,88 +27,88 @@ export const ExplainRowLocation = ({ rows }: { readonly rows: readonly (readonly
 
 /** Where the rows of a statement are: their pages, who stores these, and who has them in memory now. */
 export function RowLocation({ pages }: { readonly pages: readonly VisitedPage[] }) {
-  const view = useView();
-  const place = useRef<HTMLDivElement>(null);
+  const view = useClusterView();
+  const container = useRef<HTMLDivElement>(null);
   // This code may have come after the answer was given its place.
   useEffect(() => {
     // Browsers differ in whether it gives anything back, which React would take for something to call.
-    place.current?.scrollIntoView({ block: 'nearest' });
+    container.current?.scrollIntoView({ block: 'nearest' });
   }, []);
   const leaves = pages.filter(({ kind }) => kind === 'leaf');
-  const [leaf, other] = leaves;
+  const [leaf, secondLeaf] = leaves;
   if (!view || !leaf) return null;
   const branches = pages.filter(({ kind }) => kind === 'branch');
   return (
-    <div ref={place}>
-      {other ? (
-        <ManyPages leaves={leaves} view={view} />
+    <div ref={container}>
+      {secondLeaf ? (
+        <PageLocationTable leaves={leaves} view={view} />
       ) : (
-        <OnePage leaf={leaf} branches={branches} view={view} />
+        <SinglePageLocation leaf={leaf} branches={branches} view={view} />
       )}
     </div>
   );
 }
 
-interface OnePageProps {
+interface SinglePageLocationProps {
   readonly leaf: VisitedPage;
   readonly branches: readonly VisitedPage[];
   readonly view: ClusterView;
 }
 
-function OnePage({ leaf, branches, view }: OnePageProps) {
+function SinglePageLocation({ leaf, branches, view }: SinglePageLocationProps) {
   const group = groupOfPage({ view }, leaf.page);
-  const altered = useLeafSchemas().find(({ page }) => page === leaf.page);
-  const caches = cachesOf(view, leaf.page);
+  const leafSchema = useLeafSchemas().find(({ page }) => page === leaf.page);
+  const cachingInstances = instancesCaching(view, leaf.page);
   return (
     <StepList label="Row location">
       {branches.length > 0 ? (
         <StepListItem title="B+tree path">
           <p className={styles['things']}>
             {branches.map(({ page }) => (
-              <To key={page} kind="page" id={page}>
+              <EntityLink key={page} kind="page" id={page}>
                 page {page}
-              </To>
+              </EntityLink>
             ))}
           </p>
         </StepListItem>
       ) : null}
       <StepListItem
         title={
-          <To kind="page" id={leaf.page}>
+          <EntityLink kind="page" id={leaf.page}>
             Page {leaf.page}
-          </To>
+          </EntityLink>
         }
       >
-        <Rows leaf={leaf} />
-        {altered ? (
+        <LeafRowSummary leaf={leaf} />
+        {leafSchema ? (
           <p>
-            Schema version {altered.version} of {schemaVersionOf(altered.table.schema)}
+            Schema version {leafSchema.version} of {schemaVersionOf(leafSchema.table.schema)}
           </p>
         ) : null}
       </StepListItem>
       {group ? (
         <StepListItem
           title={
-            <To kind="group" id={group.id}>
+            <EntityLink kind="group" id={group.id}>
               PG {group.id}
-            </To>
+            </EntityLink>
           }
         >
           <p className={styles['things']}>
             {hostsOf(view, group).map((host) => (
-              <To key={host.id} kind="node" id={host.id} mark>
-                {host.id} <Trouble of={nodeStatusWithSegments(view, host)} />
-              </To>
+              <EntityLink key={host.id} kind="node" id={host.id} isBadge>
+                {host.id} <UnhealthyStatusBadge status={nodeStatusWithSegments(view, host)} />
+              </EntityLink>
             ))}
           </p>
         </StepListItem>
       ) : null}
-      <StepListItem title={caches.length > 0 ? 'Cached on' : 'Not in any buffer cache'}>
+      <StepListItem title={cachingInstances.length > 0 ? 'Cached on' : 'Not in any buffer cache'}>
         <p className={styles['things']}>
-          {caches.map((id) => (
-            <To key={id} kind="instance" id={id} mark>
+          {cachingInstances.map((id) => (
+            <EntityLink key={id} kind="instance" id={id} isBadge>
               {id}
-            </To>
+            </EntityLink>
           ))}
         </p>
       </StepListItem>
@@ -116,30 +116,30 @@ function OnePage({ leaf, branches, view }: OnePageProps) {
   );
 }
 
-const Rows = ({ leaf: { rows, transaction } }: Pick<OnePageProps, 'leaf'>) =>
+const LeafRowSummary = ({ leaf: { rows, transaction } }: Pick<SinglePageLocationProps, 'leaf'>) =>
   transaction === null ? (
     <p>The row does not exist. It would be stored on this page.</p>
   ) : (
     <p>
       {formatCount(rows ?? 0, 'row')}, last written by{' '}
-      <To kind="transaction" id={transaction}>
+      <EntityLink kind="transaction" id={transaction}>
         transaction {transaction}
-      </To>
+      </EntityLink>
     </p>
   );
 
-interface ManyPagesProps {
+interface PageLocationTableProps {
   readonly leaves: readonly VisitedPage[];
   readonly view: ClusterView;
 }
 
-function ManyPages({ leaves, view }: ManyPagesProps) {
+function PageLocationTable({ leaves, view }: PageLocationTableProps) {
   const schemas = new Map(useLeafSchemas().map((each) => [each.page, each]));
-  const [altered] = leaves.flatMap(({ page }) => schemas.get(page) ?? []);
+  const [leafSchema] = leaves.flatMap(({ page }) => schemas.get(page) ?? []);
   return (
     <table className={styles['rows']}>
-      {altered ? (
-        <caption>The latest schema version is v{schemaVersionOf(altered.table.schema)}.</caption>
+      {leafSchema ? (
+        <caption>The latest schema version is v{schemaVersionOf(leafSchema.table.schema)}.</caption>
       ) : null}
       <thead>
         <tr>
@@ -154,9 +154,9 @@ function ManyPages({ leaves, view }: ManyPagesProps) {
         {leaves.map(({ page, rows }) => (
           <tr key={page}>
             <td>
-              <To kind="page" id={page}>
+              <EntityLink kind="page" id={page}>
                 page {page}
-              </To>
+              </EntityLink>
             </td>
             <td>
               {rows}
@@ -164,7 +164,7 @@ function ManyPages({ leaves, view }: ManyPagesProps) {
             </td>
 
             <td>PG {groupOfPage({ view }, page)?.id}</td>
-            <td>{cachesOf(view, page).join(' ')}</td>
+            <td>{instancesCaching(view, page).join(' ')}</td>
           </tr>
         ))}
       </tbody>

@@ -5,7 +5,7 @@ import { describeDelta } from '../../../sim/database/pages/describe-delta.ts';
 import { capitalize } from '../../../text/format.ts';
 import { usePage } from '../hooks/page.ts';
 import { useTimeSlicedTask } from '../hooks/use-errand.ts';
-import { StepList, StepListItem, To } from './way.tsx';
+import { EntityLink, StepList, StepListItem } from './way.tsx';
 
 /** What a record changes, and for whom; nothing of one that came with the volume. */
 export function RedoRecordOrigin({ lsn }: { readonly lsn: Lsn }) {
@@ -22,22 +22,22 @@ export function RedoRecordOrigin({ lsn }: { readonly lsn: Lsn }) {
           ) : (
             <>
               Written by{' '}
-              <To kind="transaction" id={record.txn}>
+              <EntityLink kind="transaction" id={record.txn}>
                 transaction {record.txn}
-              </To>
+              </EntityLink>
             </>
           )
         }
       >
         <p>
           {capitalize(describeDelta(record.delta))} on{' '}
-          <To kind="page" id={record.page}>
+          <EntityLink kind="page" id={record.page}>
             page {record.page}
-          </To>
+          </EntityLink>
           , in{' '}
-          <To kind="group" id={record.group}>
+          <EntityLink kind="group" id={record.group}>
             PG {record.group}
-          </To>
+          </EntityLink>
           .
         </p>
       </StepListItem>

@@ -11,14 +11,14 @@ import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import { parseSegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { TxnId } from '../../../sim/database/ids.ts';
 import { clientOfSession } from '../../../sim/database/statements/connections.ts';
-import { useTransaction } from '../hooks/use-transaction.ts';
-import { RecordChanges } from './changes.tsx';
+import { useTransactionHistory } from '../hooks/use-transaction.ts';
+import { RedoRecordTable } from './changes.tsx';
 import styles from './way.module.css';
-import { StepList, StepListItem, Time, To } from './way.tsx';
+import { EntityLink, StepList, StepListItem, TimestampLink } from './way.tsx';
 
 /** All that became of a transaction, from its statement to its client's answer. */
 export function TransactionTimeline({ txn }: { readonly txn: TxnId }) {
-  const lookup = useTransaction(txn);
+  const lookup = useTransactionHistory(txn);
   switch (lookup?.kind) {
     case undefined:
       return <p aria-busy="true">Finding the start of this transaction…</p>;
@@ -33,11 +33,11 @@ export function TransactionTimeline({ txn }: { readonly txn: TxnId }) {
     case 'ahead':
       return (
         <p>
-          This transaction starts at <Time at={lookup.at} sinceUs={null} />.
+          This transaction starts at <TimestampLink at={lookup.at} sinceUs={null} />.
         </p>
       );
     case 'told':
-      return <TimelineStages following={lookup.trace} />;
+      return <TimelineStages lifecycle={lookup.trace} />;
   }
 }
 
@@ -47,22 +47,22 @@ const FAILURE_LABELS: Readonly<Record<TransactionFailure, string>> = {
   unheard: 'The writer failed before it could reply to the client',
 };
 
-function TimelineStages({ following }: { readonly following: TransactionTrace }) {
-  const { txn, session, records, acks, stages, failure } = following;
+function TimelineStages({ lifecycle }: { readonly lifecycle: TransactionTrace }) {
+  const { txn, session, records, acks, stages, failure } = lifecycle;
   const groups = [...new Set(records.map(({ group }) => group))];
   const startUs = stages[0]?.doneAt?.timeUs ?? null;
   const [statement] = stages;
   return (
     <StepList label={`Timeline of transaction ${txn}`}>
-      <Stage kind="statement" of={following}>
+      <TimelineStage kind="statement" lifecycle={lifecycle}>
         {statement?.points.map(({ text, at }) => (
           <code key={`${at.timeUs} ${at.n}`}>{text}</code>
         ))}
-      </Stage>
-      <Stage kind="records" of={following}>
-        <RecordChanges records={records} />
-      </Stage>
-      <Stage kind="acknowledged" of={following}>
+      </TimelineStage>
+      <TimelineStage kind="records" lifecycle={lifecycle}>
+        <RedoRecordTable records={records} />
+      </TimelineStage>
+      <TimelineStage kind="acknowledged" lifecycle={lifecycle}>
         {groups.map((group) => (
           <GroupAcks
             key={group}
@@ -71,33 +71,33 @@ function TimelineStages({ following }: { readonly following: TransactionTrace })
             startUs={startUs}
           />
         ))}
-      </Stage>
-      <Stage kind="durable" of={following} />
-      <Stage kind="returned" of={following}>
+      </TimelineStage>
+      <TimelineStage kind="durable" lifecycle={lifecycle} />
+      <TimelineStage kind="returned" lifecycle={lifecycle}>
         {session === null ? null : <p>to {clientOfSession(session)}</p>}
-      </Stage>
-      <Stage kind="replicas" of={following} />
+      </TimelineStage>
+      <TimelineStage kind="replicas" lifecycle={lifecycle} />
       {failure ? <StepListItem title={FAILURE_LABELS[failure]} failed /> : null}
     </StepList>
   );
 }
 
-interface StageProps {
+interface TimelineStageProps {
   readonly kind: TraceStageKind;
-  readonly of: TransactionTrace;
+  readonly lifecycle: TransactionTrace;
   readonly children?: ReactNode;
 }
 
 /** What a way that ended badly did not come to is left out. */
-function Stage({ kind, of: { stages, failure }, children }: StageProps) {
+function TimelineStage({ kind, lifecycle: { stages, failure }, children }: TimelineStageProps) {
   const at = stages.find((stage) => stage.kind === kind)?.doneAt ?? null;
   if (at === null && failure !== null) return null;
   const sinceUs = kind === 'statement' ? null : (stages[0]?.doneAt?.timeUs ?? null);
   return (
     <StepListItem
       title={TRACE_STAGE_TITLES[kind]}
-      passed={at !== null}
-      time={at ? <Time at={at} sinceUs={sinceUs} /> : null}
+      completed={at !== null}
+      time={at ? <TimestampLink at={at} sinceUs={sinceUs} /> : null}
     >
       {children}
     </StepListItem>
@@ -113,16 +113,16 @@ interface GroupAcksProps {
 /** Who answered and when, the first of them first. */
 const GroupAcks = ({ group, acks, startUs }: GroupAcksProps) => (
   <div className={styles['group']}>
-    <To kind="group" id={group}>
+    <EntityLink kind="group" id={group}>
       PG {group}
-    </To>
+    </EntityLink>
     <ol className={styles['answers']}>
       {acks.map(({ segment, host, at, completesQuorum }) => (
         <li key={segment} data-seals={completesQuorum || undefined}>
-          <To kind="node" id={host} mark>
+          <EntityLink kind="node" id={host} isBadge>
             {host}
-          </To>
-          <Time at={at} sinceUs={startUs} />
+          </EntityLink>
+          <TimestampLink at={at} sinceUs={startUs} />
           {completesQuorum ? <Check role="img" aria-label="completes the write quorum" /> : null}
         </li>
       ))}

@@ -21,15 +21,15 @@ export const StepList = ({ label, children }: StepListProps) => (
 interface StepListItemProps {
   readonly title: ReactNode;
   /** Whether it has been passed; left out where that means nothing. */
-  readonly passed?: boolean;
+  readonly completed?: boolean;
   /** The way ended here, and not well. */
   readonly failed?: boolean;
   readonly time?: ReactNode;
   readonly children?: ReactNode;
 }
 
-export const StepListItem = ({ title, passed, failed, time, children }: StepListItemProps) => (
-  <li className={styles['stop']} data-passed={passed} data-failed={failed || undefined}>
+export const StepListItem = ({ title, completed, failed, time, children }: StepListItemProps) => (
+  <li className={styles['stop']} data-passed={completed} data-failed={failed || undefined}>
     <div className={styles['head']}>
       <h3>{title}</h3>
       {time}
@@ -38,14 +38,14 @@ export const StepListItem = ({ title, passed, failed, time, children }: StepList
   </li>
 );
 
-interface TimeProps {
+interface TimestampLinkProps {
   readonly at: Position;
   /** Since when time is counted; null to show the clock. */
   readonly sinceUs: number | null;
 }
 
 /** When something was, which leads there. */
-export function Time({ at, sinceUs }: TimeProps) {
+export function TimestampLink({ at, sinceUs }: TimestampLinkProps) {
   const { player } = usePage();
   const clock = formatClockTime(at.timeUs);
   return (
@@ -60,23 +60,23 @@ export function Time({ at, sinceUs }: TimeProps) {
   );
 }
 
-interface ToProps {
+interface EntityLinkProps {
   readonly kind: EntityRef['kind'];
   readonly id: string | number;
   /** It is a machine: it looks as such. */
-  readonly mark?: boolean;
+  readonly isBadge?: boolean;
   readonly children: ReactNode;
 }
 
 /** Leads to a thing; pointing at it lights it up on the stage. */
-export function To({ kind, id, mark = false, children }: ToProps) {
+export function EntityLink({ kind, id, isBadge = false, children }: EntityLinkProps) {
   const { store } = usePage();
   const entity: EntityRef = { kind, id: String(id) };
-  const point = (): void => store.getState().setHover(entity);
-  const leave = (): void => store.getState().setHover(null);
-  const go = ({ currentTarget }: MouseEvent<HTMLElement>): void => {
+  const onEnter = (): void => store.getState().setHover(entity);
+  const onLeave = (): void => store.getState().setHover(null);
+  const onClick = ({ currentTarget }: MouseEvent<HTMLElement>): void => {
     const region = currentTarget.closest('aside');
-    leave();
+    onLeave();
     store.getState().select(entity);
     // What is shown of the thing may have taken this button's place.
     requestAnimationFrame(() => {
@@ -86,12 +86,12 @@ export function To({ kind, id, mark = false, children }: ToProps) {
   return (
     <button
       type="button"
-      className={styles[mark ? 'machine' : 'to']}
-      onPointerEnter={point}
-      onPointerLeave={leave}
-      onFocus={point}
-      onBlur={leave}
-      onClick={go}
+      className={styles[isBadge ? 'machine' : 'to']}
+      onPointerEnter={onEnter}
+      onPointerLeave={onLeave}
+      onFocus={onEnter}
+      onBlur={onLeave}
+      onClick={onClick}
     >
       {children}
     </button>

@@ -1,122 +1,139 @@
 import type { QuestionMoment } from '../../../../lessons/questions/question.ts';
 import {
-  alive,
-  canWrite,
-  count,
-  dead,
-  type Fact,
-  keepsAll,
-  living,
-  named,
-  namesIn,
-  replacements,
-  six,
-  starts,
-  writers,
-  writes,
-  zoneOff,
+  activeWriters,
+  areAllCommitsPreserved,
+  areZoneHostsDown,
+  type CaptionClaim,
+  canClusterWrite,
+  countLiveSegments,
+  extractNodeIds,
+  isNodeAlive,
+  isNodeDown,
+  isNodeStarting,
+  isWriterActive,
+  memberSegments,
+  parseCount,
+  parseInstanceId,
+  pendingReplacements,
 } from './run-facts.testkit.ts';
 
 /** `A1 and B1`, or `three nodes`: exactly the storage nodes that are restarting. */
 function areRestarting(moment: QuestionMoment, subject = ''): boolean {
-  const ids = moment.view.hosts.filter(({ id }) => starts(moment, id)).map(({ id }) => id);
-  const names = namesIn(subject);
+  const ids = moment.view.hosts.filter(({ id }) => isNodeStarting(moment, id)).map(({ id }) => id);
+  const names = extractNodeIds(subject);
   return names.length > 0
     ? names.join() === ids.join()
-    : count(subject.split(' ')[0]) === ids.length;
+    : parseCount(subject.split(' ')[0]) === ids.length;
 }
 
 /** The captions that a question falls back on when it has none of its own. */
-export const CLUSTER_CAPTIONS: readonly Fact[] = [
-  [/^(The writer|\w+) is recovering the volume\.$/, (m, [, id]) => starts(m, named(id))],
-  [/^Failover: (\w+) is being promoted\.$/, (m, [, id]) => starts(m, id)],
+export const CLUSTER_CAPTION_CLAIMS: readonly CaptionClaim[] = [
+  [
+    /^(The writer|\w+) is recovering the volume\.$/,
+    (m, [, id]) => isNodeStarting(m, parseInstanceId(id)),
+  ],
+  [/^Failover: (\w+) is being promoted\.$/, (m, [, id]) => isNodeStarting(m, id)],
   [
     /^(The writer|\w+) cannot recover yet: it needs a fourth segment\.$/,
-    (m, [, id]) => starts(m, named(id)) && living(m) === 3,
+    (m, [, id]) => isNodeStarting(m, parseInstanceId(id)) && countLiveSegments(m) === 3,
   ],
   [
     /^(The writer|\w+) cannot recover yet: it needs (\w+) more segments?\.$/,
-    (m, [, id, n]) => starts(m, named(id)) && living(m) === 4 - count(n),
+    (m, [, id, n]) =>
+      isNodeStarting(m, parseInstanceId(id)) && countLiveSegments(m) === 4 - parseCount(n),
   ],
   [
     /^(The writer|\w+) cannot recover yet: (.+) (?:is|are) restarting\.$/,
-    (m, [, id, who]) => starts(m, named(id)) && areRestarting(m, who),
+    (m, [, id, subject]) => isNodeStarting(m, parseInstanceId(id)) && areRestarting(m, subject),
   ],
   [
     /^(\w+) is the writer, but clients have not reconnected\.$/,
     (m, [, id = '']) =>
-      writes(m, id) &&
+      isWriterActive(m, id) &&
       m.view.clients.every((client) => client.kind === 'console' || client.endpoint !== id),
   ],
   [
     /^Writes are blocked: .+ catching up\.$/,
-    (m) => living(m) >= 4 && six(m).filter(({ state }) => state === 'complete').length < 4,
+    (m) =>
+      countLiveSegments(m) >= 4 &&
+      memberSegments(m).filter(({ state }) => state === 'complete').length < 4,
   ],
   [
     /^Writes are waiting for undo space\.$/,
     (m) =>
-      writers(m).some(({ sessions }) => sessions.some(({ detail }) => detail === 'undo-full')) &&
-      m.view.instances.some(({ id }) => !alive(m, id)),
+      activeWriters(m).some(({ sessions }) =>
+        sessions.some(({ detail }) => detail === 'undo-full'),
+      ) && m.view.instances.some(({ id }) => !isNodeAlive(m, id)),
   ],
-  [/^No writer: (\w+) will be promoted\.$/, (m, [, id]) => !writers(m).length && !dead(m, id)],
+  [
+    /^No writer: (\w+) will be promoted\.$/,
+    (m, [, id]) => !activeWriters(m).length && !isNodeDown(m, id),
+  ],
   [
     /^No writer: Availability Zone (\w) is down\.$/,
-    (m, [, az]) => !writers(m).length && zoneOff(m, az),
+    (m, [, az]) => !activeWriters(m).length && areZoneHostsDown(m, az),
   ],
   [
     /^(The writer|\w+) cannot recover yet: repair is in progress\.$/,
-    (m, [, id]) => starts(m, named(id)) && replacements(m).length > 0,
+    (m, [, id]) => isNodeStarting(m, parseInstanceId(id)) && pendingReplacements(m).length > 0,
   ],
   [
     /^Writes are blocked until a segment is repaired\.$/,
-    (m) => !canWrite(m) && replacements(m).length > 0,
+    (m) => !canClusterWrite(m) && pendingReplacements(m).length > 0,
   ],
-  [/^No writer is available\.$/, (m) => !writers(m).length],
+  [/^No writer is available\.$/, (m) => !activeWriters(m).length],
   [
     /^Writes are blocked: the write quorum needs (\w+) more segments?\.$/,
-    (m, [, n]) => living(m) === 4 - count(n),
+    (m, [, n]) => countLiveSegments(m) === 4 - parseCount(n),
   ],
   [
     /^Writes continue\. (\w+) is (?:restarting|starting|attaching)\.$/,
-    (m, [, id]) => canWrite(m) && starts(m, id),
+    (m, [, id]) => canClusterWrite(m) && isNodeStarting(m, id),
   ],
   [
     /^Writes continue\. No read replica is left\.$/,
-    (m) => canWrite(m) && m.view.instances.filter(({ id }) => alive(m, id)).length === 1,
+    (m) =>
+      canClusterWrite(m) && m.view.instances.filter(({ id }) => isNodeAlive(m, id)).length === 1,
   ],
   [
     /^(The writer|[RW]\d) is (?:restarting|starting|attaching)\.$/,
-    (m, [, id]) => starts(m, named(id)),
+    (m, [, id]) => isNodeStarting(m, parseInstanceId(id)),
   ],
   [
     /^([A-C]\d(?: and [A-C]\d)?|\w+ nodes) (?:is|are) restarting\.$/,
-    (m, [, who]) => areRestarting(m, who),
+    (m, [, subject]) => areRestarting(m, subject),
   ],
-  [/^Writes continue with (\w+) segments?\.$/, (m, [, n]) => canWrite(m) && living(m) === count(n)],
+  [
+    /^Writes continue with (\w+) segments?\.$/,
+    (m, [, n]) => canClusterWrite(m) && countLiveSegments(m) === parseCount(n),
+  ],
   [
     /^(.+) (?:is|are) catching up by gossip\.$/,
-    (m, [, ids]) => namesIn(ids).every((id) => alive(m, id)),
+    (m, [, ids]) => extractNodeIds(ids).every((id) => isNodeAlive(m, id)),
   ],
   [
     /^(\w+) nodes? left: (?:writes continue|just enough)/,
-    (m, [, n]) => living(m) === count(n) && canWrite(m),
+    (m, [, n]) => countLiveSegments(m) === parseCount(n) && canClusterWrite(m),
   ],
   [
     /^(\w+) nodes? left: (?:writes stop|below the read quorum|a new writer)/,
-    (m, [, n]) => living(m) === count(n) && !canWrite(m),
+    (m, [, n]) => countLiveSegments(m) === parseCount(n) && !canClusterWrite(m),
   ],
-  [/^All six nodes are down\.$/, (m) => living(m) === 0],
+  [/^All six nodes are down\.$/, (m) => countLiveSegments(m) === 0],
   [
     /^Availability Zone (\w) is down: writes continue\.$/,
-    (m, [, az]) => zoneOff(m, az) && canWrite(m),
+    (m, [, az]) => areZoneHostsDown(m, az) && canClusterWrite(m),
   ],
-  [/^(?:Availability Zone )?\w+ is back: writes continue\.$/, (m) => canWrite(m) && keepsAll(m)],
+  [
+    /^(?:Availability Zone )?\w+ is back: writes continue\.$/,
+    (m) => canClusterWrite(m) && areAllCommitsPreserved(m),
+  ],
   [
     /^(\w+) is now the writer\. No commit was lost\.$/,
-    (m, [, id = '']) => writes(m, id) && keepsAll(m),
+    (m, [, id = '']) => isWriterActive(m, id) && areAllCommitsPreserved(m),
   ],
-  [/^\w+ recovered, but a committed write is lost\.$/, (m) => !keepsAll(m)],
-  [/^The writer is down\. Storage still has the data\.$/, (m) => writers(m).length === 0],
-  [/^All six nodes are up again\.$/, (m) => living(m) === 6],
-  [/^Aurora sends each redo record to six storage nodes\.$/, (m) => living(m) === 6],
+  [/^\w+ recovered, but a committed write is lost\.$/, (m) => !areAllCommitsPreserved(m)],
+  [/^The writer is down\. Storage still has the data\.$/, (m) => activeWriters(m).length === 0],
+  [/^All six nodes are up again\.$/, (m) => countLiveSegments(m) === 6],
+  [/^Aurora sends each redo record to six storage nodes\.$/, (m) => countLiveSegments(m) === 6],
 ];

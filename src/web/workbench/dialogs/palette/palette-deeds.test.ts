@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createWorld } from '../../../../scenario/open.ts';
 import { DEFAULT_RUN } from '../../../../scenario/presets.ts';
 import { buildClusterView } from '../../../../sim/aurora/view/cluster-view.ts';
-import { subjectIn } from './palette-deeds.ts';
+import { findEntityInQuery } from './palette-deeds.ts';
 
 describe('what is typed into the palette', () => {
   const view = buildClusterView(createWorld(DEFAULT_RUN));
@@ -15,6 +15,6 @@ describe('what is typed into the palette', () => {
     ['crash', null],
     ['', null],
   ])('names a machine or none: %s', (text, subject) => {
-    expect(subjectIn(view, text)).toEqual(subject);
+    expect(findEntityInQuery(view, text)).toEqual(subject);
   });
 });

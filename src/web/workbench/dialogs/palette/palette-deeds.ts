@@ -3,56 +3,56 @@ import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { nodeStatus } from '../../../../status/components/machines.ts';
 import { zoneStatus } from '../../../../status/components/zones.ts';
-import { actionsFor } from '../../actions/actions.ts';
-import type { Action } from '../../actions/power-action.ts';
-import { useApp, usePage, useSummary } from '../../hooks/page.ts';
+import { menuActionsFor } from '../../actions/actions.ts';
+import type { MenuAction } from '../../actions/power-action.ts';
+import { useAppState, usePage, useRunSummary } from '../../hooks/page.ts';
 
 /** The palette's name for a command. */
-export const commandItem = ({ id }: Pick<Command, 'id'>): string => `do ${id}`;
+export const commandEntryId = ({ id }: Pick<Command, 'id'>): string => `do ${id}`;
 
 /** Something that can be done to one thing, and the palette's name for it. */
 export interface PaletteAction {
-  readonly item: string;
-  readonly action: Action;
+  readonly id: string;
+  readonly action: MenuAction;
 }
 
 /** What can be done to whatever is named in what was typed, or else is selected, and is no command already. */
-export function usePaletteActions(text: string): readonly PaletteAction[] {
+export function usePaletteActions(query: string): readonly PaletteAction[] {
   const { commands } = usePage();
-  const view = useSummary((summary) => summary.view);
-  const selection = useApp((state) => state.selection);
-  return view ? findPaletteActions(view, text, { selection, commands }) : [];
+  const view = useRunSummary((summary) => summary.view);
+  const selection = useAppState((state) => state.selection);
+  return view ? findPaletteActions(view, query, { selection, commands }) : [];
 }
 
-interface Present {
+interface PaletteActionContext {
   readonly selection: EntityRef | null;
   readonly commands: readonly Command[];
 }
 
 export function findPaletteActions(
   view: ClusterView,
-  text: string,
-  { selection, commands }: Present,
+  query: string,
+  { selection, commands }: PaletteActionContext,
 ): readonly PaletteAction[] {
-  const meant = subjectIn(view, text) ?? selection;
+  const target = findEntityInQuery(view, query) ?? selection;
   const titles = new Set(commands.map(({ title }) => title()));
-  const actions = (meant ? [meant] : examplesIn(view, text)).flatMap((subject) =>
-    actionsFor(view, subject).map((action) => ({
-      item: `${subject.id} ${action.id}`.toLowerCase(),
+  const actions = (target ? [target] : defaultTargets(view, query)).flatMap((entity) =>
+    menuActionsFor(view, entity).map((action) => ({
+      id: `${entity.id} ${action.id}`.toLowerCase(),
       action,
     })),
   );
   return actions.filter(
-    ({ action: { does, label } }, i) =>
-      'act' in does &&
+    ({ action: { effect, label } }, i) =>
+      'act' in effect &&
       !titles.has(label) &&
       actions.findIndex(({ action }) => action.label === label) === i,
   );
 }
 
 /** Who types what to do and not to whom means any: one of each kind that has not been touched, if there is one. */
-function examplesIn(view: ClusterView, text: string): readonly EntityRef[] {
-  if (text.trim() === '') return [];
+function defaultTargets(view: ClusterView, query: string): readonly EntityRef[] {
+  if (query.trim() === '') return [];
   const { hosts, instances, zones } = view;
   const zone = zones.findLast((each) => zoneStatus(view, each).tone === 'well') ?? zones[0];
   const host = hosts.findLast((each) => nodeStatus(each).tone === 'well');
@@ -70,8 +70,11 @@ function examplesIn(view: ClusterView, text: string): readonly EntityRef[] {
 }
 
 /** The machine that one of the words typed is the name of. */
-export function subjectIn({ hosts, instances }: ClusterView, text: string): EntityRef | null {
-  const words = text.toUpperCase().split(/\s+/);
+export function findEntityInQuery(
+  { hosts, instances }: ClusterView,
+  query: string,
+): EntityRef | null {
+  const words = query.toUpperCase().split(/\s+/);
   const isNamed = ({ id }: { readonly id: string }): boolean => words.includes(id);
   const host = hosts.find(isNamed);
   if (host) return { kind: 'node', id: host.id };

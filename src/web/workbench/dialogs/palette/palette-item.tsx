@@ -2,30 +2,40 @@ import { Command as Menu } from 'cmdk';
 import { flushSync } from 'react-dom';
 import { usePage } from '../../hooks/page.ts';
 import styles from './palette.module.css';
-import type { PaletteLine } from './palette-lines.ts';
+import type { PaletteEntry } from './palette-lines.ts';
 
 /** One line. The palette has closed before anything is done: nothing else could have the focus. */
-export function PaletteItem({ line }: { readonly line: PaletteLine }) {
+export function PaletteItem({ entry }: { readonly entry: PaletteEntry }) {
   const { store } = usePage();
-  const { item, name, is, keys, why, description, reason, inTools = false, choose } = line;
+  const {
+    id,
+    name,
+    category,
+    keys,
+    disabledReason,
+    description,
+    matchReason,
+    needsWorkbench = false,
+    onSelect,
+  } = entry;
   return (
     <Menu.Item
-      value={item}
+      value={id}
       className={styles['item']}
-      data-blocked={why ? true : undefined}
-      aria-description={why ?? description}
+      data-blocked={disabledReason ? true : undefined}
+      aria-description={disabledReason ?? description}
       onSelect={() => {
         const { openDialog, setLanding } = store.getState();
         flushSync(() => openDialog(null));
-        if (inTools) setLanding(false);
-        choose();
+        if (needsWorkbench) setLanding(false);
+        onSelect();
       }}
     >
       <span className={styles['name']}>
         {name}
-        {reason ? <span className={styles['reason']}>{reason}</span> : null}
+        {matchReason ? <span className={styles['reason']}>{matchReason}</span> : null}
       </span>
-      <small>{is}</small>
+      <small>{category}</small>
       {keys ? <kbd>{keys}</kbd> : null}
     </Menu.Item>
   );

@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
-import { type PaletteLine, rankEntries } from './palette-lines.ts';
+import { type PaletteEntry, rankEntries } from './palette-lines.ts';
 
-const line = (name: string, more: Partial<PaletteLine> = {}): PaletteLine => ({
-  item: name,
+const line = (name: string, more: Partial<PaletteEntry> = {}): PaletteEntry => ({
+  id: name,
   name,
-  is: 'tool',
-  choose: () => {},
+  category: 'tool',
+  onSelect: () => {},
   ...more,
 });
 
 const LINES = [
   line('Pause on a lost quorum'),
-  line('Crash B2', { acts: true, others: ['node failure'] }),
+  line('Crash B2', { changesRun: true, keywords: ['node failure'] }),
   line('Quorum'),
   line('What a crash costs'),
   line('Requests for more rum'),
@@ -31,10 +31,10 @@ it('finds nothing rather than scattered letters', () => {
 it('says why a line matched, unless its name shows that', () => {
   const lines = [
     line('Fencing'),
-    line('Epoch', { others: ['term', 'fencing token'] }),
+    line('Epoch', { keywords: ['term', 'fencing token'] }),
     line('Failover', { description: 'A replica is promoted. Fencing stops the old writer.' }),
   ];
-  expect(rankEntries('fencing', lines).map(({ reason }) => reason)).toEqual([
+  expect(rankEntries('fencing', lines).map(({ matchReason }) => matchReason)).toEqual([
     undefined,
     'Keyword: fencing token',
     'Fencing stops the old writer.',

@@ -2,8 +2,8 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { createPausedTestApp } from '../../../../app/app.testkit.ts';
 import { EMPTY_VERDICT } from '../../../../app/reading/verdict.ts';
 import { findPaletteActions } from './palette-deeds.ts';
-import { type PaletteLine, rankEntries } from './palette-lines.ts';
-import { offerOf } from './palette-offer.ts';
+import { type PaletteEntry, rankEntries } from './palette-lines.ts';
+import { allPaletteEntries } from './palette-offer.ts';
 import { CHAPTER_KEYWORDS, COMMAND_KEYWORDS } from './palette-words.ts';
 
 const { app } = await createPausedTestApp();
@@ -15,15 +15,15 @@ afterAll(() => {
   vi.unstubAllGlobals();
 });
 
-function offer(text: string): readonly PaletteLine[] {
+function offer(text: string): readonly PaletteEntry[] {
   const view = app.player.view();
   const actions = findPaletteActions(view, text, { selection: null, commands: app.commands });
   const summary = { view, branches: [], checker: { ...EMPTY_VERDICT, invariantCount: 17 } };
-  return offerOf(app, { actions, summary, perform: () => {} });
+  return allPaletteEntries(app, { actions, summary, perform: () => {} });
 }
 
 /** What somebody gets who types and presses Enter. */
-const first = (typed: string): string | undefined => rankEntries(typed, offer(typed))[0]?.item;
+const first = (typed: string): string | undefined => rankEntries(typed, offer(typed))[0]?.id;
 
 it.each([
   ['where is my row', 'question row'],
@@ -186,7 +186,9 @@ it.each([
   ['Figure 4', ['SIGMOD 2017 §3.3', 'SIGMOD 2018 §2.4']],
   ['fig. 4 2018', ['SIGMOD 2018 §2.4']],
 ])('“%s” finds only the sections that have it', (typed, sections) => {
-  expect([...new Set(rankEntries(typed, offer(typed)).map(({ is }) => is))]).toEqual(sections);
+  expect([...new Set(rankEntries(typed, offer(typed)).map(({ category }) => category))]).toEqual(
+    sections,
+  );
 });
 
 it.each(['cockroach', 'kafka', 'mongo atlas', 'table 99'])('“%s” finds nothing', (typed) => {
@@ -196,12 +198,12 @@ it.each(['cockroach', 'kafka', 'mongo atlas', 'table 99'])('“%s” finds nothi
 it.each(['clone', 'czone', 'rplc', 'kz', 'giv', 'isol', 'corru'])(
   '“%s” does nothing to the run',
   (typed) => {
-    expect(rankEntries(typed, offer(typed))[0]?.acts).toBeFalsy();
+    expect(rankEntries(typed, offer(typed))[0]?.changesRun).toBeFalsy();
   },
 );
 
 it('has other words only for what there is, and each thing once', () => {
-  const items = offer('anything').map(({ item }) => item);
+  const items = offer('anything').map(({ id }) => id);
   expect(new Set(items).size).toBe(items.length);
   const named = [...Object.keys(COMMAND_KEYWORDS), ...Object.keys(CHAPTER_KEYWORDS)];
   expect(named.filter((id) => !items.some((item) => item.endsWith(` ${id}`)))).toEqual([]);

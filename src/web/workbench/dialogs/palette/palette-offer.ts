@@ -5,240 +5,248 @@ import type { EntityRef, EventListRow, PlayerSummary } from '../../../../app/sto
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { formatCount } from '../../../../text/format.ts';
-import type { Action } from '../../actions/power-action.ts';
-import { type PageParts, usePage, useSummary } from '../../hooks/page.ts';
-import { usePerform } from '../../hooks/use-perform.ts';
-import { commandLines, searchKeywordsFor } from './palette-commands.ts';
+import type { MenuAction } from '../../actions/power-action.ts';
+import { type PageServices, usePage, useRunSummary } from '../../hooks/page.ts';
+import { useRunMenuAction } from '../../hooks/use-perform.ts';
+import { commandEntries, searchKeywordsFor } from './palette-commands.ts';
 import type { PaletteAction } from './palette-deeds.ts';
-import { type PaletteLine, rankEntries } from './palette-lines.ts';
-import { pageLines } from './palette-page.ts';
-import { PAPER_LINES } from './palette-papers.ts';
+import { type PaletteEntry, rankEntries } from './palette-lines.ts';
+import { pageCommandEntries } from './palette-page.ts';
+import { PAPER_GUIDE_ENTRIES } from './palette-papers.ts';
 import {
   GLOSSARY_DESTINATIONS,
-  type PalettePlace,
-  PLACES,
-  QUESTION_PLACES,
+  type PaletteDestination,
+  QUESTION_DESTINATIONS,
+  STORY_AND_GLOSSARY_DESTINATIONS,
 } from './palette-places.ts';
 
-type Around = Pick<
-  PageParts,
+type PaletteContext = Pick<
+  PageServices,
   'questions' | 'commands' | 'player' | 'sqlRunner' | 'store' | 'story'
 >;
 
 /** A moment, record, transaction or page that was typed: there whatever else is found. */
-function useDestinations(text: string): readonly PaletteLine[] {
+function useJumpEntries(query: string): readonly PaletteEntry[] {
   const { player, store } = usePage();
-  const allocated = useSummary((summary) => summary.view?.volume.allocated ?? 0);
-  const timeUs = parseTimeUs(text);
-  const lsn = parseLsn(text);
-  const lines: PaletteLine[] = [];
+  const allocated = useRunSummary((summary) => summary.view?.volume.allocated ?? 0);
+  const timeUs = parseTimeUs(query);
+  const lsn = parseLsn(query);
+  const entries: PaletteEntry[] = [];
   if (timeUs !== null) {
-    lines.push({
-      item: `moment ${timeUs}`,
+    entries.push({
+      id: `moment ${timeUs}`,
       name: `Go to ${formatClockTime(timeUs)}`,
-      is: 'time',
-      choose: () => player.seek({ timeUs, n: Number.MAX_SAFE_INTEGER }),
+      category: 'time',
+      onSelect: () => player.seek({ timeUs, n: Number.MAX_SAFE_INTEGER }),
     });
   }
-  const inspectEntry = (selection: EntityRef): PaletteLine => ({
-    item: `${selection.kind} ${selection.id}`,
+  const inspectEntry = (selection: EntityRef): PaletteEntry => ({
+    id: `${selection.kind} ${selection.id}`,
     name: `Inspect ${selection.kind} ${selection.id}`,
-    is: selection.kind,
-    inTools: true,
-    choose: () => store.getState().select(selection),
+    category: selection.kind,
+    needsWorkbench: true,
+    onSelect: () => store.getState().select(selection),
   });
   if (lsn !== null && lsn <= allocated)
-    lines.push(inspectEntry({ kind: 'record', id: String(lsn) }));
-  const numbered = parseTxnOrPageRef(text);
-  if (numbered !== null) lines.push(inspectEntry(numbered));
-  return lines;
+    entries.push(inspectEntry({ kind: 'record', id: String(lsn) }));
+  const numbered = parseTxnOrPageRef(query);
+  if (numbered !== null) entries.push(inspectEntry(numbered));
+  return entries;
 }
 
 /** What has no control on the page, in the order in which it is wanted: there before anything is typed. */
-const USEFUL = [
+const DEFAULT_ENTRY_IDS = [
   ...['do legend', 'do as-table', 'do follow', 'page rules', 'do help'],
   ...['do settings', 'page full screen', 'do print', 'page theme dark', 'page theme light'],
   ...['page open', 'page save', 'do about'],
 ];
 
 /** What answers what was typed; `actions` is what can be done to what is selected, or was typed. */
-export function useFound(text: string, actions: readonly PaletteAction[]): readonly PaletteLine[] {
+export function useSearchResults(
+  query: string,
+  actions: readonly PaletteAction[],
+): readonly PaletteEntry[] {
   const page = usePage();
-  const perform = usePerform();
-  const summary = useSummary((each) => each);
-  const destinations = useDestinations(text);
-  const lines = offerOf(page, { actions, perform, summary });
-  return text.trim() === ''
-    ? USEFUL.flatMap((item) => lines.find((line) => line.item === item) ?? [])
+  const perform = useRunMenuAction();
+  const summary = useRunSummary((each) => each);
+  const jumpEntries = useJumpEntries(query);
+  const entries = allPaletteEntries(page, { actions, perform, summary });
+  return query.trim() === ''
+    ? DEFAULT_ENTRY_IDS.flatMap((item) => entries.find((entry) => entry.id === item) ?? [])
     : [
-        ...destinations,
-        ...rankEntries(text, [...lines, ...eventLines(page, summary.eventRows, text)]),
+        ...jumpEntries,
+        ...rankEntries(query, [...entries, ...eventEntries(page, summary.eventRows, query)]),
       ];
 }
 
 interface EntrySources {
   readonly actions: readonly PaletteAction[];
   readonly summary: Pick<PlayerSummary, 'view' | 'branches' | 'checker'>;
-  perform(action: Action): void;
+  perform(action: MenuAction): void;
 }
 
 /** Everything that can be found. */
-export function offerOf(
-  page: Around,
+export function allPaletteEntries(
+  page: PaletteContext,
   { actions, perform, summary }: EntrySources,
-): readonly PaletteLine[] {
+): readonly PaletteEntry[] {
   const { commands, player, store } = page;
   const { view, branches, checker } = summary;
   // Two commands may come to the same while nothing is selected.
-  const orders = [...commandLines(commands), ...pageLines(page)];
+  const commandItems = [...commandEntries(commands), ...pageCommandEntries(page)];
   return [
-    ...placeLines(page, QUESTION_PLACES),
-    ...orders.filter(({ name }, i) => orders.findIndex((line) => line.name === name) === i),
-    ...rulesLines(page, checker),
-    ...(view && view.groups.length > 1 ? groupsLines(page) : []),
+    ...destinationEntries(page, QUESTION_DESTINATIONS),
+    ...commandItems.filter(
+      ({ name }, i) => commandItems.findIndex((entry) => entry.name === name) === i,
+    ),
+    ...invariantEntries(page, checker),
+    ...(view && view.groups.length > 1 ? groupFocusEntries(page) : []),
     ...(view ? entityEntries(view) : []).map(({ selection, ...thing }) => ({
       ...thing,
-      item: `see ${selection.kind} ${selection.id}`,
-      inTools: true,
-      choose: () => store.getState().select(selection),
+      id: `see ${selection.kind} ${selection.id}`,
+      needsWorkbench: true,
+      onSelect: () => store.getState().select(selection),
     })),
-    ...actions.map(({ item, action }) => ({
-      item,
+    ...actions.map(({ id, action }) => ({
+      id,
       name: action.label,
-      is: 'command',
-      others: searchKeywordsFor(action.id),
-      why: action.blocked,
-      acts: true,
-      choose: () => perform(action),
+      category: 'command',
+      keywords: searchKeywordsFor(action.id),
+      disabledReason: action.disabledReason,
+      changesRun: true,
+      onSelect: () => perform(action),
     })),
-    ...placeLines(page, PLACES),
-    ...PAPER_LINES,
+    ...destinationEntries(page, STORY_AND_GLOSSARY_DESTINATIONS),
+    ...PAPER_GUIDE_ENTRIES,
     ...player.scenarios().map(({ id, title, says: description }) => ({
-      item: `scenario ${id}`,
+      id: `scenario ${id}`,
       name: title,
-      is: 'scenario',
+      category: 'scenario',
       description,
-      choose: () => player.keepPlayingAcross(() => openScenario(player, store, id)),
+      onSelect: () => player.keepPlayingAcross(() => openScenario(player, store, id)),
     })),
     // Runs that were left when their past was changed.
     ...branches.map(({ id, title, leftAt }) => ({
-      item: `branch ${id}`,
+      id: `branch ${id}`,
       name: `${title}, left at ${formatClockTime(leftAt.timeUs)}`,
-      is: 'branch',
-      choose: () => player.switchToBranch(id),
+      category: 'branch',
+      onSelect: () => player.switchToBranch(id),
     })),
   ];
 }
 
-interface EntityEntry extends Pick<PaletteLine, 'name' | 'is' | 'others'> {
+interface EntityEntry extends Pick<PaletteEntry, 'name' | 'category' | 'keywords'> {
   readonly selection: EntityRef;
 }
 
 function entityEntries(view: ClusterView): readonly EntityEntry[] {
-  const of = (kind: EntityRef['kind'], id: string, is: string): EntityEntry => ({
+  const entryFor = (kind: EntityRef['kind'], id: string, category: string): EntityEntry => ({
     name: id,
-    is,
-    others: [is, `${id}, ${is}`],
+    category,
+    keywords: [category, `${id}, ${category}`],
     selection: { kind, id },
   });
   return [
-    ...view.instances.map(({ id, role }) => of('instance', id, role)),
-    ...view.hosts.map(({ id, az }) => of('node', id, `storage node · AZ ${az}`)),
+    ...view.instances.map(({ id, role }) => entryFor('instance', id, role)),
+    ...view.hosts.map(({ id, az }) => entryFor('node', id, `storage node · AZ ${az}`)),
     ...view.zones.map(({ az }) => ({
-      ...of('zone', az, 'Availability Zone'),
+      ...entryFor('zone', az, 'Availability Zone'),
       name: `Availability Zone ${az}`,
-      others: [`zone ${az}`, `AZ ${az}`],
+      keywords: [`zone ${az}`, `AZ ${az}`],
     })),
     ...view.groups.map(({ id }) => ({
-      ...of('group', String(id), 'protection group'),
+      ...entryFor('group', String(id), 'protection group'),
       name: `PG ${id}`,
-      others: [`protection group ${id}`, `group ${id}`, `PG ${id}, protection group`],
+      keywords: [`protection group ${id}`, `group ${id}`, `PG ${id}, protection group`],
     })),
     // The picture has these only while they have something to tell.
-    { ...of('service', 'control', 'service'), name: 'Control plane' },
-    ...(view.store ? [of('service', 'S3', 'object store')] : []),
+    { ...entryFor('service', 'control', 'service'), name: 'Control plane' },
+    ...(view.store ? [entryFor('service', 'S3', 'object store')] : []),
     ...(view.restored
-      ? [{ ...of('service', 'restored', 'service'), name: 'Restored volume' }]
+      ? [{ ...entryFor('service', 'restored', 'service'), name: 'Restored volume' }]
       : []),
     ...view.groups.flatMap(({ segments }) =>
       segments.map(({ id, host, group, slot }) => ({
-        ...of('segment', id, 'segment'),
+        ...entryFor('segment', id, 'segment'),
         name: `Segment of PG ${group} on ${host}`,
-        others: [`copy on ${host}`, `PG ${group} slot ${slot}`],
+        keywords: [`copy on ${host}`, `PG ${group} slot ${slot}`],
       })),
     ),
   ];
 }
 
 /** How well the rules of the protocol hold in this run. */
-function rulesLines(
-  page: Around,
+function invariantEntries(
+  page: PaletteContext,
   { invariantCount, violations }: CheckerVerdict,
-): readonly PaletteLine[] {
+): readonly PaletteEntry[] {
   const [first] = violations;
   if (invariantCount === 0) return [];
   return [
     {
-      item: 'page rules',
+      id: 'page rules',
       name: first
         ? formatCount(violations.length, 'invariant violation')
         : `All ${invariantCount} invariants hold`,
-      is: 'checker',
-      others: ['rules', 'invariants', 'checker', 'is it correct'],
-      choose: () => {
+      category: 'checker',
+      keywords: ['rules', 'invariants', 'checker', 'is it correct'],
+      onSelect: () => {
         if (first) page.player.seek(first.at);
-        else GLOSSARY_DESTINATIONS.find(({ item }) => item === 'word invariant')?.open(page);
+        else GLOSSARY_DESTINATIONS.find(({ id }) => id === 'word invariant')?.open(page);
       },
     },
   ];
 }
 
 /** Which groups the picture is about. */
-const groupsLines = ({ store }: Around): readonly PaletteLine[] => [
+const groupFocusEntries = ({ store }: PaletteContext): readonly PaletteEntry[] => [
   {
-    item: 'groups all',
+    id: 'groups all',
     name: 'Show all protection groups',
-    is: 'command',
-    inTools: true,
-    choose: () => store.getState().setFocusGroup('all'),
+    category: 'command',
+    needsWorkbench: true,
+    onSelect: () => store.getState().setFocusGroup('all'),
   },
   {
-    item: 'groups newest',
+    id: 'groups newest',
     name: 'Show the protection group of the latest write',
-    is: 'command',
-    inTools: true,
-    choose: () => store.getState().setFocusGroup(null),
+    category: 'command',
+    needsWorkbench: true,
+    onSelect: () => store.getState().setFocusGroup(null),
   },
 ];
 
 const MAX_EVENT_RESULTS = 3;
 /** What happened counts less than what there is. */
-const HAPPENED = 0.7;
+const EVENT_WEIGHT = 0.7;
 
 /** The newest of the events at hand that the words are in. */
-function eventLines(
-  { player }: Around,
+function eventEntries(
+  { player }: PaletteContext,
   events: readonly EventListRow[],
-  text: string,
-): readonly PaletteLine[] {
-  const words = text.toLowerCase().split(/\s+/);
+  query: string,
+): readonly PaletteEntry[] {
+  const words = query.toLowerCase().split(/\s+/);
   return events
     .filter(({ sentence }) => words.every((word) => sentence.toLowerCase().includes(word)))
     .slice(-MAX_EVENT_RESULTS)
     .toReversed()
     .map(({ key, sentence, position }) => ({
-      item: `event ${key}`,
+      id: `event ${key}`,
       name: sentence,
-      is: `${formatClockTime(position.timeUs)} · event`,
-      weight: HAPPENED,
-      choose: () => player.seek(position),
+      category: `${formatClockTime(position.timeUs)} · event`,
+      weight: EVENT_WEIGHT,
+      onSelect: () => player.seek(position),
     }));
 }
 
-const placeLines = (page: Around, places: readonly PalettePlace[]): readonly PaletteLine[] =>
-  places.map(({ open, ...place }) => ({
-    ...place,
-    choose: () => {
+const destinationEntries = (
+  page: PaletteContext,
+  destinations: readonly PaletteDestination[],
+): readonly PaletteEntry[] =>
+  destinations.map(({ open, ...destination }) => ({
+    ...destination,
+    onSelect: () => {
       open(page);
     },
   }));

@@ -5,108 +5,108 @@ import { findPresetRun } from '../../../../scenario/openings.ts';
 import { CLUSTER_ENDPOINT } from '../../../../sim/aurora/volume/topology.ts';
 import { START_POSITION } from '../../../../sim/engine/time.ts';
 import { isUp } from '../../../../status/components/machines.ts';
-import { openFile, saveFile } from '../../header/scenario-files.ts';
-import type { PageParts } from '../../hooks/page.ts';
+import { downloadRunFile, promptOpenFile } from '../../header/scenario-files.ts';
+import type { PageServices } from '../../hooks/page.ts';
 import { focusWhenMounted } from '../../layout/regions.ts';
-import type { PaletteLine } from './palette-lines.ts';
+import type { PaletteEntry } from './palette-lines.ts';
 
 /** What can be done to the page and has no key: whoever wants it looks for it here. */
-export const pageLines = (
-  page: Pick<PageParts, 'questions' | 'player' | 'store' | 'sqlRunner'>,
-): readonly PaletteLine[] => [
-  fullScreenLine(page),
+export const pageCommandEntries = (
+  page: Pick<PageServices, 'questions' | 'player' | 'store' | 'sqlRunner'>,
+): readonly PaletteEntry[] => [
+  fullScreenEntry(page),
   {
-    item: 'page anew',
+    id: 'page anew',
     name: 'Start this run over',
-    is: 'command',
-    others: ['reset', 'restart', 'start over', 'begin anew', 'clear'],
-    choose: () => beginAnew(page),
+    category: 'command',
+    keywords: ['reset', 'restart', 'start over', 'begin anew', 'clear'],
+    onSelect: () => restartRun(page),
   },
-  ...sqlLines(page),
+  ...sqlEntries(page),
   {
-    item: 'page own write',
+    id: 'page own write',
     name: 'Read your own write',
-    is: 'command',
-    others: [
+    category: 'command',
+    keywords: [
       'write forwarding',
       'read after write',
       'read consistency',
       'aurora_replica_read_consistency',
     ],
-    inTools: true,
-    choose: () => offerOwnWrite(page),
+    needsWorkbench: true,
+    onSelect: () => prepareReadOwnWriteDemo(page),
   },
-  ...QUESTIONS.map(({ question, name, others }) => ({
-    item: `page lab ${question}`,
+  ...EXPERIMENTS.map(({ experiment, name, keywords }) => ({
+    id: `page lab ${experiment}`,
     name,
-    is: 'Lab',
-    others,
-    inTools: true,
-    choose: () => openExperiment(page, question),
+    category: 'Lab',
+    keywords,
+    needsWorkbench: true,
+    onSelect: () => openExperiment(page, experiment),
   })),
-  ...THEMES.map(({ theme, name, others }) => ({
-    item: `page theme ${theme}`,
+  ...THEMES.map(({ theme, name, keywords }) => ({
+    id: `page theme ${theme}`,
     name,
-    is: 'setting',
-    others,
-    choose: () => page.store.getState().updateSettings({ theme }),
+    category: 'setting',
+    keywords,
+    onSelect: () => page.store.getState().updateSettings({ theme }),
   })),
   {
-    item: 'page picture',
+    id: 'page picture',
     name: 'Save an image',
-    is: 'share',
-    others: ['screenshot', 'image', 'picture', 'png', 'svg'],
-    choose: () => page.store.getState().openShareDialog('image'),
+    category: 'share',
+    keywords: ['screenshot', 'image', 'picture', 'png', 'svg'],
+    onSelect: () => page.store.getState().openShareDialog('image'),
   },
   {
-    item: 'page data',
+    id: 'page data',
     name: 'Export data for a spreadsheet',
-    is: 'share',
-    others: ['csv', 'excel', 'data'],
-    choose: () => page.store.getState().openShareDialog('data'),
+    category: 'share',
+    keywords: ['csv', 'excel', 'data'],
+    onSelect: () => page.store.getState().openShareDialog('data'),
   },
   {
-    item: 'page video',
+    id: 'page video',
     name: 'Record a video',
-    is: 'share',
-    others: ['video', 'film', 'movie', 'record', 'mp4', 'gif'],
-    choose: () => page.store.getState().openShareDialog('video'),
+    category: 'share',
+    keywords: ['video', 'film', 'movie', 'record', 'mp4', 'gif'],
+    onSelect: () => page.store.getState().openShareDialog('video'),
   },
   {
-    item: 'page web',
+    id: 'page web',
     name: 'Save as a web page',
-    is: 'share',
-    others: ['html', 'offline', 'web page'],
-    choose: () => void saveWebPage(page),
+    category: 'share',
+    keywords: ['html', 'offline', 'web page'],
+    onSelect: () => void saveWebPage(page),
   },
   {
-    item: 'page embed',
+    id: 'page embed',
     name: 'Embed this run in a page',
-    is: 'share',
-    others: ['embed', 'iframe', 'article', 'blog', 'slide'],
-    choose: () => page.store.getState().openShareDialog('embed'),
+    category: 'share',
+    keywords: ['embed', 'iframe', 'article', 'blog', 'slide'],
+    onSelect: () => page.store.getState().openShareDialog('embed'),
   },
   {
-    item: 'page open',
+    id: 'page open',
     name: 'Open a scenario file',
-    is: 'command',
-    others: ['load', 'import', 'upload', 'open a file', 'mysqldump', 'sql file', 'import csv'],
-    choose: () => openFile(page),
+    category: 'command',
+    keywords: ['load', 'import', 'upload', 'open a file', 'mysqldump', 'sql file', 'import csv'],
+    onSelect: () => promptOpenFile(page),
   },
   {
-    item: 'page save',
+    id: 'page save',
     name: 'Save this run as a file',
-    is: 'share',
-    others: ['save', 'json', 'file'],
-    choose: () => saveFile(page),
+    category: 'share',
+    keywords: ['save', 'json', 'file'],
+    onSelect: () => downloadRunFile(page),
   },
 ];
 
 /** Its code needs what keeps the page offline, and nobody who looks for something else waits for that. */
-async function saveWebPage(page: Pick<PageParts, 'player' | 'store'>): Promise<void> {
+async function saveWebPage(page: Pick<PageServices, 'player' | 'store'>): Promise<void> {
   try {
-    const { savePage } = await import('../../export/save-page.ts');
-    await savePage(page);
+    const { saveStandalonePage } = await import('../../export/save-page.ts');
+    await saveStandalonePage(page);
   } catch {
     page.store
       .getState()
@@ -116,12 +116,12 @@ async function saveWebPage(page: Pick<PageParts, 'player' | 'store'>): Promise<v
   }
 }
 
-const sqlLines = (page: Pick<PageParts, 'store'>): readonly PaletteLine[] => [
+const sqlEntries = (page: Pick<PageServices, 'store'>): readonly PaletteEntry[] => [
   {
-    item: 'page sql',
+    id: 'page sql',
     name: 'Open the SQL console',
-    is: 'command',
-    others: [
+    category: 'command',
+    keywords: [
       'sql',
       'type sql',
       'query',
@@ -131,74 +131,75 @@ const sqlLines = (page: Pick<PageParts, 'store'>): readonly PaletteLine[] => [
       'shell',
       'prompt',
     ],
-    inTools: true,
-    choose: () => typeSql(page),
+    needsWorkbench: true,
+    onSelect: () => openSqlConsole(page),
   },
   {
-    item: 'page row',
+    id: 'page row',
     name: 'Find where a row is stored',
-    is: 'command',
-    others: ['where is my row', 'row', 'find a row', 'explain', 'which node has'],
-    inTools: true,
-    choose: () => typeSql(page, 'EXPLAIN SELECT * FROM orders WHERE id = 1010'),
+    category: 'command',
+    keywords: ['where is my row', 'row', 'find a row', 'explain', 'which node has'],
+    needsWorkbench: true,
+    onSelect: () => openSqlConsole(page, 'EXPLAIN SELECT * FROM orders WHERE id = 1010'),
   },
   {
-    item: 'page column',
+    id: 'page column',
     name: 'Add a column to a table',
-    is: 'command',
-    others: ['alter table', 'online schema change', 'schema version', 'fast ddl', 'migration'],
-    inTools: true,
-    choose: () => typeSql(page, 'ALTER TABLE orders ADD COLUMN quantity INT NOT NULL DEFAULT 1'),
+    category: 'command',
+    keywords: ['alter table', 'online schema change', 'schema version', 'fast ddl', 'migration'],
+    needsWorkbench: true,
+    onSelect: () =>
+      openSqlConsole(page, 'ALTER TABLE orders ADD COLUMN quantity INT NOT NULL DEFAULT 1'),
   },
   {
-    item: 'page isolation',
+    id: 'page isolation',
     name: 'Choose an isolation level',
-    is: 'command',
-    others: ['isolation level', 'read committed', 'repeatable read'],
-    inTools: true,
-    choose: () => typeSql(page, 'SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED'),
+    category: 'command',
+    keywords: ['isolation level', 'read committed', 'repeatable read'],
+    needsWorkbench: true,
+    onSelect: () => openSqlConsole(page, 'SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED'),
   },
   {
-    item: 'page open transaction',
+    id: 'page open transaction',
     name: 'Keep a transaction open',
-    is: 'command',
-    others: ['long running transaction', 'long-running transaction', 'idle in transaction'],
-    inTools: true,
-    choose: () => typeSql(page, 'BEGIN; SELECT * FROM orders WHERE id = 1010'),
+    category: 'command',
+    keywords: ['long running transaction', 'long-running transaction', 'idle in transaction'],
+    needsWorkbench: true,
+    onSelect: () => openSqlConsole(page, 'BEGIN; SELECT * FROM orders WHERE id = 1010'),
   },
   {
-    item: 'page inject',
+    id: 'page inject',
     name: 'Inject a fault with a query',
-    is: 'command',
-    others: ['fault injection', 'alter system', 'simulate disk failure', 'disk congestion'],
-    inTools: true,
-    choose: () =>
-      typeSql(page, 'ALTER SYSTEM SIMULATE 50 PERCENT DISK FAILURE FOR INTERVAL 2 SECOND'),
+    category: 'command',
+    keywords: ['fault injection', 'alter system', 'simulate disk failure', 'disk congestion'],
+    needsWorkbench: true,
+    onSelect: () =>
+      openSqlConsole(page, 'ALTER SYSTEM SIMULATE 50 PERCENT DISK FAILURE FOR INTERVAL 2 SECOND'),
   },
   {
-    item: 'page deadlock',
+    id: 'page deadlock',
     name: 'Cause a deadlock',
-    is: 'command',
-    others: ['deadlock', 'lock wait'],
-    inTools: true,
-    choose: () => offerDeadlock(page),
+    category: 'command',
+    keywords: ['deadlock', 'lock wait'],
+    needsWorkbench: true,
+    onSelect: () => prepareDeadlockDemo(page),
   },
 ];
 
-const lockRow = (id: number): string => `UPDATE orders SET item = 'mine' WHERE id = ${id}`;
+const lockRowSql = (id: number): string => `UPDATE orders SET item = 'mine' WHERE id = ${id}`;
 
 /** Two sessions of their own, which take two rows in opposite orders. */
-function offerDeadlock({ store }: Pick<PageParts, 'store'>): void {
+function prepareDeadlockDemo({ store }: Pick<PageServices, 'store'>): void {
   const { openSession, setDraft, activateSession } = store.getState();
   const [first, second] = [openSession(CLUSTER_ENDPOINT), openSession(CLUSTER_ENDPOINT)];
-  const then = `-- Run this, then run session ${sessionNumber(second)}, then run here: ${lockRow(1020)}`;
-  setDraft(second, `BEGIN; ${lockRow(1020)}; ${lockRow(1010)}`);
+  const instructions = `-- Run this, then run session ${sessionNumber(second)}, then run here: ${lockRowSql(1020)}`;
+  setDraft(second, `BEGIN; ${lockRowSql(1020)}; ${lockRowSql(1010)}`);
   activateSession(first);
-  typeSql({ store }, `${then}\nBEGIN; ${lockRow(1010)}`);
+  openSqlConsole({ store }, `${instructions}\nBEGIN; ${lockRowSql(1010)}`);
 }
 
 /** Leads to the box for SQL, with something to run in it: that of another session, where this one has other text. */
-function typeSql({ store }: Pick<PageParts, 'store'>, text = ''): void {
+function openSqlConsole({ store }: Pick<PageServices, 'store'>, text = ''): void {
   const { openPanel, sessions, activeSession, openSession, setDraft } = store.getState();
   openPanel('sql');
   const draft = sessions.find(({ id }) => id === activeSession)?.draft;
@@ -209,12 +210,12 @@ function typeSql({ store }: Pick<PageParts, 'store'>, text = ''): void {
 }
 
 /** Inside a transaction a write is answered before it is durable, so a read at once comes too early. */
-const OWN_WRITE = `SET aurora_replica_read_consistency = 'eventual';
+const READ_OWN_WRITE_SQL = `SET aurora_replica_read_consistency = 'eventual';
 BEGIN; INSERT INTO orders VALUES (902, 'ink');
 SELECT * FROM orders WHERE id = 902; ROLLBACK`;
 
 /** Leads to a session at a replica; one that is in use elsewhere stays as it is. */
-function offerOwnWrite({ player, store }: Pick<PageParts, 'player' | 'store'>): void {
+function prepareReadOwnWriteDemo({ player, store }: Pick<PageServices, 'player' | 'store'>): void {
   const { sessions, openSession, activateSession, setEndpoint, toast } = store.getState();
   const replica = player.view().instances.find((each) => each.role === 'replica' && isUp(each));
   if (!replica) {
@@ -223,77 +224,77 @@ function offerOwnWrite({ player, store }: Pick<PageParts, 'player' | 'store'>): 
     });
     return;
   }
-  const free = sessions.find(
+  const unusedSession = sessions.find(
     ({ draft, history, endpoint }) =>
-      ['', OWN_WRITE].includes(draft) && (history.length === 0 || endpoint === replica.id),
+      ['', READ_OWN_WRITE_SQL].includes(draft) && (history.length === 0 || endpoint === replica.id),
   );
-  const id = free?.id ?? openSession(replica.id);
+  const id = unusedSession?.id ?? openSession(replica.id);
   activateSession(id);
   setEndpoint(id, replica.id);
-  typeSql({ store }, OWN_WRITE);
+  openSqlConsole({ store }, READ_OWN_WRITE_SQL);
 }
 
 const THEMES = [
-  { theme: 'dark', name: 'Dark theme', others: ['dark mode', 'night mode', 'black'] },
-  { theme: 'light', name: 'Light theme', others: ['light mode', 'day mode', 'white', 'bright'] },
-  { theme: 'system', name: 'System theme', others: ['automatic theme'] },
+  { theme: 'dark', name: 'Dark theme', keywords: ['dark mode', 'night mode', 'black'] },
+  { theme: 'light', name: 'Light theme', keywords: ['light mode', 'day mode', 'white', 'bright'] },
+  { theme: 'system', name: 'System theme', keywords: ['automatic theme'] },
 ] as const;
 
-function fullScreenLine({ store }: Pick<PageParts, 'store'>): PaletteLine {
+function fullScreenEntry({ store }: Pick<PageServices, 'store'>): PaletteEntry {
   const isFull = document.fullscreenElement !== null;
   return {
-    item: 'page full screen',
+    id: 'page full screen',
     name: isFull ? 'Exit full screen' : 'Full screen',
-    is: 'command',
-    others: ['fullscreen', 'maximise', 'maximize', 'projector'],
-    why: document.fullscreenEnabled ? undefined : REFUSED,
-    choose: () => {
+    category: 'command',
+    keywords: ['fullscreen', 'maximise', 'maximize', 'projector'],
+    disabledReason: document.fullscreenEnabled ? undefined : FULL_SCREEN_DENIED_TEXT,
+    onSelect: () => {
       const request = isFull
         ? document.exitFullscreen()
         : document.documentElement.requestFullscreen();
-      request.catch(() => store.getState().toast(REFUSED, { tone: 'problem' }));
+      request.catch(() => store.getState().toast(FULL_SCREEN_DENIED_TEXT, { tone: 'problem' }));
     },
   };
 }
 
-const REFUSED = 'This browser does not allow full screen here.';
+const FULL_SCREEN_DENIED_TEXT = 'This browser does not allow full screen here.';
 
 /** What the laboratory can be asked. */
-const QUESTIONS = [
+const EXPERIMENTS = [
   {
-    question: 'rules',
+    experiment: 'rules',
     name: 'Compare quorum rules',
-    others: ['compare rules', 'compare quorums', '2 of 3', 'alternatives', 'monte carlo'],
+    keywords: ['compare rules', 'compare quorums', '2 of 3', 'alternatives', 'monte carlo'],
   },
   {
-    question: 'quorum',
+    experiment: 'quorum',
     name: 'How often is a quorum lost?',
-    others: ['probability', 'durability', 'nines', 'mttf', 'availability', 'risk of data loss'],
+    keywords: ['probability', 'durability', 'nines', 'mttf', 'availability', 'risk of data loss'],
   },
   {
-    question: 'recovery',
+    experiment: 'recovery',
     name: 'How long does recovery take?',
-    others: ['recovery time', 'log replay'],
+    keywords: ['recovery time', 'log replay'],
   },
   {
-    question: 'throughput',
+    experiment: 'throughput',
     name: 'How does throughput scale with instance size?',
-    others: ['throughput by size', 'benchmark', 'sysbench'],
+    keywords: ['throughput by size', 'benchmark', 'sysbench'],
   },
   {
-    question: 'broken',
+    experiment: 'broken',
     name: 'Break a rule and see what is lost',
-    others: ['break a rule', 'bug', 'mutation', 'fuzz', 'counterexample'],
+    keywords: ['break a rule', 'bug', 'mutation', 'fuzz', 'counterexample'],
   },
 ] as const;
 
-function openExperiment({ store }: Pick<PageParts, 'store'>, question: string): void {
-  switchExperiment(store, question);
+function openExperiment({ store }: Pick<PageServices, 'store'>, experiment: string): void {
+  switchExperiment(store, experiment);
   store.getState().setTab('lab');
 }
 
 /** The same scenario and seed from where it opens, without what was done in it. Undo leads back. */
-function beginAnew({ player, store }: Pick<PageParts, 'player' | 'store'>): void {
+function restartRun({ player, store }: Pick<PageServices, 'player' | 'store'>): void {
   const { scenario, seed } = player.run();
   const opening = findPresetRun(scenario.id);
   const interventions = opening?.run.interventions ?? [];

@@ -11,26 +11,26 @@ import { GLOSSARY, type GlossaryEntry, isTermKey } from '../../../../lessons/glo
 import { PUZZLES } from '../../../../lessons/puzzles/puzzles.ts';
 import { QUESTION_SUMMARIES } from '../../../../lessons/questions/words.ts';
 import type { Chapter } from '../../../../lessons/steps/step.ts';
-import type { PageParts } from '../../hooks/page.ts';
-import type { PaletteLine } from './palette-lines.ts';
+import type { PageServices } from '../../hooks/page.ts';
+import type { PaletteEntry } from './palette-lines.ts';
 import { CHAPTER_KEYWORDS, GLOSSARY_KEYWORDS, QUESTION_KEYWORDS } from './palette-words.ts';
 
-type Around = Pick<PageParts, 'questions' | 'player' | 'story' | 'store'>;
+type DestinationContext = Pick<PageServices, 'questions' | 'player' | 'story' | 'store'>;
 
 /** Somewhere to go and read. */
-export interface PalettePlace
-  extends Pick<PaletteLine, 'item' | 'name' | 'is' | 'others' | 'description'> {
-  open(page: Around): void;
+export interface PaletteDestination
+  extends Pick<PaletteEntry, 'id' | 'name' | 'category' | 'keywords' | 'description'> {
+  open(page: DestinationContext): void;
 }
 
-const chapterPlace = (chapter: Chapter): PalettePlace => {
+const chapterDestination = (chapter: Chapter): PaletteDestination => {
   const { id, title, question, steps } = chapter;
   return {
-    item: `chapter ${id}`,
+    id: `chapter ${id}`,
     name: title,
-    is: `chapter · ${chapterNumberOf(chapter)}`,
+    category: `chapter · ${chapterNumberOf(chapter)}`,
     description: question,
-    others: [
+    keywords: [
       `chapter ${chapterNumberOf(chapter)}`,
       ...(CHAPTER_KEYWORDS[id] ?? []),
       ...steps.map((step) => step.title),
@@ -39,27 +39,27 @@ const chapterPlace = (chapter: Chapter): PalettePlace => {
   };
 };
 
-const PUZZLES_PLACE: PalettePlace = {
-  item: `chapter ${PUZZLES_CHAPTER.id}`,
+const PUZZLES_DESTINATION: PaletteDestination = {
+  id: `chapter ${PUZZLES_CHAPTER.id}`,
   name: PUZZLES_CHAPTER.title,
-  is: `chapter · ${chapterNumberOf(PUZZLES_CHAPTER)}`,
+  category: `chapter · ${chapterNumberOf(PUZZLES_CHAPTER)}`,
   description: PUZZLES_CHAPTER.question,
-  others: [`chapter ${chapterNumberOf(PUZZLES_CHAPTER)}`, 'exercises', 'challenges', 'quiz'],
+  keywords: [`chapter ${chapterNumberOf(PUZZLES_CHAPTER)}`, 'exercises', 'challenges', 'quiz'],
   open: ({ store, story }) => openStoryList(store, story, 'puzzles'),
 };
 
 /** The chapters of the story in order, the puzzles, and the lists to look things up in. */
-const STORY_PLACES: readonly PalettePlace[] = [
+const STORY_DESTINATIONS: readonly PaletteDestination[] = [
   ...chaptersWithPuzzles(CHAPTERS).map((each) =>
-    'steps' in each ? chapterPlace(each) : PUZZLES_PLACE,
+    'steps' in each ? chapterDestination(each) : PUZZLES_DESTINATION,
   ),
   ...PUZZLES.map(
-    (puzzle, i): PalettePlace => ({
-      item: `puzzle ${puzzle.id}`,
+    (puzzle, i): PaletteDestination => ({
+      id: `puzzle ${puzzle.id}`,
       name: puzzle.title,
-      is: `puzzle · ${i + 1}`,
+      category: `puzzle · ${i + 1}`,
       description: puzzle.goal,
-      others: [`puzzle ${i + 1}`],
+      keywords: [`puzzle ${i + 1}`],
       open: (page) => {
         openStoryList(page.store, page.story, 'puzzles');
         openPuzzle(page, puzzle);
@@ -67,37 +67,37 @@ const STORY_PLACES: readonly PalettePlace[] = [
     }),
   ),
   {
-    item: 'list glossary',
+    id: 'list glossary',
     name: APPENDIX_TITLES.glossary,
-    is: 'story',
+    category: 'story',
     description: 'Definitions of the terms that Redoscope uses, with their sources.',
-    others: ['words', 'terms', 'acronyms', 'definitions'],
+    keywords: ['words', 'terms', 'acronyms', 'definitions'],
     open: () => location.assign('./glossary.html'),
   },
 ];
 
 /** Each glossary term with its definition. Choosing one opens the run that shows it. */
-export const GLOSSARY_DESTINATIONS: readonly PalettePlace[] = Object.keys(GLOSSARY)
+export const GLOSSARY_DESTINATIONS: readonly PaletteDestination[] = Object.keys(GLOSSARY)
   .filter(isTermKey)
   .map((key) => {
     const { term, acronym, definition, demoLink }: GlossaryEntry = GLOSSARY[key];
     return {
-      item: `word ${key}`,
+      id: `word ${key}`,
       name: acronym ? `${term} (${acronym})` : term,
-      is: 'term',
+      category: 'term',
       description: definition,
-      others: [term, ...(acronym ? [acronym] : []), ...(GLOSSARY_KEYWORDS[key] ?? [])],
+      keywords: [term, ...(acronym ? [acronym] : []), ...(GLOSSARY_KEYWORDS[key] ?? [])],
       open: () => location.assign(demoLink),
     };
   });
 
 /** The twelve questions, each as it begins. */
-export const QUESTION_PLACES: readonly PalettePlace[] = QUESTION_SUMMARIES.map(
+export const QUESTION_DESTINATIONS: readonly PaletteDestination[] = QUESTION_SUMMARIES.map(
   ({ name, question }, i) => ({
-    item: `question ${name}`,
+    id: `question ${name}`,
     name: question,
-    is: `question · ${i + 1}`,
-    others: [`question ${i + 1}`, ...(QUESTION_KEYWORDS[name] ?? [])],
+    category: `question · ${i + 1}`,
+    keywords: [`question ${i + 1}`, ...(QUESTION_KEYWORDS[name] ?? [])],
     open: ({ questions, story, store }) => {
       story.close();
       store.getState().setLanding(true);
@@ -107,4 +107,7 @@ export const QUESTION_PLACES: readonly PalettePlace[] = QUESTION_SUMMARIES.map(
 );
 
 /** The story, and what its words mean. */
-export const PLACES: readonly PalettePlace[] = [...STORY_PLACES, ...GLOSSARY_DESTINATIONS];
+export const STORY_AND_GLOSSARY_DESTINATIONS: readonly PaletteDestination[] = [
+  ...STORY_DESTINATIONS,
+  ...GLOSSARY_DESTINATIONS,
+];

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { type Findable, matchOf } from './palette-score.ts';
+import { matchQuery, type SearchableItem } from './palette-score.ts';
 
-const scoreOf = (item: Findable, typed: string) => matchOf(item, typed).score;
+const scoreOf = (item: SearchableItem, typed: string) => matchQuery(item, typed).score;
 
 const best = (typed: string, names: readonly string[]): string | undefined =>
   names.toSorted((a, b) => scoreOf({ name: b }, typed) - scoreOf({ name: a }, typed))[0];
@@ -15,7 +15,7 @@ it('prefers the thing that is called so', () => {
 
 it('takes nothing for an answer to something else', () => {
   expect(scoreOf({ name: 'Play' }, 'xyzzy')).toBe(0);
-  expect(scoreOf({ name: 'Play', others: ['start'], description: 'Goes on.' }, 'xyzzy')).toBe(0);
+  expect(scoreOf({ name: 'Play', keywords: ['start'], description: 'Goes on.' }, 'xyzzy')).toBe(0);
 });
 
 it('matches numbers whole', () => {

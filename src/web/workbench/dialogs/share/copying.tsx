@@ -1,63 +1,66 @@
 import { type RefObject, useEffect, useRef, useState } from 'react';
 import styles from './share.module.css';
 
-const COPIED_MS = 3_000;
+const COPIED_NOTICE_MS = 3_000;
 
 /** What was copied last, or could not be. */
-interface Copied {
+interface CopyResult {
   readonly text: string;
-  readonly done: boolean;
+  readonly succeeded: boolean;
 }
 
-interface Copying {
+interface ClipboardState {
   /** Where the text stands. */
-  readonly field: RefObject<HTMLInputElement | null>;
-  readonly copied: Copied | null;
+  readonly inputRef: RefObject<HTMLInputElement | null>;
+  readonly lastCopy: CopyResult | null;
   copy(text: string): Promise<void>;
 }
 
 /** Copies what stands in a field. Where the browser refuses, the text is selected instead. */
-export function useCopying(): Copying {
-  const field = useRef<HTMLInputElement>(null);
-  const [copied, setCopied] = useState<Copied | null>(null);
+export function useClipboard(): ClipboardState {
+  const inputRef = useRef<HTMLInputElement>(null);
+  const [lastCopy, setLastCopy] = useState<CopyResult | null>(null);
   useEffect(() => {
-    if (copied?.done === false) field.current?.select();
-    if (!copied?.done) return;
-    const timer = setTimeout(() => setCopied(null), COPIED_MS);
+    if (lastCopy?.succeeded === false) inputRef.current?.select();
+    if (!lastCopy?.succeeded) return;
+    const timer = setTimeout(() => setLastCopy(null), COPIED_NOTICE_MS);
     return () => clearTimeout(timer);
-  }, [copied]);
+  }, [lastCopy]);
   const copy = async (text: string): Promise<void> => {
     try {
       await navigator.clipboard.writeText(text);
-      setCopied({ text, done: true });
+      setLastCopy({ text, succeeded: true });
     } catch {
-      setCopied({ text, done: false });
+      setLastCopy({ text, succeeded: false });
     }
   };
-  return { field, copied, copy };
+  return { inputRef, lastCopy, copy };
 }
 
-interface CopyTextProps extends Pick<Copying, 'field' | 'copied'> {
+interface CopyFieldProps extends Pick<ClipboardState, 'inputRef' | 'lastCopy'> {
   readonly label: string;
   readonly value: string;
 }
 
 /** The text to take away, as much of it as there is room for. */
-export function CopyText({ label, value, field, copied }: CopyTextProps) {
+export function CopyField({ label, value, inputRef, lastCopy }: CopyFieldProps) {
   return (
     <>
       <input
-        ref={field}
+        ref={inputRef}
         className={styles['text']}
         aria-label={label}
         readOnly
         value={value}
         onFocus={({ currentTarget }) => currentTarget.select()}
       />
-      <p role="status" className={copied?.done === false ? styles['note'] : 'visually-hidden'}>
-        {copied === null
+      <p
+        role="status"
+        className={lastCopy?.succeeded === false ? styles['note'] : 'visually-hidden'}
+      >
+        {lastCopy === null
           ? null
-          : copied.done
+          : lastCopy.succeeded
             ? 'Copied.'
             : 'The browser blocked clipboard access. Press Ctrl+C to copy the selected text.'}
       </p>

@@ -1,18 +1,18 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
-import { useApp } from '../../hooks/page.ts';
+import { useAppState } from '../../hooks/page.ts';
 import styles from './share.module.css';
 
 /** A link as a code that cameras read. */
-export function LinkCode({ link }: { readonly link: string }) {
-  const place = useRef<HTMLDivElement>(null);
+export function LinkQrCode({ link }: { readonly link: string }) {
+  const container = useRef<HTMLDivElement>(null);
   const [isTooLong, setTooLong] = useState(false);
   useEffect(() => {
     let isCurrent = true;
-    void import('../../../landing/qr-code.ts').then(({ qrCode }) => {
+    void import('../../../landing/qr-code.ts').then(({ createQrCodeSvg }) => {
       if (!isCurrent) return;
-      const code = qrCode(link);
+      const code = createQrCodeSvg(link);
       setTooLong(code === null);
-      place.current?.replaceChildren(...(code ? [code] : []));
+      container.current?.replaceChildren(...(code ? [code] : []));
     });
     return () => {
       isCurrent = false;
@@ -20,26 +20,26 @@ export function LinkCode({ link }: { readonly link: string }) {
   }, [link]);
   return (
     <>
-      <div ref={place} className={styles['code']} role="img" aria-label="QR code of the link" />
+      <div ref={container} className={styles['code']} role="img" aria-label="QR code of the link" />
       {isTooLong ? <p className={styles['note']}>This link is too long for a QR code.</p> : null}
     </>
   );
 }
 
 /** The key that opened the card turns to the code, and back. */
-export function useCodeKey(turn: () => void): void {
-  const singleKeys = useApp((state) => state.settings.singleKeys);
-  const press = useEffectEvent((event: KeyboardEvent): void => {
+export function useQrCodeShortcut(toggle: () => void): void {
+  const singleKeys = useAppState((state) => state.settings.singleKeys);
+  const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
     const { key, target, repeat, ctrlKey, metaKey, altKey } = event;
-    const isTyped = target instanceof HTMLInputElement && !target.readOnly;
-    if (key.toLowerCase() !== 's' || isTyped || repeat || ctrlKey || metaKey || altKey) return;
+    const isTyping = target instanceof HTMLInputElement && !target.readOnly;
+    if (key.toLowerCase() !== 's' || isTyping || repeat || ctrlKey || metaKey || altKey) return;
     event.preventDefault();
-    turn();
+    toggle();
   });
   useEffect(() => {
     if (!singleKeys) return;
-    const listen = (event: KeyboardEvent): void => press(event);
-    document.addEventListener('keydown', listen);
-    return () => document.removeEventListener('keydown', listen);
+    const listener = (event: KeyboardEvent): void => onKeyDown(event);
+    document.addEventListener('keydown', listener);
+    return () => document.removeEventListener('keydown', listener);
   }, [singleKeys]);
 }

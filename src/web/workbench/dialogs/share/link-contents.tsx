@@ -15,19 +15,19 @@ interface LinkContentsProps {
   readonly title: string;
   readonly at: Position | null;
   /** What else it tells, in words. */
-  readonly also: readonly string[];
+  readonly extras: readonly string[];
 }
 
 /** What a link holds, in words and as data. */
-export function LinkContents({ link, run, title, at, also }: LinkContentsProps) {
+export function LinkContents({ link, run, title, at, extras }: LinkContentsProps) {
   const { player } = usePage();
   const { scenario, seed, interventions } = run;
-  const meter = rateLinkLength(link);
+  const linkLength = rateLinkLength(link);
   const contents = [
     `the scenario “${scenario.title}”`,
     `seed ${seed}`,
     formatCount(interventions.length, 'action'),
-    ...also.map((name) => `the ${name}`),
+    ...extras.map((name) => `the ${name}`),
     ...(title ? [`the title “${title}”`] : []),
     ...(at ? [`the start time ${formatClockTime(at.timeUs)}`] : []),
   ];
@@ -36,12 +36,12 @@ export function LinkContents({ link, run, title, at, also }: LinkContentsProps) 
       <summary>What is in this link?</summary>
       <p>It holds {formatList(contents)}. It contains no personal data.</p>
       <p>
-        {formatCount(meter.characters, 'character')}. {meter.advice}
+        {formatCount(linkLength.characters, 'character')}. {linkLength.advice}
       </p>
       <ol>
-        {interventions.slice(0, MAX_LISTED_ACTS).map(({ at: done, act }) => (
-          <li key={`${done.timeUs} ${done.n}`}>
-            {describeActWithTime(act, done.timeUs, player.writerAt(done))}
+        {interventions.slice(0, MAX_LISTED_ACTS).map(({ at: position, act }) => (
+          <li key={`${position.timeUs} ${position.n}`}>
+            {describeActWithTime(act, position.timeUs, player.writerAt(position))}
           </li>
         ))}
         {interventions.length > MAX_LISTED_ACTS ? (

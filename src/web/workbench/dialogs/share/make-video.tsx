@@ -1,110 +1,116 @@
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { formatShortDuration } from '../../../../graphics/scene/drawing/amount-words.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
-import { download, downloadText, fileName } from '../../export/download.ts';
-import type { PageParts } from '../../hooks/page.ts';
+import { downloadBlob, downloadText, exportFileName } from '../../export/download.ts';
+import type { PageServices } from '../../hooks/page.ts';
 import { Button } from '../../kit/button.tsx';
-import { StudyProgress } from '../../kit/progress.tsx';
-import { pixelsOf } from '../../video/asked.ts';
-import { vttText } from '../../video/captions.ts';
-import { bitsASecond, formatFor, type VideoFormat } from '../../video/encoding.ts';
-import { type FilmPlan, lengthS } from '../../video/film.ts';
-import type { Studio } from '../../video/studio.ts';
+import { ExperimentProgress } from '../../kit/progress.tsx';
+import { outputPixelSize } from '../../video/asked.ts';
+import { formatWebVtt } from '../../video/captions.ts';
+import { bitrateFor, findSupportedVideoFormat, type VideoFormat } from '../../video/encoding.ts';
+import { type VideoSpec, videoDurationS } from '../../video/film.ts';
+import type { VideoExporter } from '../../video/studio.ts';
 import styles from './share.module.css';
 
-interface MakeProps {
-  readonly page: PageParts;
-  readonly studio: Studio;
-  readonly plan: FilmPlan;
+interface VideoExportProps {
+  readonly page: PageServices;
+  readonly exporter: VideoExporter;
+  readonly spec: VideoSpec;
 }
 
 /** What makes the file, and how far that is. */
-export function MakeVideo({ page, studio, plan }: MakeProps) {
-  const making = useSyncExternalStore(studio.subscribe, studio.making);
-  const format = useFormat(plan);
+export function VideoExportControls({ page, exporter, spec }: VideoExportProps) {
+  const progress = useSyncExternalStore(exporter.subscribe, exporter.progress);
+  const format = useVideoFormat(spec);
   return (
     <>
-      {format === null ? <CannotEncode /> : null}
-      {making ? (
+      {format === null ? <EncodingUnsupportedNotice /> : null}
+      {progress ? (
         <div className={styles['making']}>
-          <StudyProgress part="frame" doing="Rendering" state={making} />
-          <Button onClick={() => studio.stop()}>Cancel</Button>
+          <ExperimentProgress unit="frame" verb="Rendering" state={progress} />
+          <Button onClick={() => exporter.stop()}>Cancel</Button>
         </div>
       ) : (
         <div className={styles['acts']}>
           {format ? (
-            <Button kind="primary" onClick={() => void makeVideo(page, studio, plan, format)}>
-              Create video ({formatShortDuration(lengthS(plan) * 1e6)})
+            <Button kind="primary" onClick={() => void saveVideo(page, exporter, spec, format)}>
+              Create video ({formatShortDuration(videoDurationS(spec) * 1e6)})
             </Button>
           ) : null}
-          <Button onClick={() => void saveSubtitles(page, studio, plan)}>Save subtitles</Button>
+          <Button onClick={() => void saveSubtitles(page, exporter, spec)}>Save subtitles</Button>
         </div>
       )}
-      <p role="status" className={making ? styles['note'] : 'visually-hidden'}>
-        {making ? `Creating the video. ${quarters(making)}` : null}
+      <p role="status" className={progress ? styles['note'] : 'visually-hidden'}>
+        {progress ? `Creating the video. ${progressAnnouncement(progress)}` : null}
       </p>
     </>
   );
 }
 
 /** What the video begins with, and how large the file will be. */
-export function FirstFrame({ page, studio, plan }: MakeProps) {
+export function FirstFramePreview({ page, exporter, spec }: VideoExportProps) {
   const { player, store } = page;
-  const format = useFormat(plan);
+  const format = useVideoFormat(spec);
   const preview = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    preview.current?.append(studio.screen);
-  }, [studio]);
-  const planned = JSON.stringify(plan);
-  const [drawn, setDrawn] = useState('');
+    preview.current?.append(exporter.previewElement);
+  }, [exporter]);
+  const specKey = JSON.stringify(spec);
+  const [renderedKey, setRenderedKey] = useState('');
   useEffect(() => {
     let isCurrent = true;
     const { toast } = store.getState();
-    studio
-      .preview(player.run(), JSON.parse(planned), () => isCurrent)
+    exporter
+      .preview(player.run(), JSON.parse(specKey), () => isCurrent)
       .then(
-        () => setDrawn(planned),
+        () => setRenderedKey(specKey),
         (error: unknown) =>
           toast(`The preview could not be rendered. ${error}`, { tone: 'problem' }),
       );
     return () => {
       isCurrent = false;
     };
-  }, [studio, player, store, planned]);
+  }, [exporter, player, store, specKey]);
   return (
     <>
       <div
         ref={preview}
         className={styles['film']}
         role="img"
-        aria-busy={drawn !== planned}
-        aria-label={`The first frame, at ${formatClockTime(plan.fromUs)}`}
+        aria-busy={renderedKey !== specKey}
+        aria-label={`The first frame, at ${formatClockTime(spec.fromUs)}`}
       />
-      {format ? <p>{sizeText(plan, format)}</p> : null}
+      {format ? <p>{sizeText(spec, format)}</p> : null}
     </>
   );
 }
 
 /** Told to screen readers four times, and not with every frame. */
-const quarters = ({ done, size }: { readonly done: number; readonly size: number }): string =>
+const progressAnnouncement = ({
+  framesDone,
+  frameCount,
+}: {
+  readonly framesDone: number;
+  readonly frameCount: number;
+}): string =>
   ['You can close this dialog while you wait.', '25% done.', '50% done.', '75% done.'][
-    Math.min(3, Math.floor((4 * done) / size))
+    Math.min(3, Math.floor((4 * framesDone) / frameCount))
   ] ?? '';
 
-function sizeText(plan: FilmPlan, { ending }: VideoFormat): string {
-  const seconds = lengthS(plan);
-  const megabytes = (seconds * bitsASecond(pixelsOf(plan.form))) / 8e6;
-  return `${seconds.toFixed(1)} s long, up to ${megabytes.toFixed(1)} MB, ${ending === 'mp4' ? 'MP4' : 'WebM'}.`;
+function sizeText(spec: VideoSpec, { extension }: VideoFormat): string {
+  const seconds = videoDurationS(spec);
+  const megabytes = (seconds * bitrateFor(outputPixelSize(spec.size))) / 8e6;
+  return `${seconds.toFixed(1)} s long, up to ${megabytes.toFixed(1)} MB, ${extension === 'mp4' ? 'MP4' : 'WebM'}.`;
 }
 
 /** What can be made in this size; undefined until the browser has said so. */
-function useFormat({ form }: FilmPlan): VideoFormat | null | undefined {
+function useVideoFormat({ size }: VideoSpec): VideoFormat | null | undefined {
   const [format, setFormat] = useState<VideoFormat | null>();
   useEffect(() => {
     let isCanceled = false;
-    formatFor(pixelsOf(form)).then(
-      (found) => {
-        if (!isCanceled) setFormat(found);
+    findSupportedVideoFormat(outputPixelSize(size)).then(
+      (supported) => {
+        if (!isCanceled) setFormat(supported);
       },
       // Its library could not be loaded: the dialog says so, as of any part of it.
       (error: unknown) =>
@@ -115,11 +121,11 @@ function useFormat({ form }: FilmPlan): VideoFormat | null | undefined {
     return () => {
       isCanceled = true;
     };
-  }, [form]);
+  }, [size]);
   return format;
 }
 
-function CannotEncode() {
+function EncodingUnsupportedNotice() {
   return (
     <p className={styles['note']}>
       This browser cannot create videos here. Video export needs a recent Chrome, Edge, Firefox or
@@ -129,41 +135,49 @@ function CannotEncode() {
   );
 }
 
-const nameOf = ({ player }: PageParts, { fromUs }: FilmPlan, ending: string): string =>
-  `${fileName(player.run().scenario.id, formatClockTime(fromUs))}.${ending}`;
+const videoFileName = (
+  { player }: PageServices,
+  { fromUs }: VideoSpec,
+  extension: string,
+): string => `${exportFileName(player.run().scenario.id, formatClockTime(fromUs))}.${extension}`;
 
-const whyOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+const errorMessage = (error: unknown): string =>
+  error instanceof Error ? error.message : String(error);
 
-async function makeVideo(
-  page: PageParts,
-  studio: Studio,
-  plan: FilmPlan,
+async function saveVideo(
+  page: PageServices,
+  exporter: VideoExporter,
+  spec: VideoSpec,
   format: VideoFormat,
 ): Promise<void> {
   const { player, links, store } = page;
   const run = player.run();
   const { toast } = store.getState();
-  const name = nameOf(page, plan, format.ending);
-  const stretch = `${formatClockTime(plan.fromUs)} to ${formatClockTime(plan.toUs)}, simulated`;
-  const about = { title: `${run.scenario.title}, ${stretch}`, comment: links.currentLink() };
+  const name = videoFileName(page, spec, format.extension);
+  const rangeLabel = `${formatClockTime(spec.fromUs)} to ${formatClockTime(spec.toUs)}, simulated`;
+  const metadata = { title: `${run.scenario.title}, ${rangeLabel}`, comment: links.currentLink() };
   try {
-    const video = await studio.make(run, plan, format, about);
+    const video = await exporter.exportVideo(run, spec, format, metadata);
     if (!video) return;
-    download(name, video);
+    downloadBlob(name, video);
     toast(`Video saved: ${(video.size / 1e6).toFixed(1)} MB.`);
   } catch (error) {
-    toast(`The video could not be created. ${whyOf(error)}`, { tone: 'problem' });
+    toast(`The video could not be created. ${errorMessage(error)}`, { tone: 'problem' });
   }
 }
 
-async function saveSubtitles(page: PageParts, studio: Studio, plan: FilmPlan): Promise<void> {
+async function saveSubtitles(
+  page: PageServices,
+  exporter: VideoExporter,
+  spec: VideoSpec,
+): Promise<void> {
   const { toast } = page.store.getState();
-  const [name, link] = [nameOf(page, plan, 'vtt'), page.links.currentLink()];
+  const [name, link] = [videoFileName(page, spec, 'vtt'), page.links.currentLink()];
   try {
-    const cues = await studio.cues(page.player.run(), plan);
-    downloadText(name, vttText(cues, link), 'text/vtt');
+    const cues = await exporter.cues(page.player.run(), spec);
+    downloadText(name, formatWebVtt(cues, link), 'text/vtt');
     toast('Subtitles saved.');
   } catch (error) {
-    toast(`The subtitles could not be created. ${whyOf(error)}`, { tone: 'problem' });
+    toast(`The subtitles could not be created. ${errorMessage(error)}`, { tone: 'problem' });
   }
 }

@@ -2,15 +2,15 @@ import { ChevronDown } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import styles from './rows.module.css';
 
-interface ChoiceProps<T> {
+interface SelectRowProps<T> {
   readonly label: string;
   readonly options: readonly (readonly [T, string])[];
   readonly selected: T;
-  choose(option: T): void;
+  onChange(option: T): void;
 }
 
 /** A setting of which one value counts. */
-export function Choice<T>({ label, options, selected, choose }: ChoiceProps<T>) {
+export function SelectRow<T>({ label, options, selected, onChange }: SelectRowProps<T>) {
   return (
     <label className={styles['row']}>
       {label}
@@ -18,11 +18,11 @@ export function Choice<T>({ label, options, selected, choose }: ChoiceProps<T>) 
         value={options.findIndex(([option]) => option === selected)}
         onChange={({ target }) => {
           const option = options[Number(target.value)];
-          if (option) choose(option[0]);
+          if (option) onChange(option[0]);
         }}
       >
-        {options.map(([, text], at) => (
-          <option key={text} value={at}>
+        {options.map(([, text], index) => (
+          <option key={text} value={index}>
             {text}
           </option>
         ))}
@@ -32,25 +32,25 @@ export function Choice<T>({ label, options, selected, choose }: ChoiceProps<T>) 
   );
 }
 
-interface WrittenProps {
+interface TextInputRowProps {
   readonly label: string;
   readonly value: string;
   readonly maxLength?: number;
   readonly placeholder?: string;
-  write(value: string): void;
+  onChange(value: string): void;
 }
 
 /** A setting that is typed. */
-export function Written({ label, write, ...field }: WrittenProps) {
+export function TextInputRow({ label, onChange, ...field }: TextInputRowProps) {
   return (
     <label className={styles['row']}>
       {label}
-      <input {...field} onChange={({ target }) => write(target.value)} />
+      <input {...field} onChange={({ target }) => onChange(target.value)} />
     </label>
   );
 }
 
-interface FoldProps {
+interface DisclosureRowProps {
   readonly label: string;
   /** What is chosen in it. */
   readonly value?: string;
@@ -58,7 +58,7 @@ interface FoldProps {
 }
 
 /** What takes more room than a row: it is made once somebody opens it. */
-export function Fold({ label, value, children }: FoldProps) {
+export function DisclosureRow({ label, value, children }: DisclosureRowProps) {
   const [open, setOpen] = useState(false);
   return (
     <details
@@ -75,35 +75,35 @@ export function Fold({ label, value, children }: FoldProps) {
   );
 }
 
-type Parts<K extends string> = Readonly<Record<K, boolean>>;
+type CheckedOptions<K extends string> = Readonly<Record<K, boolean>>;
 
-interface SeveralProps<K extends string> {
+interface CheckboxGroupRowProps<K extends string> {
   readonly label: string;
   readonly options: readonly (readonly [K, string])[];
-  readonly selected: Parts<K>;
+  readonly selected: CheckedOptions<K>;
   /** What is said while nothing is chosen. */
-  readonly none: string;
+  readonly emptyText: string;
   readonly children?: ReactNode;
-  choose(chosen: Parts<K>): void;
+  onChange(chosen: CheckedOptions<K>): void;
 }
 
 /** A setting of which several parts may count. */
-export function Several<K extends string>(props: SeveralProps<K>) {
-  const { label, options, selected, none, children, choose } = props;
-  const checkedLabels = options.filter(([part]) => selected[part]).map(([, each]) => each);
+export function CheckboxGroupRow<K extends string>(props: CheckboxGroupRowProps<K>) {
+  const { label, options, selected, emptyText, children, onChange } = props;
+  const checkedLabels = options.filter(([option]) => selected[option]).map(([, each]) => each);
   return (
-    <Fold label={label} value={checkedLabels.join(', ') || none}>
-      {options.map(([part, each]) => (
-        <label key={part} className={styles['check']}>
+    <DisclosureRow label={label} value={checkedLabels.join(', ') || emptyText}>
+      {options.map(([option, each]) => (
+        <label key={option} className={styles['check']}>
           <input
             type="checkbox"
-            checked={selected[part]}
-            onChange={({ target }) => choose({ ...selected, [part]: target.checked })}
+            checked={selected[option]}
+            onChange={({ target }) => onChange({ ...selected, [option]: target.checked })}
           />
           {each}
         </label>
       ))}
       {children}
-    </Fold>
+    </DisclosureRow>
   );
 }

@@ -1,77 +1,86 @@
 import { useState } from 'react';
 import { findPublicBaseUrl } from '../../../../scenario/files/run-page.ts';
 import { isPartialLink } from '../../../../scenario/links/link.ts';
-import { elementCode, frameAddress, frameCode, type Wishes } from '../../../embed/embed-code.ts';
+import {
+  customElementEmbedCode,
+  type EmbedCodeOptions,
+  iframeEmbedCode,
+  iframeUrl,
+} from '../../../embed/embed-code.ts';
 import { usePage } from '../../hooks/page.ts';
 import { Button } from '../../kit/button.tsx';
-import { CopyText, useCopying } from './copying.tsx';
-import { Choice, Fold } from './rows.tsx';
+import { CopyField, useClipboard } from './copying.tsx';
+import { DisclosureRow, SelectRow } from './rows.tsx';
 import styles from './share.module.css';
-import { TooLarge } from './share-link.tsx';
+import { LinkTooLargeNotice } from './share-link.tsx';
 
-const SHOWS: readonly (readonly [Wishes['show'], string])[] = [
+const SHOW_OPTIONS: readonly (readonly [EmbedCodeOptions['show'], string])[] = [
   ['controls', 'all controls'],
   ['steps', 'step buttons'],
   ['sentence', 'caption only'],
   ['picture', 'nothing'],
 ];
 
-const THEMES: readonly (readonly [Wishes['theme'], string])[] = [
+const THEMES: readonly (readonly [EmbedCodeOptions['theme'], string])[] = [
   ['system', 'match the system'],
   ['light', 'light'],
   ['dark', 'dark'],
 ];
 
-const BEGINNINGS = [
+const AUTOPLAY_OPTIONS = [
   [false, 'paused'],
   [true, 'playing when visible'],
 ] as const;
 
 /** An element needs a script; a frame does without. */
-const CODES = { element: elementCode, frame: frameCode } as const;
+const SNIPPET_BUILDERS = { element: customElementEmbedCode, frame: iframeEmbedCode } as const;
 
 /** The run for an article or a slide: a few choices, and the code to copy. */
-export function ShareEmbed() {
+export function ShareEmbedTab() {
   const { links } = usePage();
-  const [wishes, setWishes] = useState<Wishes>({ show: 'controls', theme: 'system', plays: false });
-  const [kind, setKind] = useState<keyof typeof CODES>('element');
-  const copying = useCopying();
+  const [options, setOptions] = useState<EmbedCodeOptions>({
+    show: 'controls',
+    theme: 'system',
+    autoplay: false,
+  });
+  const [kind, setKind] = useState<keyof typeof SNIPPET_BUILDERS>('element');
+  const clipboard = useClipboard();
   const link = links.currentLink({ include: { look: false, rate: true, theme: false } });
-  if (isPartialLink(link)) return <TooLarge />;
-  const address = frameAddress(link, wishes);
-  const copy = (snippetKind: keyof typeof CODES): void => {
+  if (isPartialLink(link)) return <LinkTooLargeNotice />;
+  const frameUrl = iframeUrl(link, options);
+  const copy = (snippetKind: keyof typeof SNIPPET_BUILDERS): void => {
     setKind(snippetKind);
-    void copying.copy(CODES[snippetKind](link, wishes));
+    void clipboard.copy(SNIPPET_BUILDERS[snippetKind](link, options));
   };
-  const buttonLabel = (snippetKind: keyof typeof CODES, otherwise: string): string =>
-    copying.copied?.done && kind === snippetKind ? 'Copied' : otherwise;
+  const buttonLabel = (snippetKind: keyof typeof SNIPPET_BUILDERS, defaultLabel: string): string =>
+    clipboard.lastCopy?.succeeded && kind === snippetKind ? 'Copied' : defaultLabel;
   return (
     <>
-      <CopyText label="Embed code" value={CODES[kind](link, wishes)} {...copying} />
-      <Choice
+      <CopyField label="Embed code" value={SNIPPET_BUILDERS[kind](link, options)} {...clipboard} />
+      <SelectRow
         label="Below the picture"
-        options={SHOWS}
-        selected={wishes.show}
-        choose={(show) => setWishes({ ...wishes, show })}
+        options={SHOW_OPTIONS}
+        selected={options.show}
+        onChange={(show) => setOptions({ ...options, show })}
       />
-      <Choice
+      <SelectRow
         label="Starts"
-        options={BEGINNINGS}
-        selected={wishes.plays}
-        choose={(plays) => setWishes({ ...wishes, plays })}
+        options={AUTOPLAY_OPTIONS}
+        selected={options.autoplay}
+        onChange={(autoplay) => setOptions({ ...options, autoplay })}
       />
-      <Choice
+      <SelectRow
         label="Theme"
         options={THEMES}
-        selected={wishes.theme}
-        choose={(theme) => setWishes({ ...wishes, theme })}
+        selected={options.theme}
+        onChange={(theme) => setOptions({ ...options, theme })}
       />
-      <Fold label="Preview">
+      <DisclosureRow label="Preview">
         {/* A frame that went elsewhere by itself would be a step in the history. */}
         <div className={styles['embedded']}>
-          <iframe key={address} src={address} title="Preview" />
+          <iframe key={frameUrl} src={frameUrl} title="Preview" />
         </div>
-      </Fold>
+      </DisclosureRow>
       <div className={styles['acts']}>
         <Button kind="primary" onClick={() => copy('element')}>
           {buttonLabel('element', 'Copy code')}

@@ -2,26 +2,26 @@ import { Share2 } from 'lucide-react';
 import { useState } from 'react';
 import type { LinkIncludeFlags } from '../../../../app/url/link.ts';
 import { isPartialLink } from '../../../../scenario/links/link.ts';
-import { saveFile } from '../../header/scenario-files.ts';
-import { useApp, usePage, useSummary } from '../../hooks/page.ts';
+import { downloadRunFile } from '../../header/scenario-files.ts';
+import { useAppState, usePage, useRunSummary } from '../../hooks/page.ts';
 import { Button, IconButton } from '../../kit/button.tsx';
-import { CopyText, useCopying } from './copying.tsx';
-import { LinkCode, useCodeKey } from './link-code.tsx';
+import { CopyField, useClipboard } from './copying.tsx';
+import { LinkQrCode, useQrCodeShortcut } from './link-code.tsx';
 import { LinkContents } from './link-contents.tsx';
-import { Choice, Several, Written } from './rows.tsx';
+import { CheckboxGroupRow, SelectRow, TextInputRow } from './rows.tsx';
 import styles from './share.module.css';
 
 /** `question`: as anybody finds it who comes to the question, by a link short enough to be read out. */
-type Start = 'question' | 'paused' | 'playing' | 'beginning';
+type LinkStart = 'question' | 'paused' | 'playing' | 'beginning';
 
-const STARTS: readonly (readonly [Start, string])[] = [
+const START_OPTIONS: readonly (readonly [LinkStart, string])[] = [
   ['question', 'this question'],
   ['paused', 'at this moment, paused'],
   ['playing', 'at this moment, playing'],
   ['beginning', 'from the beginning'],
 ];
 
-const INCLUDES: readonly (readonly [keyof LinkIncludeFlags, string])[] = [
+const INCLUDE_OPTIONS: readonly (readonly [keyof LinkIncludeFlags, string])[] = [
   ['look', 'view and selection'],
   ['rate', 'speed'],
   ['theme', 'theme'],
@@ -31,100 +31,100 @@ interface LinkExtras extends LinkIncludeFlags {
   readonly title: string;
 }
 
-const LONGEST_TITLE = 60;
+const MAX_TITLE_LENGTH = 60;
 
 /** The run as a link: everything is in it, nothing is kept anywhere else. */
-export function ShareLink() {
+export function ShareLinkTab() {
   const { questions, links } = usePage();
   const [question] = useState(() => questions.shortUrlHash());
-  const [start, setStart] = useState<Start>(question ? 'question' : 'paused');
+  const [start, setStart] = useState<LinkStart>(question ? 'question' : 'paused');
   const [extras, setExtras] = useState<LinkExtras>({
     title: '',
     look: true,
     rate: true,
     theme: false,
   });
-  const copying = useCopying();
-  const [isCode, setCode] = useState(false);
-  const turn = (): void => setCode(!isCode);
-  useCodeKey(turn);
+  const clipboard = useClipboard();
+  const [showsQrCode, setShowsQrCode] = useState(false);
+  const toggleQrCode = (): void => setShowsQrCode(!showsQrCode);
+  useQrCodeShortcut(toggleQrCode);
   const { title, ...include } = extras;
-  const here = links.currentLink({
+  const currentLink = links.currentLink({
     title: title.trim(),
     start: start === 'question' ? 'paused' : start,
     include,
   });
-  const link = start === 'question' ? here.replace(/#.*/s, question ?? '') : here;
-  if (isPartialLink(link)) return <TooLarge />;
+  const link = start === 'question' ? currentLink.replace(/#.*/s, question ?? '') : currentLink;
+  if (isPartialLink(link)) return <LinkTooLargeNotice />;
   return (
     <>
-      {isCode ? <LinkCode link={link} /> : null}
-      <CopyText label="Link" value={link} {...copying} />
-      {isCode ? null : (
-        <Choice
+      {showsQrCode ? <LinkQrCode link={link} /> : null}
+      <CopyField label="Link" value={link} {...clipboard} />
+      {showsQrCode ? null : (
+        <SelectRow
           label="Opens"
-          options={STARTS.filter(([each]) => question || each !== 'question')}
+          options={START_OPTIONS.filter(([each]) => question || each !== 'question')}
           selected={start}
-          choose={setStart}
+          onChange={setStart}
         />
       )}
-      {isCode || start === 'question' ? null : (
-        <With link={link} start={start} extras={extras} onChange={setExtras} />
+      {showsQrCode || start === 'question' ? null : (
+        <LinkExtrasRow link={link} start={start} extras={extras} onChange={setExtras} />
       )}
       <div className={styles['acts']}>
-        <Button kind="primary" autoFocus onClick={() => void copying.copy(link)}>
-          {copying.copied?.done ? 'Copied' : 'Copy link'}
+        <Button kind="primary" autoFocus onClick={() => void clipboard.copy(link)}>
+          {clipboard.lastCopy?.succeeded ? 'Copied' : 'Copy link'}
         </Button>
-        <Button keys="S" aria-pressed={isCode} onClick={turn}>
+        <Button shortcut="S" aria-pressed={showsQrCode} onClick={toggleQrCode}>
           Show QR code
         </Button>
-        <SendOn title={title.trim()} link={link} />
+        <NativeShareButton title={title.trim()} link={link} />
       </div>
-      <OnlyOnline />
+      <OfflineNotice />
     </>
   );
 }
 
-interface WithProps {
+interface LinkExtrasRowProps {
   readonly link: string;
-  readonly start: Start;
+  readonly start: LinkStart;
   readonly extras: LinkExtras;
   onChange(extras: LinkExtras): void;
 }
 
 /** What the link tells besides the run. */
-function With({ link, start, extras, onChange }: WithProps) {
+function LinkExtrasRow({ link, start, extras, onChange }: LinkExtrasRowProps) {
   const { player } = usePage();
-  const at = useSummary((summary) => summary.position);
+  const at = useRunSummary((summary) => summary.position);
   const title = extras.title.trim();
   return (
-    <Several
+    <CheckboxGroupRow
       label="Include"
-      options={INCLUDES}
+      options={INCLUDE_OPTIONS}
       selected={extras}
-      none="only the run"
-      choose={(include) => onChange({ ...extras, ...include })}
+      emptyText="only the run"
+      onChange={(include) => onChange({ ...extras, ...include })}
     >
-      <Written
+      <TextInputRow
         label="Title"
         placeholder="none"
-        maxLength={LONGEST_TITLE}
+        maxLength={MAX_TITLE_LENGTH}
         value={extras.title}
-        write={(written) => onChange({ ...extras, title: written })}
+        onChange={(text) => onChange({ ...extras, title: text })}
       />
       <LinkContents
         link={link}
         run={player.run()}
         title={title}
         at={start === 'beginning' ? null : at}
-        also={INCLUDES.filter(([part]) => extras[part]).map(([, label]) => label)}
+        extras={INCLUDE_OPTIONS.filter(([part]) => extras[part]).map(([, label]) => label)}
       />
-    </Several>
+    </CheckboxGroupRow>
   );
 }
 
 /** What no link has room for goes as a file. */
-export function TooLarge() {
+export function LinkTooLargeNotice() {
   const page = usePage();
   return (
     <>
@@ -133,7 +133,7 @@ export function TooLarge() {
         it.
       </p>
       <div className={styles['acts']}>
-        <Button kind="primary" autoFocus onClick={() => saveFile(page)}>
+        <Button kind="primary" autoFocus onClick={() => downloadRunFile(page)}>
           Save this run as a file
         </Button>
       </div>
@@ -142,7 +142,7 @@ export function TooLarge() {
 }
 
 /** The system's own way of sending something on, where there is one. */
-function SendOn({ title, link }: { readonly title: string; readonly link: string }) {
+function NativeShareButton({ title, link }: { readonly title: string; readonly link: string }) {
   if (typeof navigator.share !== 'function') return null;
   const send = (): void => {
     // Whoever closes the system's sheet has changed their mind.
@@ -152,8 +152,8 @@ function SendOn({ title, link }: { readonly title: string; readonly link: string
 }
 
 /** Everything else works as before; only who is sent the link needs the page. */
-function OnlyOnline() {
-  const online = useApp((state) => state.online);
+function OfflineNotice() {
+  const online = useAppState((state) => state.online);
   return online ? null : (
     <p className={styles['note']}>
       <strong>Offline.</strong> You can still copy the link. It opens on any device that is online

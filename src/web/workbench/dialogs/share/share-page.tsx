@@ -1,11 +1,11 @@
-import { savePage } from '../../export/save-page.ts';
-import { openFile } from '../../header/scenario-files.ts';
+import { saveStandalonePage } from '../../export/save-page.ts';
+import { promptOpenFile } from '../../header/scenario-files.ts';
 import { usePage } from '../../hooks/page.ts';
 import { Button } from '../../kit/button.tsx';
 import styles from './share.module.css';
 
 /** The run as a page that needs nothing else; and the way back from such a file. */
-export function SharePage() {
+export function ShareWebPageTab() {
   const page = usePage();
   return (
     <>
@@ -13,10 +13,10 @@ export function SharePage() {
         Save this run as a single HTML file that plays in any browser, even offline.
       </p>
       <div className={styles['acts']}>
-        <Button kind="primary" onClick={() => void savePage(page)}>
+        <Button kind="primary" onClick={() => void saveStandalonePage(page)}>
           Save web page
         </Button>
-        <Button onClick={() => openFile(page)}>Open a file</Button>
+        <Button onClick={() => promptOpenFile(page)}>Open a file</Button>
       </div>
     </>
   );

@@ -7,16 +7,16 @@ import {
 } from '../../../../graphics/scene/theme/palettes.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount, formatList } from '../../../../text/format.ts';
-import { download, downloadText, fileName } from '../../export/download.ts';
-import { type ExportedPicture, pictureNow } from '../../export/picture.ts';
+import { downloadBlob, downloadText, exportFileName } from '../../export/download.ts';
+import { captureCurrentPicture, type ExportedPicture } from '../../export/picture.ts';
 import { currentExportCaption } from '../../export/words-now.ts';
-import { type PageParts, useApp, usePage } from '../../hooks/page.ts';
+import { type PageServices, useAppState, usePage } from '../../hooks/page.ts';
 import { useTheme } from '../../hooks/use-theme.ts';
 import { Button } from '../../kit/button.tsx';
-import { Choice, Fold, Several } from './rows.tsx';
+import { CheckboxGroupRow, DisclosureRow, SelectRow } from './rows.tsx';
 import styles from './share.module.css';
 
-const SHOWN = [
+const SCOPE_OPTIONS = [
   [false, 'this view'],
   [true, `all ${VIEW_TABS.length} views`],
 ] as const;
@@ -24,33 +24,35 @@ const SHOWN = [
 const SCALES = [1, 2, 3] as const;
 type Scale = (typeof SCALES)[number];
 
-const TRANSPARENT = ['transparent', 'transparent background'] as const;
-const GROUNDS = [['light', 'light theme'], TRANSPARENT] as const;
+const TRANSPARENT_OPTION = ['transparent', 'transparent background'] as const;
+const BACKGROUND_OPTIONS = [['light', 'light theme'], TRANSPARENT_OPTION] as const;
 
 /** The view on screen as a picture, or all of them, with everything they need to stand alone. */
-export function SharePicture() {
+export function SharePictureTab() {
   const page = usePage();
-  const shown = useTheme();
-  const palette = useApp((state) => state.settings.palette);
+  const screenTheme = useTheme();
+  const palette = useAppState((state) => state.settings.palette);
   const [all, setAll] = useState(false);
   const [scale, setScale] = useState<Scale>(2);
   const [background, setBackground] = useState({ light: false, transparent: false });
-  const theme = background.light ? composeTheme('light', palette) : shown;
+  const theme = background.light ? composeTheme('light', palette) : screenTheme;
   const options = { theme, transparent: background.transparent };
-  const picture = all ? null : pictureNow(page, { ...options, link: page.links.currentLink() });
+  const picture = all
+    ? null
+    : captureCurrentPicture(page, { ...options, link: page.links.currentLink() });
   const sizes = SCALES.map((each) => [each, sizeText(picture, each)] as const);
   return (
     <>
-      <Choice label="Export" options={SHOWN} selected={all} choose={setAll} />
+      <SelectRow label="Export" options={SCOPE_OPTIONS} selected={all} onChange={setAll} />
       {all || picture ? (
         <>
-          <Choice label="Size" options={sizes} selected={scale} choose={setScale} />
-          <Several
+          <SelectRow label="Size" options={sizes} selected={scale} onChange={setScale} />
+          <CheckboxGroupRow
             label="Background"
-            options={isDarkTheme(shown) ? GROUNDS : [TRANSPARENT]}
+            options={isDarkTheme(screenTheme) ? BACKGROUND_OPTIONS : [TRANSPARENT_OPTION]}
             selected={background}
-            none="as on screen"
-            choose={setBackground}
+            emptyText="as on screen"
+            onChange={setBackground}
           />
         </>
       ) : (
@@ -59,8 +61,8 @@ export function SharePicture() {
           export tables, use the Data tab.
         </p>
       )}
-      {picture ? <ShareOne page={page} picture={picture} scale={scale} /> : null}
-      {all ? <ShareAll page={page} options={options} scale={scale} /> : null}
+      {picture ? <CurrentViewExport page={page} picture={picture} scale={scale} /> : null}
+      {all ? <AllViewsExport page={page} options={options} scale={scale} /> : null}
     </>
   );
 }
@@ -70,33 +72,34 @@ const sizeText = (picture: ExportedPicture | null, scale: Scale): string =>
     ? `${Math.round(picture.width * scale)} × ${Math.round(picture.height * scale)}`
     : `${scale}×`;
 
-interface ShareProps {
-  readonly page: PageParts;
+interface PictureExportProps {
+  readonly page: PageServices;
   readonly scale: Scale;
 }
 
 /** What the files of this moment are called. */
-const nameOf = ({ player }: PageParts, what: string, ending: string): string => {
+const pictureFileName = ({ player }: PageServices, suffix: string, extension: string): string => {
   const moment = formatClockTime(player.position().timeUs);
-  return `${fileName(player.run().scenario.id, what, moment)}.${ending}`;
+  return `${exportFileName(player.run().scenario.id, suffix, moment)}.${extension}`;
 };
 
-const whyOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+const errorMessage = (error: unknown): string =>
+  error instanceof Error ? error.message : String(error);
 
-function ShareOne({
+function CurrentViewExport({
   page,
   picture,
   scale,
-}: ShareProps & {
+}: PictureExportProps & {
   readonly picture: ExportedPicture;
 }) {
   const { tab } = currentExportCaption(page);
   const { toast } = page.store.getState();
   const savePng = async (): Promise<void> => {
     try {
-      download(nameOf(page, tab, `${scale}x.png`), await picture.png(scale));
+      downloadBlob(pictureFileName(page, tab, `${scale}x.png`), await picture.png(scale));
     } catch (error) {
-      toast(`${whyOf(error)} Try SVG, which has no size limit.`, { tone: 'problem' });
+      toast(`${errorMessage(error)} Try SVG, which has no size limit.`, { tone: 'problem' });
     }
   };
   const copy = async (): Promise<void> => {
@@ -109,16 +112,18 @@ function ShareOne({
   };
   return (
     <>
-      <Fold label="Preview">
-        <Preview picture={picture} />
-      </Fold>
+      <DisclosureRow label="Preview">
+        <PicturePreview picture={picture} />
+      </DisclosureRow>
       <div className={styles['acts']}>
         <Button kind="primary" onClick={() => void copy()}>
           Copy picture
         </Button>
         <Button onClick={() => void savePng()}>PNG</Button>
         <Button
-          onClick={() => downloadText(nameOf(page, tab, 'svg'), picture.svg(), 'image/svg+xml')}
+          onClick={() =>
+            downloadText(pictureFileName(page, tab, 'svg'), picture.svg(), 'image/svg+xml')
+          }
         >
           SVG
         </Button>
@@ -128,39 +133,40 @@ function ShareOne({
 }
 
 /** Every view at this moment, in one file. */
-function ShareAll({
+function AllViewsExport({
   page,
   options,
   scale,
-}: ShareProps & {
+}: PictureExportProps & {
   readonly options: { readonly theme: Theme; readonly transparent: boolean };
 }) {
   const [progressText, setProgressText] = useState<string | null>(null);
   const isBusy = progressText !== null;
   const save = async (
-    what: string,
-    ending: string,
-    make: (picture: ExportedPicture) => Promise<Blob>,
+    suffix: string,
+    extension: string,
+    encode: (picture: ExportedPicture) => Promise<Blob>,
   ) => {
     if (isBusy) return;
     const { toast } = page.store.getState();
     try {
-      const { allViews } = await import('../../export/all-views.ts');
-      const made = await allViews(page, options, {
-        ending,
-        make: async (picture) => new Uint8Array(await (await make(picture)).arrayBuffer()),
+      const { exportAllViews } = await import('../../export/all-views.ts');
+      const archive = await exportAllViews(page, options, {
+        extension,
+        encode: async (picture) => new Uint8Array(await (await encode(picture)).arrayBuffer()),
         onProgress: (title, n) =>
           setProgressText(`Rendering the ${title} view (${n} of ${VIEW_TABS.length})…`),
       });
-      if (!made) return;
-      const { zip, missing } = made;
-      download(nameOf(page, `all-views-${what}`, 'zip'), zip);
-      const left = missing.length > 0 ? ` Empty views were skipped: ${formatList(missing)}.` : '';
+      if (!archive) return;
+      const { zip, missing } = archive;
+      downloadBlob(pictureFileName(page, `all-views-${suffix}`, 'zip'), zip);
+      const skippedText =
+        missing.length > 0 ? ` Empty views were skipped: ${formatList(missing)}.` : '';
       toast(
-        `${formatCount(VIEW_TABS.length - missing.length, 'picture')} saved in one ZIP file.${left}`,
+        `${formatCount(VIEW_TABS.length - missing.length, 'picture')} saved in one ZIP file.${skippedText}`,
       );
     } catch (error) {
-      toast(`The pictures could not be saved. ${whyOf(error)}`, { tone: 'problem' });
+      toast(`The pictures could not be saved. ${errorMessage(error)}`, { tone: 'problem' });
     } finally {
       setProgressText(null);
     }
@@ -190,10 +196,10 @@ function ShareAll({
 }
 
 /** What the file will look like: with caption, simulated time, legend and link. */
-function Preview({ picture }: { readonly picture: ExportedPicture }) {
+function PicturePreview({ picture }: { readonly picture: ExportedPicture }) {
   const [source, setSource] = useState<string | null>(null);
   // A new object with every render: what it draws is told by its text.
-  const drawn = picture.svg();
+  const svgText = picture.svg();
   // biome-ignore lint/correctness/useExhaustiveDependencies: the picture changes when what is drawn does.
   useEffect(() => {
     // An address that holds the picture itself cannot be taken back while the browser still loads it.
@@ -210,7 +216,7 @@ function Preview({ picture }: { readonly picture: ExportedPicture }) {
       isCanceled = true;
       reader.abort();
     };
-  }, [drawn]);
+  }, [svgText]);
   return (
     <div className={styles['preview']}>
       {source ? <img src={source} alt={picture.title} /> : null}

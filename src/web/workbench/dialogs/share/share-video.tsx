@@ -1,127 +1,130 @@
 import { useEffect, useState } from 'react';
 import { PLAYBACK_RATES } from '../../../../app/player/playback.ts';
 import { composeTheme, isDarkTheme } from '../../../../graphics/scene/theme/palettes.ts';
-import { type PageParts, useApp, usePage } from '../../hooks/page.ts';
+import { type PageServices, useAppState, usePage } from '../../hooks/page.ts';
 import { useTheme } from '../../hooks/use-theme.ts';
-import { rateText } from '../../kit/format.ts';
+import { formatRateDuration } from '../../kit/format.ts';
 import {
-  FORMS,
-  pixelsOf,
-  stretchIn,
-  type WrittenStretch,
-  writtenMoment,
+  formatTimeInput,
+  outputPixelSize,
+  parseTimeRangeInput,
+  type TimeRangeInput,
+  VIDEO_SIZES,
 } from '../../video/asked.ts';
-import type { FilmPlan } from '../../video/film.ts';
-import { worthWatching } from '../../video/stretch.ts';
-import { Studio } from '../../video/studio.ts';
-import { FirstFrame, MakeVideo } from './make-video.tsx';
-import { Choice, Fold, Several, Written } from './rows.tsx';
+import type { VideoSpec } from '../../video/film.ts';
+import { suggestVideoTimeRange } from '../../video/stretch.ts';
+import { VideoExporter } from '../../video/studio.ts';
+import { FirstFramePreview, VideoExportControls } from './make-video.tsx';
+import { CheckboxGroupRow, DisclosureRow, SelectRow, TextInputRow } from './rows.tsx';
 import styles from './share.module.css';
 
-const SIZES = FORMS.map((form) => {
-  const { width, height } = pixelsOf(form);
-  return [form, `${width} × ${height}`] as const;
+const SIZES = VIDEO_SIZES.map((frameSize) => {
+  const { width, height } = outputPixelSize(frameSize);
+  return [frameSize, `${width} × ${height}`] as const;
 });
 
 const CAPTIONS_OPTION = ['words', 'captions'] as const;
 
 /** Making a video goes on when the dialog is closed. */
-const studios = new WeakMap<PageParts['player'], Studio>();
+const exporters = new WeakMap<PageServices['player'], VideoExporter>();
 
-function studioOf({ player }: PageParts): Studio {
-  const studio = studios.get(player) ?? new Studio();
-  studios.set(player, studio);
-  return studio;
+function exporterFor({ player }: PageServices): VideoExporter {
+  const exporter = exporters.get(player) ?? new VideoExporter();
+  exporters.set(player, exporter);
+  return exporter;
 }
 
 /** A stretch of the run as a video, made frame by frame from the run. */
-export function ShareVideo() {
+export function ShareVideoTab() {
   const page = usePage();
-  const studio = studioOf(page);
+  const exporter = exporterFor(page);
   // Who comes back to a video that is being made finds what it is of.
-  const [rangeInput, setRangeInput] = useState(studio.making() ? studio.lastRangeInput : null);
+  const [rangeInput, setRangeInput] = useState(
+    exporter.progress() ? exporter.lastRangeInput : null,
+  );
   const [problem, setProblem] = useState<string | null>(null);
   useEffect(() => {
     const { player } = page;
-    if (studio.making()) return;
-    studio
-      .with(player.run(), (second) => worthWatching(player, second))
+    if (exporter.progress()) return;
+    exporter
+      .withPlayer(player.run(), (offscreenPlayer) => suggestVideoTimeRange(player, offscreenPlayer))
       .then(
         ({ fromUs, toUs }) =>
           setRangeInput({
-            from: writtenMoment(fromUs),
-            to: writtenMoment(toUs),
+            from: formatTimeInput(fromUs),
+            to: formatTimeInput(toUs),
             rateUs: player.rateUs(),
           }),
         (error: unknown) => setProblem(error instanceof Error ? error.message : String(error)),
       );
-  }, [page, studio]);
-  if (rangeInput) return <Choices page={page} studio={studio} first={rangeInput} />;
+  }, [page, exporter]);
+  if (rangeInput)
+    return <VideoOptionsForm page={page} exporter={exporter} initialRange={rangeInput} />;
   return <p role="status">{problem ?? 'Replaying the run up to this moment…'}</p>;
 }
 
-interface ChoicesProps {
-  readonly page: PageParts;
-  readonly studio: Studio;
-  readonly first: WrittenStretch;
+interface VideoOptionsFormProps {
+  readonly page: PageServices;
+  readonly exporter: VideoExporter;
+  readonly initialRange: TimeRangeInput;
 }
 
-function Choices({ page, studio, first }: ChoicesProps) {
-  const [rangeInput, setRangeInput] = useState(first);
-  const [form, setForm] = useState(FORMS[0]);
+function VideoOptionsForm({ page, exporter, initialRange }: VideoOptionsFormProps) {
+  const [rangeInput, setRangeInput] = useState(initialRange);
+  const [size, setFrameSize] = useState(VIDEO_SIZES[0]);
   const [include, setInclude] = useState({ words: true, light: false });
-  const shown = useTheme();
-  const palette = useApp((state) => state.settings.palette);
-  const stretch = stretchIn(rangeInput);
-  const set = (change: Partial<WrittenStretch>): void =>
+  const screenTheme = useTheme();
+  const palette = useAppState((state) => state.settings.palette);
+  const range = parseTimeRangeInput(rangeInput);
+  const set = (change: Partial<TimeRangeInput>): void =>
     setRangeInput({ ...rangeInput, ...change });
   useEffect(() => {
-    studio.lastRangeInput = rangeInput;
-  }, [studio, rangeInput]);
-  const theme = include.light ? composeTheme('light', palette) : shown;
-  const plan: FilmPlan | null =
-    stretch.ok && form
+    exporter.lastRangeInput = rangeInput;
+  }, [exporter, rangeInput]);
+  const theme = include.light ? composeTheme('light', palette) : screenTheme;
+  const spec: VideoSpec | null =
+    range.ok && size
       ? {
-          ...stretch.value,
+          ...range.value,
           rateUs: rangeInput.rateUs,
-          form,
+          size,
           theme,
           burnInCaptions: include.words,
-          ...seenNow(page),
+          ...currentViewOptions(page),
         }
       : null;
   return (
     <>
-      <Written label="From" value={rangeInput.from} write={(from) => set({ from })} />
-      <Written label="To" value={rangeInput.to} write={(to) => set({ to })} />
-      <Choice
+      <TextInputRow label="From" value={rangeInput.from} onChange={(from) => set({ from })} />
+      <TextInputRow label="To" value={rangeInput.to} onChange={(to) => set({ to })} />
+      <SelectRow
         label="Simulated time per second"
-        options={[...new Set([...PLAYBACK_RATES, first.rateUs])].map((rate) => [
+        options={[...new Set([...PLAYBACK_RATES, initialRange.rateUs])].map((rate) => [
           rate,
-          rateText(rate),
+          formatRateDuration(rate),
         ])}
         selected={rangeInput.rateUs}
-        choose={(rateUs) => set({ rateUs })}
+        onChange={(rateUs) => set({ rateUs })}
       />
-      <Choice label="Size" options={SIZES} selected={form} choose={setForm} />
-      <Several
+      <SelectRow label="Size" options={SIZES} selected={size} onChange={setFrameSize} />
+      <CheckboxGroupRow
         label="Include"
         options={
-          isDarkTheme(shown) ? [CAPTIONS_OPTION, ['light', 'light theme']] : [CAPTIONS_OPTION]
+          isDarkTheme(screenTheme) ? [CAPTIONS_OPTION, ['light', 'light theme']] : [CAPTIONS_OPTION]
         }
         selected={include}
-        none="only the picture"
-        choose={setInclude}
+        emptyText="only the picture"
+        onChange={setInclude}
       />
       {/* It stays open while a moment is typed that is none yet. */}
-      <Fold label="Preview">
-        {plan ? <FirstFrame page={page} studio={studio} plan={plan} /> : null}
-      </Fold>
-      {plan ? (
-        <MakeVideo page={page} studio={studio} plan={plan} />
-      ) : stretch.ok ? null : (
+      <DisclosureRow label="Preview">
+        {spec ? <FirstFramePreview page={page} exporter={exporter} spec={spec} /> : null}
+      </DisclosureRow>
+      {spec ? (
+        <VideoExportControls page={page} exporter={exporter} spec={spec} />
+      ) : range.ok ? null : (
         <p role="alert" className={styles['note']}>
-          {stretch.problem}
+          {range.problem}
         </p>
       )}
     </>
@@ -129,11 +132,13 @@ function Choices({ page, studio, first }: ChoicesProps) {
 }
 
 /** What is on screen: the six copies, or the cluster with what is chosen in it. */
-function seenNow({ store }: PageParts): Pick<FilmPlan, 'simple' | 'choice'> {
+function currentViewOptions({
+  store,
+}: PageServices): Pick<VideoSpec, 'isSimpleView' | 'displayOptions'> {
   const { isLanding, selection, followedTxn, focusPinned, focusGroup, settings } = store.getState();
   const { labels } = settings;
   return {
-    simple: isLanding,
-    choice: { selection, followedTxn, labels, focusGroup: focusPinned ? focusGroup : null },
+    isSimpleView: isLanding,
+    displayOptions: { selection, followedTxn, labels, focusGroup: focusPinned ? focusGroup : null },
   };
 }

@@ -3,37 +3,37 @@ import { pauseTemporarily } from '../../../../app/run/hold-time.ts';
 import type { ShareTab } from '../../../../app/store/look.ts';
 import { usePage } from '../../hooks/page.ts';
 import { DialogClose, DialogFrame, DialogTitle } from '../../kit/dialog.tsx';
-import { loadedLater } from '../../kit/later.tsx';
+import { lazyComponent } from '../../kit/later.tsx';
 import { Tab, TabList } from '../../kit/tabs.tsx';
 import styles from './share.module.css';
-import { ShareData } from './share-data.tsx';
-import { ShareEmbed } from './share-embed.tsx';
-import { ShareLink } from './share-link.tsx';
-import { SharePage } from './share-page.tsx';
-import { SharePicture } from './share-picture.tsx';
+import { ShareDataTab } from './share-data.tsx';
+import { ShareEmbedTab } from './share-embed.tsx';
+import { ShareLinkTab } from './share-link.tsx';
+import { ShareWebPageTab } from './share-page.tsx';
+import { SharePictureTab } from './share-picture.tsx';
 
 const TABS = [
-  ['link', 'Link', ShareLink],
-  ['image', 'Picture', SharePicture],
-  ['data', 'Data', ShareData],
-  ['video', 'Video', loadedLater(async () => (await import('./share-video.tsx')).ShareVideo)],
-  ['embed', 'Embed', ShareEmbed],
-  ['page', 'Web page', SharePage],
+  ['link', 'Link', ShareLinkTab],
+  ['image', 'Picture', SharePictureTab],
+  ['data', 'Data', ShareDataTab],
+  ['video', 'Video', lazyComponent(async () => (await import('./share-video.tsx')).ShareVideoTab)],
+  ['embed', 'Embed', ShareEmbedTab],
+  ['page', 'Web page', ShareWebPageTab],
 ] as const satisfies readonly (readonly [ShareTab, string, ComponentType])[];
 
 /** The run to take away: as a link that is the whole of it, as a picture that stands or moves, as data, or for another page. */
 export function ShareDialog() {
   const { player, store } = usePage();
   const [tab, setTab] = useState<ShareTab>(store.getState().shareTab);
-  const [seen, setSeen] = useState<ReadonlySet<ShareTab>>(new Set([tab]));
+  const [visited, setVisited] = useState<ReadonlySet<ShareTab>>(new Set([tab]));
   // "This moment" must not run away while the card is open; then time goes on.
   useEffect(() => pauseTemporarily(player), [player]);
   const select = (name: ShareTab): void => {
     setTab(name);
-    setSeen(new Set([...seen, name]));
+    setVisited(new Set([...visited, name]));
   };
   return (
-    <DialogFrame className={styles['card']} veil={undefined}>
+    <DialogFrame className={styles['card']} overlayClassName={undefined}>
       <DialogTitle className="visually-hidden">Share</DialogTitle>
       <TabList label="What to share">
         {TABS.map(([id, label]) => (
@@ -42,7 +42,7 @@ export function ShareDialog() {
           </Tab>
         ))}
       </TabList>
-      {TABS.filter(([id]) => seen.has(id)).map(([id, , Panel]) => (
+      {TABS.filter(([id]) => visited.has(id)).map(([id, , Panel]) => (
         // What was chosen in a tab is there again when one comes back to it.
         <Activity key={id} mode={tab === id ? 'visible' : 'hidden'}>
           <div role="tabpanel" id={`share-${id}-panel`} aria-labelledby={`share-${id}-tab`}>

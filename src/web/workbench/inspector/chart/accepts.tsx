@@ -4,14 +4,14 @@ import { type EventSender, sendersOfEvent } from '../../../../sim/aurora/view/ch
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { type ChartView, flattenChartStates } from '../../../../sim/aurora/view/view-chart.ts';
 import { messageName } from '../../../../text/message-names.ts';
-import { actionsFor } from '../../actions/actions.ts';
+import { menuActionsFor } from '../../actions/actions.ts';
 import { usePage } from '../../hooks/page.ts';
 import { ActionButton } from '../action-button.tsx';
 import styles from './chart-tab.module.css';
 import { findSendableEvents, type SendableEvent } from './deeds.ts';
-import { SENDERS } from './state-words.ts';
+import { SENDER_LABELS } from './state-words.ts';
 
-interface AcceptsProps {
+interface AcceptedEventsProps {
   readonly view: ClusterView;
   readonly selection: EntityRef;
   readonly chart: ChartView;
@@ -20,9 +20,9 @@ interface AcceptsProps {
 }
 
 /** Every event that the machine would take where it stands: what a person can cause to press, the rest by who sends it. */
-export function Accepts({ view, selection, chart, lastEvent }: AcceptsProps) {
+export function AcceptedEvents({ view, selection, chart, lastEvent }: AcceptedEventsProps) {
   const sendable = useSendableEvents(view, selection, chart);
-  const events = acceptedIn(chart);
+  const events = listAcceptedEvents(chart);
   const userEvents = sendable.filter(({ event }) => events.includes(event));
   const others = events.filter((event) => userEvents.every((entry) => entry.event !== event));
   return (
@@ -32,7 +32,7 @@ export function Accepts({ view, selection, chart, lastEvent }: AcceptsProps) {
           <h3 className={styles['title']}>Events you can send</h3>
           <div role="group" aria-label="Events you can send" className={styles['deeds']}>
             {userEvents.map(({ event, action }) => (
-              <ActionButton key={event} action={{ ...action, short: messageName(event) }} />
+              <ActionButton key={event} action={{ ...action, shortLabel: messageName(event) }} />
             ))}
           </div>
         </section>
@@ -42,9 +42,9 @@ export function Accepts({ view, selection, chart, lastEvent }: AcceptsProps) {
           {userEvents.length > 0 ? 'Other accepted events' : 'Accepted events'}, by sender
         </h3>
         <dl className={styles['senders']}>
-          {bySender(chart.chart.id, others).map(([sender, sent]) => (
+          {groupBySender(chart.chart.id, others).map(([sender, sent]) => (
             <div key={sender}>
-              <dt>{SENDERS[sender]}</dt>
+              <dt>{SENDER_LABELS[sender]}</dt>
               {sent.map((event) => (
                 <dd key={event} data-last={event === lastEvent || undefined}>
                   {messageName(event)}
@@ -66,17 +66,19 @@ function useSendableEvents(
   chart: ChartView,
 ): readonly SendableEvent[] {
   const { player } = usePage();
-  const actions = actionsFor(view, selection);
+  const actions = menuActionsFor(view, selection);
   const stateKey = chart.active.join(' ');
-  const can = JSON.stringify(actions.map(({ does, blocked }) => [does, blocked]));
+  const actionsKey = JSON.stringify(
+    actions.map(({ effect, disabledReason }) => [effect, disabledReason]),
+  );
   // biome-ignore lint/correctness/useExhaustiveDependencies: what can be done is the same when it says the same.
   return useMemo(
     () => findSendableEvents(player, selection.id, actions),
-    [player, selection.id, stateKey, can],
+    [player, selection.id, stateKey, actionsKey],
   );
 }
 
-const acceptedIn = ({ chart, active }: ChartView): readonly string[] => [
+const listAcceptedEvents = ({ chart, active }: ChartView): readonly string[] => [
   ...new Set(
     flattenChartStates(chart)
       .filter(({ path }) => active.includes(path))
@@ -84,7 +86,7 @@ const acceptedIn = ({ chart, active }: ChartView): readonly string[] => [
   ),
 ];
 
-function bySender(
+function groupBySender(
   machine: string,
   events: readonly string[],
 ): readonly (readonly [EventSender, readonly string[]])[] {
@@ -93,7 +95,7 @@ function bySender(
     const [sender = 'self'] = sendersOfEvent(machine, event);
     groups.set(sender, [...(groups.get(sender) ?? []), event]);
   }
-  return [...groups].toSorted(([a], [b]) => ORDER.indexOf(a) - ORDER.indexOf(b));
+  return [...groups].toSorted(([a], [b]) => SENDER_ORDER.indexOf(a) - SENDER_ORDER.indexOf(b));
 }
 
-const ORDER = Object.keys(SENDERS);
+const SENDER_ORDER = Object.keys(SENDER_LABELS);

@@ -5,11 +5,11 @@ import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { usePage } from '../../hooks/page.ts';
 import { useElementSize } from '../../hooks/use-element-size.ts';
 import { Button } from '../../kit/button.tsx';
-import { Accepts } from './accepts.tsx';
+import { AcceptedEvents } from './accepts.tsx';
 import styles from './chart-tab.module.css';
 import { ChartDiagram } from './diagram.tsx';
-import { lastSentence, statePaths } from './state-words.ts';
-import { useChart } from './use-chart.ts';
+import { activeStatePaths, describeLastEvent } from './state-words.ts';
+import { useActorChart } from './use-chart.ts';
 
 interface ChartTabProps {
   readonly view: ClusterView;
@@ -22,12 +22,12 @@ export function ChartTab({ view, selection, name }: ChartTabProps) {
   const { store, player } = usePage();
   const container = useRef<HTMLDivElement>(null);
   const size = useElementSize(container);
-  const { chart, last } = useChart(selection);
-  const taken = last?.taken ?? null;
+  const { chart, last } = useActorChart(selection);
+  const taken = last?.transition ?? null;
   return (
     <div className={styles['tab']}>
       <div ref={container} className={styles['room']}>
-        <StatePaths paths={statePaths(chart)} />
+        <StatePaths paths={activeStatePaths(chart)} />
         <ChartDiagram
           chart={chart}
           detail="here"
@@ -38,9 +38,9 @@ export function ChartTab({ view, selection, name }: ChartTabProps) {
       </div>
       <p className={styles['last']} data-moved={taken !== null || undefined}>
         <span>Last event</span>
-        {last ? lastSentence(last, player.writerAt(player.position())) : 'none recently'}
+        {last ? describeLastEvent(last, player.writerAt(player.position())) : 'none recently'}
       </p>
-      <Accepts
+      <AcceptedEvents
         view={view}
         selection={selection}
         chart={chart}

@@ -11,7 +11,7 @@ import {
 } from '../../../../graphics/scene/chart/layout.ts';
 import type { ChartView } from '../../../../sim/aurora/view/view-chart.ts';
 import styles from './diagram.module.css';
-import { stateSentence } from './state-words.ts';
+import { describeState } from './state-words.ts';
 
 interface ChartDiagramProps {
   readonly chart: ChartView;
@@ -24,21 +24,23 @@ interface ChartDiagramProps {
 /** A chart as a tree of states for those who go through it by key, and as boxes and arrows for those who see it. */
 export function ChartDiagram({ chart, detail, label, minWidthPx = 0, taken }: ChartDiagramProps) {
   const layout = useLayout(chart, detail, minWidthPx, taken);
-  const [looked, setLooked] = useState<string | null>(null);
+  const [focusedPath, setFocusedPath] = useState<string | null>(null);
   const tree = useRef<HTMLDivElement>(null);
   const { boxes, widthPx, heightPx } = layout;
-  const stop =
-    boxes.find(({ path }) => path === looked) ?? boxes.find(({ isActive }) => isActive) ?? boxes[0];
+  const tabStop =
+    boxes.find(({ path }) => path === focusedPath) ??
+    boxes.find(({ isActive }) => isActive) ??
+    boxes[0];
   const onKeyDown = (event: KeyboardEvent): void => {
-    const at = boxes.findIndex(({ path }) => path === stop?.path);
-    const next = nextBox(boxes, at, event.key);
+    const at = boxes.findIndex(({ path }) => path === tabStop?.path);
+    const next = boxForKey(boxes, at, event.key);
     if (!next) return;
     event.preventDefault();
     event.stopPropagation();
     tree.current?.querySelector<HTMLElement>(`[data-path="${CSS.escape(next.path)}"]`)?.focus();
   };
   const onFocus = ({ target }: FocusEvent<HTMLElement>): void =>
-    setLooked(target.dataset['path'] ?? null);
+    setFocusedPath(target.dataset['path'] ?? null);
   return (
     <>
       <div
@@ -49,33 +51,33 @@ export function ChartDiagram({ chart, detail, label, minWidthPx = 0, taken }: Ch
         style={{ inlineSize: widthPx, blockSize: heightPx }}
         onKeyDown={onKeyDown}
         onFocus={onFocus}
-        onPointerLeave={() => setLooked(null)}
+        onPointerLeave={() => setFocusedPath(null)}
       >
         {boxes.map((box) => (
           <div
             key={box.path}
             role="treeitem"
             aria-level={box.depth}
-            aria-selected={box.path === stop?.path}
+            aria-selected={box.path === tabStop?.path}
             aria-current={box.isActive}
-            aria-label={stateSentence(chart, box.path)}
-            tabIndex={box.path === stop?.path ? 0 : -1}
+            aria-label={describeState(chart, box.path)}
+            tabIndex={box.path === tabStop?.path ? 0 : -1}
             data-path={box.path}
             data-leaf={boxes.every(({ path }) => !path.startsWith(`${box.path}.`)) || undefined}
             className={styles['state']}
-            style={placed(box)}
-            onPointerEnter={() => setLooked(box.path)}
+            style={boxStyle(box)}
+            onPointerEnter={() => setFocusedPath(box.path)}
           >
-            <Head box={box} />
+            <StateHeader box={box} />
           </div>
         ))}
-        <Arrows layout={layout} looked={looked} taken={taken} />
+        <Arrows layout={layout} focusedPath={focusedPath} taken={taken} />
         <TransitionLabels layout={layout} />
       </div>
       <p className={styles['reading']} aria-hidden="true">
-        {looked === null
+        {focusedPath === null
           ? 'Hover over a state, or use the arrow keys to move between states.'
-          : stateSentence(chart, looked)}
+          : describeState(chart, focusedPath)}
       </p>
     </>
   );
@@ -97,14 +99,14 @@ function useLayout(
   );
 }
 
-const placed = ({ x, y, w, h }: StateBox) => ({
+const boxStyle = ({ x, y, w, h }: StateBox) => ({
   insetInlineStart: x,
   insetBlockStart: y,
   inlineSize: w,
   blockSize: h,
 });
 
-function Head({ box: { name, hiddenCount, initial } }: { readonly box: StateBox }) {
+function StateHeader({ box: { name, hiddenCount, initial } }: { readonly box: StateBox }) {
   return (
     <span className={styles['head']} style={{ blockSize: STATE_HEADER_HEIGHT_PX }}>
       <i className={styles['dot']} data-initial={initial || undefined} />
@@ -115,8 +117,8 @@ function Head({ box: { name, hiddenCount, initial } }: { readonly box: StateBox 
 }
 
 /** To the next or previous state, out of one or into it. */
-function nextBox(boxes: readonly StateBox[], at: number, key: string): StateBox | undefined {
-  const here = boxes[at];
+function boxForKey(boxes: readonly StateBox[], at: number, key: string): StateBox | undefined {
+  const current = boxes[at];
   switch (key) {
     case 'ArrowDown':
       return boxes[at + 1];
@@ -127,9 +129,9 @@ function nextBox(boxes: readonly StateBox[], at: number, key: string): StateBox 
     case 'End':
       return boxes.at(-1);
     case 'ArrowLeft':
-      return boxes.findLast(({ path }) => here?.path.startsWith(`${path}.`));
+      return boxes.findLast(({ path }) => current?.path.startsWith(`${path}.`));
     case 'ArrowRight':
-      return boxes.find(({ path }) => here && path.startsWith(`${here.path}.`));
+      return boxes.find(({ path }) => current && path.startsWith(`${current.path}.`));
     default:
       return;
   }
@@ -137,27 +139,27 @@ function nextBox(boxes: readonly StateBox[], at: number, key: string): StateBox 
 
 interface ArrowsProps {
   readonly layout: ChartLayout;
-  readonly looked: string | null;
+  readonly focusedPath: string | null;
   readonly taken: TakenTransition | null;
 }
 
-function Arrows({ layout: { arrows, widthPx, heightPx }, looked, taken }: ArrowsProps) {
+function Arrows({ layout: { arrows, widthPx, heightPx }, focusedPath, taken }: ArrowsProps) {
   return (
     <svg className={styles['arrows']} width={widthPx} height={heightPx} aria-hidden="true">
       {arrows.map((arrow) => {
         const [endX, endY] = arrow.points.at(-1) ?? [0, 0];
-        const back = arrow.side === 'right' ? 6 : -6;
+        const arrowheadDx = arrow.side === 'right' ? 6 : -6;
         const isTaken = arrow.from === taken?.from && arrow.to === taken.to;
         return (
           <g
             key={`${arrow.from} ${arrow.to}`}
             className={styles['arrow']}
             data-lit={arrow.isActive || undefined}
-            data-looked={arrow.from === looked || undefined}
+            data-looked={arrow.from === focusedPath || undefined}
             data-taken={isTaken || undefined}
           >
             <path className={styles['line']} d={roundedArrowPath(arrow)} />
-            <path className={styles['tip']} d={`M${endX},${endY}l${back},-4v8z`} />
+            <path className={styles['tip']} d={`M${endX},${endY}l${arrowheadDx},-4v8z`} />
           </g>
         );
       })}

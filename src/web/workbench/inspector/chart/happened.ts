@@ -9,13 +9,17 @@ import type { ActorId } from '../../../../sim/engine/effect.ts';
 const MAX_LOOKBACK_EVENTS = 600;
 
 /** What came to an actor last, and the arrow it took in the chart; no arrow where it stayed. */
-export interface Last {
+export interface LastActorEvent {
   readonly simEvent: AuroraEvent;
-  readonly taken: TakenTransition | null;
+  readonly transition: TakenTransition | null;
 }
 
 /** The last event that an actor was sent and took, if that was not long ago. */
-export function lastOf(player: RunPlayer, actor: ActorId, view: ChartView): Last | null {
+export function findLastActorEvent(
+  player: RunPlayer,
+  actor: ActorId,
+  view: ChartView,
+): LastActorEvent | null {
   const count = player.count();
   const oldest = Math.max(player.cachedRange().from, count - MAX_LOOKBACK_EVENTS);
   for (let at = count; at >= oldest; at--) {
@@ -27,18 +31,18 @@ export function lastOf(player: RunPlayer, actor: ActorId, view: ChartView): Last
 }
 
 /** It moved if an arrow of its name leads to a state that the actor is in, from one that it is not in. */
-function inferTransition(simEvent: AuroraEvent, { chart, active }: ChartView): Last {
+function inferTransition(simEvent: AuroraEvent, { chart, active }: ChartView): LastActorEvent {
   const { type } = simEvent.envelope;
   const isHandledInPlace = flattenChartStates(chart).some(
     ({ path, transitions }) =>
       active.includes(path) && transitions.some(({ event, to }) => event === type && to === null),
   );
   for (const { path, transitions } of isHandledInPlace ? [] : flattenChartStates(chart)) {
-    const move = transitions.find(
+    const transition = transitions.find(
       ({ event, to }) => event === type && to !== null && active.includes(to),
     );
-    if (move?.to != null && !active.includes(path))
-      return { simEvent, taken: { from: path, to: move.to } };
+    if (transition?.to != null && !active.includes(path))
+      return { simEvent, transition: { from: path, to: transition.to } };
   }
-  return { simEvent, taken: null };
+  return { simEvent, transition: null };
 }

@@ -9,10 +9,10 @@ import {
 } from '../../../../sim/aurora/view/view-chart.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { messageName } from '../../../../text/message-names.ts';
-import type { Last } from './happened.ts';
+import type { LastActorEvent } from './happened.ts';
 
 /** Who sends events to an actor, as a heading; told in this order. */
-export const SENDERS: Readonly<Record<EventSender, string>> = {
+export const SENDER_LABELS: Readonly<Record<EventSender, string>> = {
   person: 'The user',
   clock: 'Its own timers',
   self: 'Itself',
@@ -26,42 +26,52 @@ export const SENDERS: Readonly<Record<EventSender, string>> = {
   restored: 'The restored volume',
 };
 
-const nameOf = (path: string): string => stateLabel(path.slice(path.lastIndexOf('.') + 1));
+const stateName = (path: string): string => stateLabel(path.slice(path.lastIndexOf('.') + 1));
 
 /** Where it stands as paths from the outermost state inwards: one for each region. */
-export function statePaths({ active }: ChartView): readonly (readonly string[])[] {
+export function activeStatePaths({ active }: ChartView): readonly (readonly string[])[] {
   const innermost = active.filter((path) => !active.some((other) => other.startsWith(`${path}.`)));
   return innermost.map((path) => path.split('.').map(stateLabel));
 }
 
 /** One state, whether it is lit, and where each event leads from there. */
-export function stateSentence({ chart, active }: ChartView, path: string): string {
+export function describeState({ chart, active }: ChartView, path: string): string {
   const state = flattenChartStates(chart).find((each) => each.path === path);
   if (!state) return '';
-  const lit = active.includes(path) ? ' (current state)' : '';
-  return `${stateLabel(state.name)}${lit}: ${movesText(state)}.`;
+  const suffix = active.includes(path) ? ' (current state)' : '';
+  return `${stateLabel(state.name)}${suffix}: ${describeTransitions(state)}.`;
 }
 
-function movesText({ transitions, states }: ChartState): string {
-  const leads = transitions.flatMap(({ event, to, guarded }) =>
-    to === null ? [] : [`${messageName(event)} ${guarded ? 'may lead' : 'leads'} to ${nameOf(to)}`],
+function describeTransitions({ transitions: moves, states }: ChartState): string {
+  const transitions = moves.flatMap(({ event, to, guarded }) =>
+    to === null
+      ? []
+      : [`${messageName(event)} ${guarded ? 'may lead' : 'leads'} to ${stateName(to)}`],
   );
-  const stays = new Set(transitions.filter(({ to }) => to === null).map(({ event }) => event)).size;
+  const internalCount = new Set(moves.filter(({ to }) => to === null).map(({ event }) => event))
+    .size;
   return [
-    ...leads,
-    ...(stays > 0 ? [`${formatCount(stays, 'event')} handled without a state change`] : []),
+    ...transitions,
+    ...(internalCount > 0
+      ? [`${formatCount(internalCount, 'event')} handled without a state change`]
+      : []),
     ...(states.length > 0 ? [formatCount(states.length, 'substate')] : []),
-    ...(transitions.length === 0 && states.length === 0 ? ['accepts no events'] : []),
+    ...(moves.length === 0 && states.length === 0 ? ['accepts no events'] : []),
   ].join('; ');
 }
 
 /** What came last, from whom, and whether it moved anything. */
-export function lastSentence({ simEvent, taken }: Last, writer: string): string {
+export function describeLastEvent(
+  { simEvent, transition }: LastActorEvent,
+  writer: string,
+): string {
   const { envelope, timeUs } = simEvent;
-  const by =
+  const sender =
     envelope.timer !== null || envelope.from === envelope.to
       ? ''
       : ` from ${envelope.from === 'outside' ? 'the user' : actorDisplayName(envelope.from, writer)}`;
-  const moved = taken ? `${nameOf(taken.from)} → ${nameOf(taken.to)}` : 'no state change';
-  return `${messageName(envelope.type)}${by} at ${formatClockTime(timeUs)}: ${moved}`;
+  const change = transition
+    ? `${stateName(transition.from)} → ${stateName(transition.to)}`
+    : 'no state change';
+  return `${messageName(envelope.type)}${sender} at ${formatClockTime(timeUs)}: ${change}`;
 }

@@ -2,16 +2,16 @@ import type { EntityRef } from '../../../../app/store/app-store.ts';
 import { machineStateOf } from '../../../../sim/aurora/view/view-actors.ts';
 import { type ChartView, chartView } from '../../../../sim/aurora/view/view-chart.ts';
 import { usePage } from '../../hooks/page.ts';
-import { type Last, lastOf } from './happened.ts';
+import { findLastActorEvent, type LastActorEvent } from './happened.ts';
 
-interface ChartNow {
+interface ActorChartState {
   readonly chart: ChartView;
-  readonly last: Last | null;
+  readonly last: LastActorEvent | null;
 }
 
 /** The chart of what is selected, where it stands at the present moment, and what came to it last. */
-export function useChart({ id }: EntityRef): ChartNow {
+export function useActorChart({ id }: EntityRef): ActorChartState {
   const { player } = usePage();
   const chart = chartView(player.inspect((world) => machineStateOf(world, id)));
-  return { chart, last: lastOf(player, id, chart) };
+  return { chart, last: findLastActorEvent(player, id, chart) };
 }

@@ -2,22 +2,22 @@ import { Minus, Plus, Scan } from 'lucide-react';
 import { type PointerEvent, useRef, useState } from 'react';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
-import { useApp, useView } from '../../hooks/page.ts';
+import { useAppState, useClusterView } from '../../hooks/page.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { Dialog } from '../../kit/dialog.tsx';
-import { factsOf } from '../facts/facts.ts';
+import { entityDetails } from '../facts/facts.ts';
 import styles from './chart-tab.module.css';
 import { ChartDiagram } from './diagram.tsx';
-import { useChart } from './use-chart.ts';
+import { useActorChart } from './use-chart.ts';
 
-const STEP = 1.25;
+const ZOOM_STEP = 1.25;
 const MAX_ZOOM = 2.5;
 const MIN_ZOOM = 0.3;
 
 /** Every state and every transition of the selection's chart, to be moved about and enlarged. */
 export function FullChartDialog() {
-  const view = useView();
-  const selection = useApp((state) => state.selection);
+  const view = useClusterView();
+  const selection = useAppState((state) => state.selection);
   if (!view || !selection) return null;
   return <FullChartContent view={view} selection={selection} />;
 }
@@ -29,12 +29,12 @@ function FullChartContent({
   readonly view: ClusterView;
   readonly selection: EntityRef;
 }) {
-  const { chart, last } = useChart(selection);
+  const { chart, last } = useActorChart(selection);
   const [zoom, setZoom] = useState(1);
   const pane = useRef<HTMLDivElement>(null);
-  const drag = useDrag(pane);
-  const name = factsOf(view, selection)?.name ?? selection.id;
-  const by = (factor: number): void =>
+  const drag = useDragToScroll(pane);
+  const name = entityDetails(view, selection)?.name ?? selection.id;
+  const zoomBy = (factor: number): void =>
     setZoom((old) => Math.min(MAX_ZOOM, Math.max(MIN_ZOOM, old * factor)));
   const fit = (): void => {
     const drawing = pane.current?.querySelector('[role=tree]');
@@ -49,8 +49,13 @@ function FullChartContent({
   return (
     <Dialog wide title={`Statechart of ${name}: ${chart.chart.id}`}>
       <div className={styles['tools']} role="group" aria-label="Zoom">
-        <IconButton label="Zoom out" icon={Minus} kind="plain" onClick={() => by(1 / STEP)} />
-        <IconButton label="Zoom in" icon={Plus} kind="plain" onClick={() => by(STEP)} />
+        <IconButton
+          label="Zoom out"
+          icon={Minus}
+          kind="plain"
+          onClick={() => zoomBy(1 / ZOOM_STEP)}
+        />
+        <IconButton label="Zoom in" icon={Plus} kind="plain" onClick={() => zoomBy(ZOOM_STEP)} />
         <IconButton label="Zoom to fit" icon={Scan} kind="plain" onClick={fit} />
         <span className={styles['percent']}>{Math.round(zoom * 100)}%</span>
         <ul className={styles['key']} aria-label="Legend">
@@ -65,7 +70,7 @@ function FullChartContent({
             chart={chart}
             detail="whole"
             label={`Full statechart of ${name}`}
-            taken={last?.taken ?? null}
+            taken={last?.transition ?? null}
           />
         </div>
       </div>
@@ -74,7 +79,7 @@ function FullChartContent({
 }
 
 /** Moves what is in a pane with the pointer; fingers scroll it by themselves. */
-function useDrag(pane: React.RefObject<HTMLDivElement | null>) {
+function useDragToScroll(pane: React.RefObject<HTMLDivElement | null>) {
   const from = useRef<{ readonly x: number; readonly y: number } | null>(null);
   return {
     onPointerDown: ({ pointerType, clientX, clientY }: PointerEvent): void => {

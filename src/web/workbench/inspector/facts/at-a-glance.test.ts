@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import { allStatesView } from '../../../../graphics/scene/states.testkit.ts';
-import { actionsFor } from '../../actions/actions.ts';
-import { atAGlance } from './at-a-glance.ts';
-import { volumeFacts } from './facts-of-volume.ts';
+import { menuActionsFor } from '../../actions/actions.ts';
+import { entityKeyFacts } from './at-a-glance.ts';
+import { volumeSummaryFacts } from './facts-of-volume.ts';
 
 const view = allStatesView();
 const THINGS: readonly (readonly [kind: EntityRef['kind'], id: string])[] = [
@@ -20,7 +20,7 @@ const THINGS: readonly (readonly [kind: EntityRef['kind'], id: string])[] = [
 ];
 
 it.each(THINGS)('of a %s (%s) a few facts come first', (kind, id) => {
-  const facts = atAGlance(view, { kind, id });
+  const facts = entityKeyFacts(view, { kind, id });
   expect(facts.length).toBeGreaterThan(0);
   expect(facts.length).toBeLessThanOrEqual(4);
   expect(new Set(facts.map(({ label }) => label)).size).toBe(facts.length);
@@ -33,7 +33,7 @@ it('clients that wait for long are told before a replica that lags', () => {
       ...each,
       waitingSinceUs: view.timeUs - sinceUs,
     }));
-    return volumeFacts({ ...view, clients })[4]?.label;
+    return volumeSummaryFacts({ ...view, clients })[4]?.label;
   };
   expect([labels(900), labels(7_000_000)]).toEqual(['Max replica lag', 'Max client wait']);
 });
@@ -47,7 +47,7 @@ it('what is safe is unknown while somebody opens the volume, until the copies ha
     const instances = view.instances.map((each) =>
       each.id === 'R1' ? { ...each, state: 'recovering' as const, recovery } : each,
     );
-    const facts = volumeFacts({ ...view, instances });
+    const facts = volumeSummaryFacts({ ...view, instances });
     return ['Durable LSN (VDL)', 'Latest LSN'].map(
       (label) => facts.find((fact) => fact.label === label)?.value,
     );
@@ -63,7 +63,7 @@ it.each([
   ['instance', 'R1', ['Kill R1', 'Promote R1 to writer', 'Partition R1 from the network']],
   ['segment', '0/a', ['Kill A1', 'Replace this segment of PG 0', 'Corrupt page 7 of PG 0 on A1']],
 ] as const)('what is wanted most of a %s comes first', (kind, id, wanted) => {
-  const labels = actionsFor(view, { kind, id }).map(({ label }) => label);
+  const labels = menuActionsFor(view, { kind, id }).map(({ label }) => label);
   expect(labels.slice(0, 3)).toEqual(wanted);
   expect(new Set(labels).size).toBe(labels.length);
 });

@@ -5,73 +5,73 @@ import type { ClusterView, InstanceView, SegmentView } from '../../../../sim/aur
 import { findHostView, findInstanceView, isUp } from '../../../../status/components/machines.ts';
 import { hostsInZone } from '../../../../status/components/zones.ts';
 import { formatNumber } from '../../../../text/format.ts';
-import { segmentOf, segmentsOf } from '../../actions/segments.ts';
-import { lsnText } from '../../kit/format.ts';
-import type { Fact } from './fact.ts';
-import { newestChange, safeUpTo } from './facts-of-volume.ts';
+import { findSegment, findSegments } from '../../actions/segments.ts';
+import { formatLsn } from '../../kit/format.ts';
+import type { InspectorFact } from './fact.ts';
+import { durableLsnFact, latestLsnFact } from './facts-of-volume.ts';
 
-type Glance = readonly Fact[];
+type KeyFacts = readonly InspectorFact[];
 
 /** The few facts that are wanted first; all others are one press further. */
-export function atAGlance(view: ClusterView, { kind, id }: EntityRef): Glance {
+export function entityKeyFacts(view: ClusterView, { kind, id }: EntityRef): KeyFacts {
   switch (kind) {
     case 'node':
-      return ofNode(view, id);
+      return nodeKeyFacts(view, id);
     case 'segment':
-      return segmentKeyFacts([segmentOf(view, id)].flatMap((segment) => segment ?? []));
+      return segmentKeyFacts([findSegment(view, id)].flatMap((segment) => segment ?? []));
     case 'instance':
-      return ofInstance(view, findInstanceView(view, id));
+      return instanceKeyFacts(view, findInstanceView(view, id));
     case 'group':
-      return ofGroup(view, Number(id));
+      return groupKeyFacts(view, Number(id));
     case 'zone':
-      return ofZone(view, id);
+      return zoneKeyFacts(view, id);
     case 'client':
-      return ofClient(view, id);
+      return clientKeyFacts(view, id);
     case 'service':
-      return ofService(view, id);
+      return serviceKeyFacts(view, id);
     case 'page':
-      return ofPage(view, Number(id));
+      return pageKeyFacts(view, Number(id));
     case 'record':
-      return ofRecord(view, Number(id));
+      return recordKeyFacts(view, Number(id));
     // What became of it says it all.
     case 'transaction':
       return [];
   }
 }
 
-const sum = <T>(of: readonly T[], amount: (each: T) => number): string =>
-  formatNumber(of.reduce((total, each) => total + amount(each), 0));
+const formatSum = <T>(items: readonly T[], amount: (each: T) => number): string =>
+  formatNumber(items.reduce((total, each) => total + amount(each), 0));
 
-const segmentKeyFacts = (segments: readonly SegmentView[]): Glance => [
+const segmentKeyFacts = (segments: readonly SegmentView[]): KeyFacts => [
   {
     label: 'Gaps in log',
     term: 'gap',
     value: segments.some(({ ahead }) => ahead.length > 0)
-      ? sum(segments, ({ ahead }) => ahead.length)
+      ? formatSum(segments, ({ ahead }) => ahead.length)
       : 'none',
   },
   {
     label: 'Pages with pending redo',
     term: 'coalescing',
-    value: sum(segments, ({ pages }) => pages.filter(({ chain }) => chain > 0).length),
+    value: formatSum(segments, ({ pages }) => pages.filter(({ chain }) => chain > 0).length),
   },
   {
     label: 'Redo records in log',
     term: 'redo record',
-    value: sum(segments, ({ hotRecords }) => hotRecords),
+    value: formatSum(segments, ({ hotRecords }) => hotRecords),
   },
 ];
 
-function ofNode(view: ClusterView, id: string): Glance {
+function nodeKeyFacts(view: ClusterView, id: string): KeyFacts {
   const host = findHostView(view, id);
   if (!host) return [];
   return [
     { label: 'Disk queue depth', value: formatNumber(host.diskQueue) },
-    ...segmentKeyFacts(segmentsOf(view, host.segments)).slice(0, 2),
+    ...segmentKeyFacts(findSegments(view, host.segments)).slice(0, 2),
   ];
 }
 
-function ofInstance(view: ClusterView, instance: InstanceView | undefined): Glance {
+function instanceKeyFacts(view: ClusterView, instance: InstanceView | undefined): KeyFacts {
   if (!instance) return [];
   const { role, recovery, lagUs, readPoint, cache, cacheCapacity, waitingCommits } = instance;
   if (recovery)
@@ -84,9 +84,9 @@ function ofInstance(view: ClusterView, instance: InstanceView | undefined): Glan
           recovery.groups.map((each) => `${each.answered.length} of ${each.needed}`).join(', ') ||
           'none yet',
       },
-      { label: 'Complete LSN (VCL)', term: 'VCL', value: lsnText(recovery.vcl ?? 0) },
+      { label: 'Complete LSN (VCL)', term: 'VCL', value: formatLsn(recovery.vcl ?? 0) },
     ];
-  const pages: Fact = {
+  const pages: InspectorFact = {
     label: 'Cached pages',
     term: 'buffer cache',
     value: `${cache.length} of ${cacheCapacity}`,
@@ -94,12 +94,12 @@ function ofInstance(view: ClusterView, instance: InstanceView | undefined): Glan
   return role === 'replica'
     ? [
         { label: 'Replica lag', term: 'replica lag', value: formatShortDuration(lagUs) },
-        { label: 'Read point LSN', term: 'read point', value: lsnText(readPoint) },
+        { label: 'Read point LSN', term: 'read point', value: formatLsn(readPoint) },
         pages,
       ]
     : [
-        safeUpTo(view),
-        newestChange(view),
+        durableLsnFact(view),
+        latestLsnFact(view),
         {
           label: 'Commits waiting',
           term: 'commit queue',
@@ -109,16 +109,16 @@ function ofInstance(view: ClusterView, instance: InstanceView | undefined): Glan
       ];
 }
 
-function ofGroup({ groups }: ClusterView, id: number): Glance {
+function groupKeyFacts({ groups }: ClusterView, id: number): KeyFacts {
   const group = groups[id];
   if (!group) return [];
   return [
-    { label: 'Complete LSN (PGCL)', term: 'PGCL', value: lsnText(group.pgcl) },
-    { label: 'Latest LSN', term: 'LSN', value: lsnText(group.tail) },
+    { label: 'Complete LSN (PGCL)', term: 'PGCL', value: formatLsn(group.pgcl) },
+    { label: 'Latest LSN', term: 'LSN', value: formatLsn(group.tail) },
   ];
 }
 
-function ofZone(view: ClusterView, az: string): Glance {
+function zoneKeyFacts(view: ClusterView, az: string): KeyFacts {
   const hosts = hostsInZone(view, az);
   const instances = view.instances.filter((each) => each.az === az);
   return [
@@ -127,12 +127,16 @@ function ofZone(view: ClusterView, az: string): Glance {
       term: 'node',
       value: `${hosts.filter(isUp).length} of ${hosts.length}`,
     },
-    { label: 'Segments', term: 'segment', value: sum(hosts, ({ segments }) => segments.length) },
+    {
+      label: 'Segments',
+      term: 'segment',
+      value: formatSum(hosts, ({ segments }) => segments.length),
+    },
     { label: 'Instances', value: instances.map(({ id }) => id).join(', ') || 'none' },
   ];
 }
 
-function ofClient({ clients, timeUs, endpoint }: ClusterView, id: string): Glance {
+function clientKeyFacts({ clients, timeUs, endpoint }: ClusterView, id: string): KeyFacts {
   const client = clients.find((each) => each.id === id);
   if (!client) return [];
   const { waitingSinceUs: sinceUs, queued } = client;
@@ -149,7 +153,7 @@ function ofClient({ clients, timeUs, endpoint }: ClusterView, id: string): Glanc
   ];
 }
 
-function ofService({ control, volume, store, restored }: ClusterView, id: string): Glance {
+function serviceKeyFacts({ control, volume, store, restored }: ClusterView, id: string): KeyFacts {
   if (id === 'control')
     return [
       { label: 'Volume epoch', term: 'epoch', value: formatNumber(volume.epoch) },
@@ -158,7 +162,7 @@ function ofService({ control, volume, store, restored }: ClusterView, id: string
     ];
   if (id === 'S3' && store)
     return [
-      { label: 'Backed up to LSN', term: 'backup', value: lsnText(store.backedUpTo) },
+      { label: 'Backed up to LSN', term: 'backup', value: formatLsn(store.backedUpTo) },
       { label: 'Records not backed up', value: formatNumber(store.behind) },
     ];
   if (!restored) return [];
@@ -168,11 +172,11 @@ function ofService({ control, volume, store, restored }: ClusterView, id: string
   ];
 }
 
-function ofPage({ instances, groups }: ClusterView, page: number): Glance {
+function pageKeyFacts({ instances, groups }: ClusterView, page: number): KeyFacts {
   const cached = instances.flatMap(({ id, cache }) =>
     cache.flatMap((each) => (each.page === page ? [{ id, lsn: each.lsn }] : [])),
   );
-  const built = groups.flatMap(({ segments }) =>
+  const materialized = groups.flatMap(({ segments }) =>
     segments.filter(({ pages }) => pages.some((each) => each.page === page)),
   );
   const newest = Math.max(0, ...cached.map(({ lsn }) => lsn));
@@ -182,16 +186,16 @@ function ofPage({ instances, groups }: ClusterView, page: number): Glance {
       term: 'buffer cache',
       value: cached.map(({ id }) => id).join(', ') || 'none',
     },
-    { label: 'Page LSN', term: 'page version', value: lsnText(newest) },
+    { label: 'Page LSN', term: 'page version', value: formatLsn(newest) },
     {
       label: 'Materialized on',
       term: 'coalescing',
-      value: built.map(({ host }) => host).join(' ') || 'none',
+      value: materialized.map(({ host }) => host).join(' ') || 'none',
     },
   ];
 }
 
-function ofRecord({ groups, volume }: ClusterView, lsn: number): Glance {
+function recordKeyFacts({ groups, volume }: ClusterView, lsn: number): KeyFacts {
   const group = groups.find(
     ({ segments, tail }) => tail === lsn || segments.some(({ recent }) => recent.includes(lsn)),
   );

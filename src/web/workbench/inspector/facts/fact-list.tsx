@@ -1,13 +1,17 @@
-import type { Fact, Facts, FactTable } from './fact.ts';
+import type { EntityDetails, FactTable, InspectorFact } from './fact.ts';
 import { FactLabel } from './fact-label.tsx';
 import styles from './fact-list.module.css';
 
 /** Facts as label and value, then tables of like things. */
-export function FactList({ facts: { chart, facts, tables } }: { readonly facts: Facts }) {
+export function FactList({
+  facts: { statePath, facts, tables },
+}: {
+  readonly facts: EntityDetails;
+}) {
   return (
     <div className={styles['stack']}>
-      {chart ? <ChartPath path={chart} /> : null}
-      <Pairs facts={facts} />
+      {statePath ? <ChartPath path={statePath} /> : null}
+      <FactDefinitionList facts={facts} />
       {tables.map((table) => (
         <SmallTable key={table.caption} table={table} />
       ))}
@@ -26,7 +30,7 @@ function ChartPath({ path }: { readonly path: string }) {
   );
 }
 
-export function Pairs({ facts }: { readonly facts: readonly Fact[] }) {
+export function FactDefinitionList({ facts }: { readonly facts: readonly InspectorFact[] }) {
   return (
     <dl className={styles['facts']}>
       {facts.map((fact) => (

@@ -2,7 +2,7 @@ import type { TermKey } from '../../../../lessons/glossary/glossary.ts';
 import type { ComponentStatus } from '../../../../status/components/condition.ts';
 
 /** One line of an inspector: what is measured, and its value. */
-export interface Fact {
+export interface InspectorFact {
   readonly label: string;
   /** The glossary entry that explains the label. */
   readonly term?: TermKey;
@@ -17,18 +17,18 @@ export interface FactTable {
 }
 
 /** What the inspector says of one thing at one moment. */
-export interface Facts {
+export interface EntityDetails {
   /** Null if the name already says what it is, as in "Page 24". */
   readonly kind: string | null;
   readonly name: string;
   /** Where it is, in small beside its name; empty for what is nowhere in particular. */
-  readonly where: string;
+  readonly location: string;
   /** How it stands, for what has a condition. */
   readonly status?: ComponentStatus;
   /** A sentence or two that explain it; empty where what follows tells it all. */
   readonly description: string;
   /** Where its statechart stands; null for what has none. */
-  readonly chart: string | null;
-  readonly facts: readonly Fact[];
+  readonly statePath: string | null;
+  readonly facts: readonly InspectorFact[];
   readonly tables: readonly FactTable[];
 }

@@ -5,18 +5,18 @@ import type {
   TransactionView,
 } from '../../../../sim/aurora/view/view.ts';
 import { formatNumber } from '../../../../text/format.ts';
-import { lsnText } from '../../kit/format.ts';
-import type { Facts } from './fact.ts';
+import { formatLsn } from '../../kit/format.ts';
+import type { EntityDetails } from './fact.ts';
 
-export function clientFacts(view: ClusterView, id: string): Facts | null {
+export function clientDetails(view: ClusterView, id: string): EntityDetails | null {
   const client = view.clients.find((each) => each.id === id);
   if (!client) return null;
   return {
     kind: client.kind === 'console' ? 'Console session' : 'Application connection',
     name: client.id,
-    where: '',
+    location: '',
     description: '',
-    chart: client.chart,
+    statePath: client.chart,
     facts: [
       {
         label: 'Connected to',
@@ -29,14 +29,14 @@ export function clientFacts(view: ClusterView, id: string): Facts | null {
 }
 
 /** All else of a transaction is told by what became of it. */
-export function transactionFacts(view: ClusterView, txn: number): Facts {
+export function transactionDetails(view: ClusterView, txn: number): EntityDetails {
   const open = view.transactions.find((each) => each.txn === txn);
   return {
     kind: null,
     name: `Transaction ${txn}`,
-    where: '',
+    location: '',
     description: open ? describeOpenTransaction(open) : '',
-    chart: null,
+    statePath: null,
     facts: [],
     tables: [],
   };
@@ -45,24 +45,24 @@ export function transactionFacts(view: ClusterView, txn: number): Facts {
 const describeOpenTransaction = ({ state, commitLsn }: TransactionView): string =>
   state === 'active'
     ? 'This transaction is active and has not requested a commit.'
-    : `The commit is waiting for the VDL to reach ${lsnText(commitLsn ?? 0)}.`;
+    : `The commit is waiting for the VDL to reach ${formatLsn(commitLsn ?? 0)}.`;
 
 /** A record is where its group's segments have it: at or below what each is complete to. */
-export function recordFacts(view: ClusterView, lsn: number): Facts {
-  const group = view.groups.find((each) => holds(each, lsn));
+export function recordDetails(view: ClusterView, lsn: number): EntityDetails {
+  const group = view.groups.find((each) => groupHasRecord(each, lsn));
   return {
     kind: 'Redo record',
     name: `LSN ${lsn}`,
-    where: group ? `PG ${group.id}` : '',
+    location: group ? `PG ${group.id}` : '',
     description: '',
-    chart: null,
+    statePath: null,
     facts: [
       // Segments tell their newest records alone; of an older one its own account says where it is.
       ...(group
         ? [{ label: 'Protection group', term: 'PG', value: `PG ${group.id}` } as const]
         : []),
-      { label: 'Volume durable LSN (VDL)', term: 'VDL', value: lsnText(view.volume.vdl) },
-      { label: 'Volume complete LSN (VCL)', term: 'VCL', value: lsnText(view.volume.vcl) },
+      { label: 'Volume durable LSN (VDL)', term: 'VDL', value: formatLsn(view.volume.vdl) },
+      { label: 'Volume complete LSN (VCL)', term: 'VCL', value: formatLsn(view.volume.vcl) },
     ],
     tables: group
       ? [
@@ -81,7 +81,7 @@ export function recordFacts(view: ClusterView, lsn: number): Facts {
   };
 }
 
-const holds = (group: GroupView, lsn: number): boolean =>
+const groupHasRecord = (group: GroupView, lsn: number): boolean =>
   group.segments.some((segment) => segment.recent.includes(lsn)) || group.tail === lsn;
 
 function storedText(segment: SegmentView, lsn: number): string {
@@ -91,22 +91,22 @@ function storedText(segment: SegmentView, lsn: number): string {
     : 'no';
 }
 
-export function pageFacts(view: ClusterView, page: number): Facts {
+export function pageDetails(view: ClusterView, page: number): EntityDetails {
   const group = view.groups.find((each) => each.firstPage <= page && page <= each.lastPage);
   const caches = view.instances.flatMap(({ id, cache }) => {
-    const held = cache.find((each) => each.page === page);
-    return held ? [[id, lsnText(held.lsn), held.durable ? 'yes' : 'no']] : [];
+    const entry = cache.find((each) => each.page === page);
+    return entry ? [[id, formatLsn(entry.lsn), entry.durable ? 'yes' : 'no']] : [];
   });
   const stored = (group?.segments ?? []).flatMap(({ host, slot, pages }) => {
-    const held = pages.find((each) => each.page === page);
-    return held ? [[`${host} · ${slot}`, lsnText(held.lsn), formatNumber(held.chain)]] : [];
+    const entry = pages.find((each) => each.page === page);
+    return entry ? [[`${host} · ${slot}`, formatLsn(entry.lsn), formatNumber(entry.chain)]] : [];
   });
   return {
     kind: null,
     name: `Page ${page}`,
-    where: group ? `PG ${group.id}` : '',
+    location: group ? `PG ${group.id}` : '',
     description: group ? '' : 'This page is not part of the volume.',
-    chart: null,
+    statePath: null,
     facts: [
       {
         label: 'Instances caching this page',

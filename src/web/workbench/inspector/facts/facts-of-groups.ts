@@ -10,27 +10,27 @@ import { groupStatusText } from '../../../../status/components/groups.ts';
 import { findHostView, isDownOrDestroyed } from '../../../../status/components/machines.ts';
 import { findZoneView, hostsInZone, zoneStatus } from '../../../../status/components/zones.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
-import { segmentOf, segmentStatusText, segmentsOf } from '../../actions/segments.ts';
-import { lsnText } from '../../kit/format.ts';
-import type { Fact, Facts, FactTable } from './fact.ts';
+import { findSegment, findSegments, segmentStatusText } from '../../actions/segments.ts';
+import { formatLsn } from '../../kit/format.ts';
+import type { EntityDetails, FactTable, InspectorFact } from './fact.ts';
 
-export function groupFacts(
+export function groupDetails(
   view: ClusterView,
   id: number,
   pagesOf: (group: number) => GroupPages | null,
-): Facts | null {
+): EntityDetails | null {
   const group = view.groups[id];
   if (!group) return null;
   const pages = pagesOf(id);
   return {
     kind: 'Protection group',
     name: `PG ${id}`,
-    where: `pages ${group.firstPage}–${group.lastPage}`,
+    location: `pages ${group.firstPage}–${group.lastPage}`,
     description: `${group.healthy} of ${group.copies} segments up: ${groupStatusText(view, group)}.`,
-    chart: null,
+    statePath: null,
     facts: [
-      { label: 'Complete LSN (PGCL)', term: 'PGCL', value: lsnText(group.pgcl) },
-      { label: 'Latest LSN', term: 'LSN', value: lsnText(group.tail) },
+      { label: 'Complete LSN (PGCL)', term: 'PGCL', value: formatLsn(group.pgcl) },
+      { label: 'Latest LSN', term: 'LSN', value: formatLsn(group.tail) },
       { label: 'Write quorum', term: 'write quorum', value: group.writeText },
       { label: 'Read quorum (for recovery)', term: 'read quorum', value: group.readText },
       { label: 'Writes', value: group.writesOk ? 'possible' : 'blocked: no write quorum' },
@@ -57,7 +57,7 @@ const segmentsTable = (view: ClusterView, group: GroupView) => ({
   rows: group.segments.map((segment) => [
     segment.member,
     segment.host,
-    lsnText(segment.scl),
+    formatLsn(segment.scl),
     segmentStatusText(view, segment),
   ]),
 });
@@ -68,12 +68,12 @@ const ownersTable = (group: GroupPages): FactTable => ({
   columns: ['Owner', 'Contents', 'Count', 'Pages'],
   rows: [
     ...group.databases.flatMap(({ database, tables }) =>
-      tables.map(({ table, pages }) => [database, `table ${table}`, ...listed(pages)]),
+      tables.map(({ table, pages }) => [database, `table ${table}`, ...pageCountAndRanges(pages)]),
     ),
-    ...SYSTEM_PAGE_KINDS.flatMap(([kind, what]) =>
-      group[kind].length > 0 ? [['system', what, ...listed(group[kind])]] : [],
+    ...SYSTEM_PAGE_KINDS.flatMap(([kind, label]) =>
+      group[kind].length > 0 ? [['system', label, ...pageCountAndRanges(group[kind])]] : [],
     ),
-    ['none', 'free', ...listed(group.free)],
+    ['none', 'free', ...pageCountAndRanges(group.free)],
   ],
 });
 
@@ -83,25 +83,25 @@ const SYSTEM_PAGE_KINDS = [
   ['map', 'free page map'],
 ] as const;
 
-const listed = (pages: readonly number[]): readonly string[] => [
+const pageCountAndRanges = (pages: readonly number[]): readonly string[] => [
   formatNumber(pages.length),
-  stretchesText(pages),
+  formatPageRanges(pages),
 ];
 
 /** Ascending numbers as stretches: "5–7, 9". */
-function stretchesText(pages: readonly number[]): string {
-  const stretches: { readonly from: number; to: number }[] = [];
+function formatPageRanges(pages: readonly number[]): string {
+  const ranges: { readonly from: number; to: number }[] = [];
   for (const page of pages) {
-    const last = stretches.at(-1);
+    const last = ranges.at(-1);
     if (last?.to === page - 1) last.to = page;
-    else stretches.push({ from: page, to: page });
+    else ranges.push({ from: page, to: page });
   }
-  const parts = stretches.map(({ from, to }) => (from === to ? `${from}` : `${from}–${to}`));
+  const parts = ranges.map(({ from, to }) => (from === to ? `${from}` : `${from}–${to}`));
   return parts.join(', ') || 'none';
 }
 
 /** Who takes over a place, and how far it has come. */
-const replacementFact = ({ member, replacement }: QuorumSlotView): readonly Fact[] =>
+const replacementFact = ({ member, replacement }: QuorumSlotView): readonly InspectorFact[] =>
   replacement
     ? [
         {
@@ -114,7 +114,7 @@ const replacementFact = ({ member, replacement }: QuorumSlotView): readonly Fact
       ]
     : [];
 
-const STEPS = [
+const STORAGE_STEP_LABELS = [
   'Receive redo records',
   'Persist and acknowledge',
   'Sort records and find gaps',
@@ -125,30 +125,30 @@ const STEPS = [
   'Validate page checksums',
 ];
 
-export function segmentFacts(view: ClusterView, id: string): Facts | null {
-  const segment = segmentOf(view, id);
+export function segmentDetails(view: ClusterView, id: string): EntityDetails | null {
+  const segment = findSegment(view, id);
   if (!segment) return null;
   return {
     kind: 'Segment',
     name: `PG ${segment.group} on ${segment.host}`,
-    where: `AZ ${segment.az}`,
+    location: `AZ ${segment.az}`,
     status: segmentStatus(view, segment),
-    description: segmentSentence(view, segment),
-    chart: segment.chart,
+    description: describeSegment(view, segment),
+    statePath: segment.chart,
     facts: [
-      { label: 'Segment complete LSN (SCL)', term: 'SCL', value: lsnText(segment.scl) },
+      { label: 'Segment complete LSN (SCL)', term: 'SCL', value: formatLsn(segment.scl) },
       { label: 'Slot in protection group', value: segment.slot },
-      { label: 'Highest LSN stored', value: lsnText(segment.highest) },
+      { label: 'Highest LSN stored', value: formatLsn(segment.highest) },
       { label: 'Gaps in log', term: 'gap', value: gapsText(segment) },
       {
         label: 'SCL acked to the writer',
         term: 'acknowledgement',
-        value: lsnText(segment.ackedScl),
+        value: formatLsn(segment.ackedScl),
       },
       { label: 'Redo records in log', value: formatNumber(segment.hotRecords) },
-      { label: 'Garbage collected to LSN', value: lsnText(segment.floor) },
-      { label: 'Min read point (PGMRPL)', term: 'PGMRPL', value: lsnText(segment.pgmrpl) },
-      { label: 'Backed up to LSN', term: 'backup', value: lsnText(segment.backedUpTo) },
+      { label: 'Garbage collected to LSN', value: formatLsn(segment.floor) },
+      { label: 'Min read point (PGMRPL)', term: 'PGMRPL', value: formatLsn(segment.pgmrpl) },
+      { label: 'Backed up to LSN', term: 'backup', value: formatLsn(segment.backedUpTo) },
       {
         label: 'Segment type',
         term: 'F/T',
@@ -176,7 +176,9 @@ export function segmentFacts(view: ClusterView, id: string): Facts | null {
         value: state,
       })),
       ...segment.steps.flatMap((times, index) =>
-        times > 0 ? [{ label: STEPS[index] ?? '', value: formatCount(times, 'time') }] : [],
+        times > 0
+          ? [{ label: STORAGE_STEP_LABELS[index] ?? '', value: formatCount(times, 'time') }]
+          : [],
       ),
     ],
     tables: [
@@ -185,13 +187,13 @@ export function segmentFacts(view: ClusterView, id: string): Facts | null {
         columns: ['Page', 'Page LSN', 'Pending redo'],
         rows: segment.pages
           .slice(0, 12)
-          .map(({ page, lsn, chain }) => [String(page), lsnText(lsn), formatNumber(chain)]),
+          .map(({ page, lsn, chain }) => [String(page), formatLsn(lsn), formatNumber(chain)]),
       },
     ],
   };
 }
 
-function segmentSentence(view: ClusterView, segment: SegmentView): string {
+function describeSegment(view: ClusterView, segment: SegmentView): string {
   switch (segmentStatus(view, segment).name) {
     case 'down':
       return findHostView(view, segment.host)?.segments.includes(segment.id)
@@ -208,37 +210,43 @@ function segmentSentence(view: ClusterView, segment: SegmentView): string {
     default:
   }
   if (segment.ahead.length === 0) return '';
-  return `Redo records after LSN ${lsnText(segment.scl)} are missing. Gossip will fetch them from peers.`;
+  return `Redo records after LSN ${formatLsn(segment.scl)} are missing. Gossip will fetch them from peers.`;
 }
 
 function gapsText({ ahead, scl }: SegmentView): string {
   const [first] = ahead;
   if (!first) return 'none';
-  return `${formatCount(ahead.length, 'gap')}, starting after ${lsnText(scl)}`;
+  return `${formatCount(ahead.length, 'gap')}, starting after ${formatLsn(scl)}`;
 }
 
 /** Copies that have nothing to show: they are away, or not whole yet. */
-const SHOWS_NOTHING: readonly SegmentStatus['name'][] = ['replaced', 'down', 'to come', 'filling'];
+const UNREADABLE_STATUSES: readonly SegmentStatus['name'][] = [
+  'replaced',
+  'down',
+  'to come',
+  'filling',
+];
 
 /** How much of the data a zone alone could show: it has a part only of what has a whole copy there. */
 function completenessText(view: ClusterView, az: string): string {
-  const held = view.groups.map(
+  const readableCounts = view.groups.map(
     ({ segments }) =>
       segments.filter(
         (segment) =>
-          segment.az === az && !SHOWS_NOTHING.includes(segmentStatus(view, segment).name),
+          segment.az === az && !UNREADABLE_STATUSES.includes(segmentStatus(view, segment).name),
       ).length,
   );
-  const some = held.filter((copies) => copies > 0).length;
-  if (some === view.groups.length) return `all (${Math.min(...held)} of 6 copies)`;
-  return `${some} of ${formatCount(view.groups.length, 'PG')}`;
+  const coveredGroups = readableCounts.filter((copies) => copies > 0).length;
+  if (coveredGroups === view.groups.length)
+    return `all (${Math.min(...readableCounts)} of 6 copies)`;
+  return `${coveredGroups} of ${formatCount(view.groups.length, 'PG')}`;
 }
 
-export function zoneFacts(view: ClusterView, az: string): Facts | null {
+export function zoneDetails(view: ClusterView, az: string): EntityDetails | null {
   const zone = findZoneView(view, az);
   if (!zone) return null;
   const hosts = hostsInZone(view, az);
-  const segments = segmentsOf(
+  const segments = findSegments(
     view,
     hosts.flatMap((host) => host.segments),
   );
@@ -246,10 +254,10 @@ export function zoneFacts(view: ClusterView, az: string): Facts | null {
   return {
     kind: 'Availability Zone',
     name: `AZ ${az}`,
-    where: '',
+    location: '',
     status: zoneStatus(view, zone),
     description: '',
-    chart: null,
+    statePath: null,
     facts: [
       { label: 'Instances', value: instances.map(({ id }) => id).join(', ') || 'none' },
       { label: 'Segments', term: 'segment', value: formatNumber(segments.length) },

@@ -10,21 +10,21 @@ import {
   nodeStatus,
 } from '../../../../status/components/machines.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
-import { segmentStatusText, segmentsOf } from '../../actions/segments.ts';
-import { lsnText } from '../../kit/format.ts';
-import type { Fact, Facts } from './fact.ts';
+import { findSegments, segmentStatusText } from '../../actions/segments.ts';
+import { formatLsn } from '../../kit/format.ts';
+import type { EntityDetails, InspectorFact } from './fact.ts';
 
-export function hostFacts(view: ClusterView, id: string): Facts | null {
+export function storageNodeDetails(view: ClusterView, id: string): EntityDetails | null {
   const host = findHostView(view, id);
   if (!host) return null;
-  const segments = segmentsOf(view, host.segments);
+  const segments = findSegments(view, host.segments);
   return {
     kind: 'Storage node',
     name: host.id,
-    where: `AZ ${host.az}, ${groupsText(segments)}`,
+    location: `AZ ${host.az}, ${groupsText(segments)}`,
     status: nodeStatusWithSegments(view, host),
     description: '',
-    chart: host.chart,
+    statePath: host.chart,
     facts: [
       { label: 'Disk queue depth', value: formatNumber(host.diskQueue) },
       { label: 'Disk', value: host.slow ? '10× slower' : 'normal' },
@@ -43,7 +43,7 @@ export function hostFacts(view: ClusterView, id: string): Facts | null {
         columns: ['Segment', 'SCL', 'Gaps', 'State'],
         rows: segments.map((segment) => [
           `PG ${segment.group} · ${segment.slot}`,
-          lsnText(segment.scl),
+          formatLsn(segment.scl),
           segment.ahead.length > 0 ? formatNumber(segment.ahead.length) : 'none',
           segmentStatusText(view, segment),
         ]),
@@ -63,7 +63,7 @@ const ROLE_LABELS: Readonly<Record<InstanceView['role'], string>> = {
   replica: 'Read replica',
 };
 
-export function instanceFacts(view: ClusterView, id: string): Facts | null {
+export function instanceDetails(view: ClusterView, id: string): EntityDetails | null {
   const instance = findInstanceView(view, id);
   if (!instance) return null;
   // While it claims its next epoch nobody has the volume open, but it is no replica.
@@ -73,25 +73,25 @@ export function instanceFacts(view: ClusterView, id: string): Facts | null {
   return {
     kind: isFirstWriter ? null : ROLE_LABELS[role],
     name: isFirstWriter ? 'Writer' : id,
-    where: `AZ ${instance.az}`,
+    location: `AZ ${instance.az}`,
     status: nodeStatus(instance),
-    description: instanceSentence(instance),
-    chart: instance.chart,
+    description: describeInstance(instance),
+    statePath: instance.chart,
     facts: [
-      ...openingFacts(instance),
+      ...recoveryFacts(instance),
       ...(writer ? writerFacts(view, instance) : replicaFacts(instance)),
     ],
     tables: [
       ...recoveryRepliesTable(instance),
       cacheTable(instance),
       ...(role === 'writer' ? [driverTable(view)] : []),
-      ...waiting(instance),
-      ...sessions(instance),
+      ...waitingCommitsTable(instance),
+      ...sessionsTable(instance),
     ],
   };
 }
 
-function instanceSentence(instance: InstanceView): string {
+function describeInstance(instance: InstanceView): string {
   const { name } = nodeStatus(instance);
   const { refusedBy, recovery, stalled } = instance;
   if (instance.role === 'zombie')
@@ -116,11 +116,11 @@ const RECOVERY_PHASE_TEXT: Readonly<Record<RecoveryPhase, string>> = {
     'The writer is opening the volume. Uncommitted transactions are rolled back in the background.',
 };
 
-function openingFacts({ recovery }: InstanceView): readonly Fact[] {
+function recoveryFacts({ recovery }: InstanceView): readonly InspectorFact[] {
   if (!recovery) return [];
   const { epoch, vcl, vdl, range } = recovery;
   const formatOptionalLsn = (lsn: number | null): string =>
-    lsn === null ? 'not known yet' : lsnText(lsn);
+    lsn === null ? 'not known yet' : formatLsn(lsn);
   return [
     { label: 'Recovery epoch', term: 'recovery', value: formatNumber(epoch) },
     { label: 'Recovered VCL', term: 'VCL', value: formatOptionalLsn(vcl) },
@@ -164,17 +164,17 @@ const driverTable = ({ groups }: ClusterView) => ({
   ]),
 });
 
-function writerFacts(view: ClusterView, instance: InstanceView): readonly Fact[] {
+function writerFacts(view: ClusterView, instance: InstanceView): readonly InspectorFact[] {
   const { volume } = view;
   return [
     { label: 'Next LSN', term: 'LSN', value: String(volume.allocated + 1) },
-    { label: 'Volume durable LSN (VDL)', term: 'VDL', value: lsnText(volume.vdl) },
-    { label: 'Volume complete LSN (VCL)', term: 'VCL', value: lsnText(volume.vcl) },
+    { label: 'Volume durable LSN (VDL)', term: 'VDL', value: formatLsn(volume.vdl) },
+    { label: 'Volume complete LSN (VCL)', term: 'VCL', value: formatLsn(volume.vcl) },
     { label: 'Records not yet durable', value: formatNumber(volume.allocated - volume.vdl) },
     {
       label: 'LSN allocation limit',
       term: 'LAL',
-      value: lsnText(volume.allocationLimit),
+      value: formatLsn(volume.allocationLimit),
     },
     { label: 'Volume epoch', term: 'epoch', value: formatNumber(instance.epoch) },
     ...(instance.undoLeft > 0
@@ -186,7 +186,7 @@ function writerFacts(view: ClusterView, instance: InstanceView): readonly Fact[]
           },
         ]
       : []),
-    { label: 'Min read point (PGMRPL)', term: 'PGMRPL', value: lsnText(volume.pgmrpl) },
+    { label: 'Min read point (PGMRPL)', term: 'PGMRPL', value: formatLsn(volume.pgmrpl) },
     ...(instance.undoOverflow
       ? [
           {
@@ -204,25 +204,25 @@ function writerFacts(view: ClusterView, instance: InstanceView): readonly Fact[]
   ];
 }
 
-function replicaFacts(instance: InstanceView): readonly Fact[] {
+function replicaFacts(instance: InstanceView): readonly InspectorFact[] {
   return [
-    { label: 'Read point LSN', term: 'read point', value: lsnText(instance.readPoint) },
-    { label: 'Oldest read view LSN', value: lsnText(instance.oldestReadView) },
-    { label: 'Highest LSN received', value: lsnText(instance.highestReceived) },
+    { label: 'Read point LSN', term: 'read point', value: formatLsn(instance.readPoint) },
+    { label: 'Oldest read view LSN', value: formatLsn(instance.oldestReadView) },
+    { label: 'Highest LSN received', value: formatLsn(instance.highestReceived) },
     { label: 'Replica lag', term: 'replica lag', value: formatShortDuration(instance.lagUs) },
     ...statusFacts(instance.status),
     { label: 'Records applied to cache', value: formatNumber(instance.applied) },
     { label: 'Records skipped (page not cached)', value: formatNumber(instance.skipped) },
     { label: 'Buffer cache', term: 'buffer cache', value: cacheText(instance) },
-    { label: 'Cache hit rate', value: hitText(instance) },
+    { label: 'Cache hit rate', value: hitRateText(instance) },
   ];
 }
 
 /** What Aurora's own status function adds. */
-function statusFacts(status: InstanceView['status']): readonly Fact[] {
+function statusFacts(status: InstanceView['status']): readonly InspectorFact[] {
   if (status === null) return [];
   return [
-    { label: 'Last VDL received', term: 'VDL', value: lsnText(status.durableLsn) },
+    { label: 'Last VDL received', term: 'VDL', value: formatLsn(status.durableLsn) },
     { label: 'Replay latency', value: formatShortDuration(status.replayUs) },
     {
       label: 'Redo stream rate',
@@ -237,7 +237,7 @@ function statusFacts(status: InstanceView['status']): readonly Fact[] {
 const cacheText = ({ cache, cacheCapacity }: InstanceView): string =>
   `${formatNumber(cache.length)} of ${formatCount(cacheCapacity, 'page')}`;
 
-function hitText({ hits, misses }: InstanceView): string {
+function hitRateText({ hits, misses }: InstanceView): string {
   const all = hits + misses;
   return all === 0
     ? 'no reads yet'
@@ -252,23 +252,23 @@ const cacheTable = (instance: InstanceView) => ({
     .map(({ page, group, lsn, durable }) => [
       String(page),
       String(group),
-      lsnText(lsn),
+      formatLsn(lsn),
       durable ? 'yes' : 'not yet durable',
     ]),
 });
 
-const waiting = ({ waitingCommits }: InstanceView) =>
+const waitingCommitsTable = ({ waitingCommits }: InstanceView) =>
   waitingCommits.length === 0
     ? []
     : [
         {
           caption: 'Commits waiting',
           columns: ['Transaction', 'Commit LSN'],
-          rows: waitingCommits.map(({ txn, lsn }) => [String(txn), lsnText(lsn)]),
+          rows: waitingCommits.map(({ txn, lsn }) => [String(txn), formatLsn(lsn)]),
         },
       ];
 
-const sessions = ({ sessions: open }: InstanceView) =>
+const sessionsTable = ({ sessions: open }: InstanceView) =>
   open.length === 0
     ? []
     : [

@@ -2,27 +2,31 @@ import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts'
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { isControlPlaneUp, serviceStatus } from '../../../../status/components/services.ts';
 import { formatNumber } from '../../../../text/format.ts';
-import { lsnText } from '../../kit/format.ts';
-import type { Fact, Facts, FactTable } from './fact.ts';
+import { formatLsn } from '../../kit/format.ts';
+import type { EntityDetails, FactTable, InspectorFact } from './fact.ts';
 
 /** What stands beside the cluster: control plane, object store, a restored volume. */
-export function serviceFacts(view: ClusterView, id: string): Facts | null {
+export function serviceDetails(view: ClusterView, id: string): EntityDetails | null {
   const status = serviceStatus(view, id);
   const facts =
-    id === 'control' ? controlFacts(view) : id === 'S3' ? storeFacts(view) : restoredFacts(view);
+    id === 'control'
+      ? controlPlaneDetails(view)
+      : id === 'S3'
+        ? objectStoreDetails(view)
+        : restoredVolumeDetails(view);
   return status && facts && { ...facts, status };
 }
 
-function controlFacts(view: ClusterView): Facts {
+function controlPlaneDetails(view: ClusterView): EntityDetails {
   const { control, volume, endpoint } = view;
   return {
     kind: null,
     name: 'Control plane',
-    where: '',
+    location: '',
     description: isControlPlaneUp(view)
       ? 'The control plane tracks epochs and group membership, monitors instances, and replaces failed segments.'
       : 'Reads and writes do not need the control plane, but failover, repair, and volume growth have to wait for it.',
-    chart: control.chart,
+    statePath: control.chart,
     facts: [
       { label: 'Volume epoch', term: 'epoch', value: formatNumber(volume.epoch) },
       {
@@ -33,14 +37,14 @@ function controlFacts(view: ClusterView): Facts {
       { label: 'Quorum model', value: volume.model },
       { label: 'Cluster endpoint points to', term: 'endpoint', value: endpoint.writer },
       { label: 'Suspected failures', value: control.suspects.join(', ') || 'none' },
-      ...changes(view),
+      ...activeOperationFacts(view),
     ],
     tables: [repairTable(view)],
   };
 }
 
 /** What is under way just now, one line each. */
-function changes({ control }: ClusterView): readonly Fact[] {
+function activeOperationFacts({ control }: ClusterView): readonly InspectorFact[] {
   const { failover, growing, patching, withoutZone } = control;
   return [
     ...(failover
@@ -72,18 +76,18 @@ const repairTable = ({ groups }: ClusterView): FactTable => ({
   ),
 });
 
-function storeFacts({ store, volume }: ClusterView): Facts | null {
+function objectStoreDetails({ store, volume }: ClusterView): EntityDetails | null {
   if (!store) return null;
   return {
     kind: 'Object store',
     name: 'S3',
-    where: '',
+    location: '',
     description:
       'Storage nodes continuously back up redo records and pages here. Instances are not involved.',
-    chart: null,
+    statePath: null,
     facts: [
-      { label: 'Backed up to LSN', term: 'backup', value: lsnText(store.backedUpTo) },
-      { label: 'Volume durable LSN (VDL)', term: 'VDL', value: lsnText(volume.vdl) },
+      { label: 'Backed up to LSN', term: 'backup', value: formatLsn(store.backedUpTo) },
+      { label: 'Volume durable LSN (VDL)', term: 'VDL', value: formatLsn(volume.vdl) },
       { label: 'Records not backed up', value: formatNumber(store.behind) },
       {
         label: 'Latest restorable time',
@@ -95,22 +99,22 @@ function storeFacts({ store, volume }: ClusterView): Facts | null {
   };
 }
 
-function restoredFacts({ restored }: ClusterView): Facts | null {
+function restoredVolumeDetails({ restored }: ClusterView): EntityDetails | null {
   if (!restored) return null;
-  const { state: chart, asOfUs, vdl, percent } = restored;
+  const { state: statePath, asOfUs, vdl, percent } = restored;
   return {
     kind: 'Restored volume',
     name: 'restored',
-    where: '',
+    location: '',
     description:
       'This is a new volume, restored from the backup. You can query it once the restore finishes. The original volume is unaffected.',
-    chart,
+    statePath,
     facts: [
       { label: 'Restore point', term: 'PITR', value: formatClockTime(asOfUs) },
       {
         label: 'Durable LSN (VDL)',
         term: 'VDL',
-        value: vdl === null ? 'not known yet' : lsnText(vdl),
+        value: vdl === null ? 'not known yet' : formatLsn(vdl),
       },
       { label: 'Progress', value: `${percent}%` },
     ],

@@ -1,42 +1,42 @@
 import type { GroupPages } from '../../../../analysis/history/fleet/page-owners.ts';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
-import type { Facts } from './fact.ts';
-import { clientFacts, pageFacts, recordFacts, transactionFacts } from './facts-of-data.ts';
-import { groupFacts, segmentFacts, zoneFacts } from './facts-of-groups.ts';
-import { hostFacts, instanceFacts } from './facts-of-machines.ts';
-import { serviceFacts } from './facts-of-services.ts';
+import type { EntityDetails } from './fact.ts';
+import { clientDetails, pageDetails, recordDetails, transactionDetails } from './facts-of-data.ts';
+import { groupDetails, segmentDetails, zoneDetails } from './facts-of-groups.ts';
+import { instanceDetails, storageNodeDetails } from './facts-of-machines.ts';
+import { serviceDetails } from './facts-of-services.ts';
 
 /**
  * Facts of what is selected; null when it is not there at this moment. Of a group they say whose its pages
  * are when that is told.
  */
-export function factsOf(
+export function entityDetails(
   view: ClusterView,
   selection: EntityRef,
   pages: (group: number) => GroupPages | null = () => null,
-): Facts | null {
+): EntityDetails | null {
   const { kind, id } = selection;
   switch (kind) {
     case 'node':
-      return hostFacts(view, id);
+      return storageNodeDetails(view, id);
     case 'instance':
-      return instanceFacts(view, id);
+      return instanceDetails(view, id);
     case 'segment':
-      return segmentFacts(view, id);
+      return segmentDetails(view, id);
     case 'group':
-      return groupFacts(view, Number(id), pages);
+      return groupDetails(view, Number(id), pages);
     case 'zone':
-      return zoneFacts(view, id);
+      return zoneDetails(view, id);
     case 'client':
-      return clientFacts(view, id);
+      return clientDetails(view, id);
     case 'service':
-      return serviceFacts(view, id);
+      return serviceDetails(view, id);
     case 'record':
-      return recordFacts(view, Number(id));
+      return recordDetails(view, Number(id));
     case 'transaction':
-      return transactionFacts(view, Number(id));
+      return transactionDetails(view, Number(id));
     case 'page':
-      return pageFacts(view, Number(id));
+      return pageDetails(view, Number(id));
   }
 }

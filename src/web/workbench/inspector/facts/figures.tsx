@@ -1,9 +1,9 @@
-import type { Fact } from './fact.ts';
+import type { InspectorFact } from './fact.ts';
 import { FactLabel } from './fact-label.tsx';
 import styles from './figures.module.css';
 
 /** A few facts in large type. */
-export const Figures = ({ facts }: { readonly facts: readonly Fact[] }) =>
+export const KeyFigures = ({ facts }: { readonly facts: readonly InspectorFact[] }) =>
   facts.length === 0 ? null : (
     <dl className={styles['figures']}>
       {facts.map((fact) => (

@@ -5,7 +5,7 @@ import type { Micros } from '../../../../sim/engine/time.ts';
 const MAX_LOOKBACK_EVENTS = 600;
 
 /** How long the last write to the disk of a storage node took; null if that was long ago. */
-export function lastWriteUs(player: RunPlayer, host: string): Micros | null {
+export function lastDiskWriteLatencyUs(player: RunPlayer, host: string): Micros | null {
   const count = player.count();
   const oldest = Math.max(player.cachedRange().from, count - MAX_LOOKBACK_EVENTS);
   for (let at = count; at >= oldest; at--) {

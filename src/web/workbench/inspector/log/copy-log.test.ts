@@ -7,7 +7,7 @@ import {
 } from '../../../../graphics/scene/fixtures.testkit.ts';
 import type { ClusterView, SegmentView } from '../../../../sim/aurora/view/view.ts';
 import { segmentLogWindow } from './copy-log.ts';
-import { logMarks, logSentence } from './log-marks.ts';
+import { describeSegmentLog, layoutLogRuler } from './log-marks.ts';
 
 const view = idleClusterView();
 const durableTo = (vdl: number): ClusterView => ({ ...view, volume: { ...view.volume, vdl } });
@@ -50,9 +50,9 @@ const CASES: readonly (readonly [
 
 describe.each(CASES)('the log of a copy that is %s', (_, moment, copy, says) => {
   const log = segmentLogWindow(moment, copy);
-  const marks = logMarks(log, 'group 0');
+  const marks = layoutLogRuler(log, 'group 0');
 
-  it('is told in words', () => expect(logSentence(log)).toBe(says));
+  it('is told in words', () => expect(describeSegmentLog(log)).toBe(says));
 
   it('stands on its ruler, in order', () => {
     expect(marks.ticks).toEqual(marks.ticks.toSorted((a, b) => a - b));

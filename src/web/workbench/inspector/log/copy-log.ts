@@ -11,7 +11,7 @@ interface LogTick {
 /** Between two ticks: numbers that were annulled, or records that there is no room for. */
 interface LogBreak {
   readonly after: number;
-  readonly annuls: LsnRange | null;
+  readonly annulled: LsnRange | null;
 }
 
 /** The newest stretch of one copy's log, earlier to later. */
@@ -19,25 +19,25 @@ export interface SegmentLogWindow {
   readonly ticks: readonly LogTick[];
   readonly breaks: readonly LogBreak[];
   /** The newest record that it has everything up to, and the newest that can no longer be lost, by their ticks; -1 for none. */
-  readonly complete: number;
-  readonly safe: number;
+  readonly sclIndex: number;
+  readonly vdlIndex: number;
 }
 
 /** So many stand well apart on the narrowest panel. */
-const FITS = 13;
+const MAX_TICKS = 13;
 /** Of a copy that is far behind, so many of its own are shown before the newest. */
 const LAGGING_SEGMENT_TICKS = 4;
 
 /** Records of the copy’s group that any copy still names, without those that were annulled. */
-function recordsOf({ groups, volume }: ClusterView, segment: SegmentView): readonly Lsn[] {
+function recentGroupLsns({ groups, volume }: ClusterView, segment: SegmentView): readonly Lsn[] {
   const { segments = [], tail = 0 } = groups[segment.group] ?? {};
-  const named = segments.flatMap(({ recent, ahead }) => [
+  const lsns = segments.flatMap(({ recent, ahead }) => [
     ...recent,
     ...ahead.flatMap(({ first, last }) => [first, last]),
   ]);
   const isAnnulled = (lsn: Lsn): boolean =>
     volume.ranges.some(({ above, upTo }) => above < lsn && lsn <= upTo);
-  return [...new Set([...named, segment.scl, tail])]
+  return [...new Set([...lsns, segment.scl, tail])]
     .filter((lsn) => lsn > 0 && !isAnnulled(lsn))
     .toSorted((a, b) => a - b);
 }
@@ -50,25 +50,26 @@ function recordStatus({ volume }: ClusterView, segment: SegmentView, lsn: Lsn): 
 }
 
 export function segmentLogWindow(view: ClusterView, segment: SegmentView): SegmentLogWindow {
-  const all = recordsOf(view, segment);
+  const all = recentGroupLsns(view, segment);
   const stored = all.filter((lsn) => lsn <= segment.scl);
-  const isFar = stored.length > 0 && all.length - stored.length > FITS - LAGGING_SEGMENT_TICKS;
-  const shown = isFar
-    ? [...stored.slice(-LAGGING_SEGMENT_TICKS), ...all.slice(LAGGING_SEGMENT_TICKS - FITS)]
-    : all.slice(-FITS);
-  const last = (upTo: Lsn): number => shown.findLastIndex((lsn) => lsn <= upTo);
+  const isFarBehind =
+    stored.length > 0 && all.length - stored.length > MAX_TICKS - LAGGING_SEGMENT_TICKS;
+  const visible = isFarBehind
+    ? [...stored.slice(-LAGGING_SEGMENT_TICKS), ...all.slice(LAGGING_SEGMENT_TICKS - MAX_TICKS)]
+    : all.slice(-MAX_TICKS);
+  const lastIndexUpTo = (upTo: Lsn): number => visible.findLastIndex((lsn) => lsn <= upTo);
   const annulled = view.volume.ranges.flatMap(({ above, upTo }) => {
-    const after = last(above);
-    return after < 0 ? [] : [{ after, annuls: { first: above + 1, last: upTo } }];
+    const after = lastIndexUpTo(above);
+    return after < 0 ? [] : [{ after, annulled: { first: above + 1, last: upTo } }];
   });
-  const leftOut = isFar ? [{ after: last(segment.scl), annuls: null }] : [];
+  const elided = isFarBehind ? [{ after: lastIndexUpTo(segment.scl), annulled: null }] : [];
   return {
-    ticks: shown.map((lsn) => ({ lsn, status: recordStatus(view, segment, lsn) })),
+    ticks: visible.map((lsn) => ({ lsn, status: recordStatus(view, segment, lsn) })),
     breaks: [
       ...annulled,
-      ...leftOut.filter(({ after }) => annulled.every((each) => each.after !== after)),
+      ...elided.filter(({ after }) => annulled.every((each) => each.after !== after)),
     ],
-    complete: last(segment.scl),
-    safe: last(view.volume.vdl),
+    sclIndex: lastIndexUpTo(segment.scl),
+    vdlIndex: lastIndexUpTo(view.volume.vdl),
   };
 }

@@ -2,17 +2,17 @@ import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterView, SegmentView } from '../../../../sim/aurora/view/view.ts';
 import { isDownOrDestroyed } from '../../../../status/components/machines.ts';
 import { formatCount } from '../../../../text/format.ts';
-import { segmentOf, segmentsOf } from '../../actions/segments.ts';
-import { lsnText } from '../../kit/format.ts';
+import { findSegment, findSegments } from '../../actions/segments.ts';
+import { formatLsn } from '../../kit/format.ts';
 import styles from './log-tab.module.css';
 
 /** The segments that a selection speaks of. */
 function segmentsFor(view: ClusterView, { kind, id }: EntityRef): readonly SegmentView[] {
   switch (kind) {
     case 'node':
-      return segmentsOf(view, view.hosts.find((host) => host.id === id)?.segments ?? []);
+      return findSegments(view, view.hosts.find((host) => host.id === id)?.segments ?? []);
     case 'segment': {
-      const segment = segmentOf(view, id);
+      const segment = findSegment(view, id);
       return segment ? [segment] : [];
     }
     case 'group':
@@ -50,7 +50,7 @@ export function LogTab({ view, selection }: LogTabProps) {
             <th scope="row">
               PG {segment.group} {segment.slot} <span>{segment.host}</span>
             </th>
-            <td>{lsnText(segment.scl)}</td>
+            <td>{formatLsn(segment.scl)}</td>
             <td>
               <Ruler segment={segment} />
             </td>
@@ -62,11 +62,13 @@ export function LogTab({ view, selection }: LogTabProps) {
 }
 
 function Ruler({ segment: { recent, ahead } }: { readonly segment: SegmentView }) {
-  const beyond = ahead.map(({ first, last }) => (first === last ? `${first}` : `${first}–${last}`));
+  const afterGap = ahead.map(({ first, last }) =>
+    first === last ? `${first}` : `${first}–${last}`,
+  );
   const last = recent.at(-1);
   const label = [
     recent.length > 0 ? `${formatCount(recent.length, 'record')} up to LSN ${last}` : 'none',
-    ...(beyond.length > 0 ? [`then a gap, then ${beyond.join(', ')}`] : []),
+    ...(afterGap.length > 0 ? [`then a gap, then ${afterGap.join(', ')}`] : []),
   ].join(', ');
   return (
     <span className={styles['ruler']}>
@@ -74,7 +76,7 @@ function Ruler({ segment: { recent, ahead } }: { readonly segment: SegmentView }
         {recent.map((lsn) => (
           <i key={lsn} />
         ))}
-        {beyond.map((range) => (
+        {afterGap.map((range) => (
           <b key={range} title={range} />
         ))}
       </span>

@@ -1,10 +1,16 @@
 import type { ClusterView, GroupView, QuorumMeterView } from '../../../../sim/aurora/view/view.ts';
 import { groupStatusText } from '../../../../status/components/groups.ts';
-import { classes } from '../../kit/classes.ts';
-import { lsnText } from '../../kit/format.ts';
+import { classNames } from '../../kit/classes.ts';
+import { formatLsn } from '../../kit/format.ts';
 import { Term } from '../../kit/term.tsx';
 import styles from './quorum-meter.module.css';
-import { ackedOf, describeAckProgress, meterRows, type QuorumRow, sizesOf } from './quorum-rows.ts';
+import {
+  countRowAcks,
+  describeAckProgress,
+  flattenQuorum,
+  formatQuorumSizes,
+  type QuorumRow,
+} from './quorum-rows.ts';
 
 const SLOT_STATE_LABELS: Readonly<Record<QuorumMeterView['slots'][number]['state'], string>> = {
   acked: 'acknowledged',
@@ -23,18 +29,18 @@ export function QuorumMeter({
   readonly group: GroupView;
 }) {
   const { meter } = group;
-  const rows = meterRows(group.write);
+  const rows = flattenQuorum(group.write);
   return (
     <div className={styles['meter']} role="group" aria-label={`Write quorum of PG ${group.id}`}>
       <p className={styles['subject']}>
         <Term name="write quorum">Write quorum</Term> of PG {group.id}
-        {meter ? ` for LSN ${lsnText(meter.lsn)}` : ': no writes yet'}
+        {meter ? ` for LSN ${formatLsn(meter.lsn)}` : ': no writes yet'}
       </p>
       {meter ? (
         <>
           <ul className={styles['who']} aria-label="Segments">
             {meter.slots.map(({ member, host, state }) => (
-              <li key={member} className={classes(styles['slot'], styles[state])}>
+              <li key={member} className={classNames(styles['slot'], styles[state])}>
                 {host}
                 {rows.length > 1 ? ` ${member}` : ''}
                 <span className="visually-hidden"> {SLOT_STATE_LABELS[state]}</span>
@@ -43,9 +49,9 @@ export function QuorumMeter({
           </ul>
           {rows.map((row) => (
             <Row
-              key={row.of.join('')}
+              key={row.members.join('')}
               row={row}
-              isAlone={rows.length === 1}
+              isOnlyRow={rows.length === 1}
               {...{ meter, group }}
             />
           ))}
@@ -58,18 +64,18 @@ export function QuorumMeter({
 
 interface RowProps {
   readonly row: QuorumRow;
-  readonly isAlone: boolean;
+  readonly isOnlyRow: boolean;
   readonly meter: QuorumMeterView;
   readonly group: GroupView;
 }
 
-function Row({ row, isAlone, meter, group }: RowProps) {
-  const acked = ackedOf(row, meter);
+function Row({ row, isOnlyRow, meter, group }: RowProps) {
+  const acked = countRowAcks(row, meter);
   return (
     <p className={styles['row']} data-met={acked === row.k || undefined}>
-      {isAlone ? null : (
+      {isOnlyRow ? null : (
         <span>
-          {row.joiner} {row.of.join('')}
+          {row.operator} {row.members.join('')}
         </span>
       )}
       <span className={styles['cells']} aria-hidden="true">
@@ -94,14 +100,14 @@ function QuorumAvailability({
   const up = `${group.healthy} of ${group.copies} segments up: ${status}.`;
   if (group.healthy === group.copies) return <p>{up}</p>;
   // Whoever opens the volume has the end of its log confirmed like any write.
-  const has = group.writesOk
+  const availableText = group.writesOk
     ? 'which is available.'
-    : `which is available. Reopening the volume also needs a write quorum (${sizesOf(group.write)}).`;
-  const safe = group.health !== 'data at risk';
+    : `which is available. Reopening the volume also needs a write quorum (${formatQuorumSizes(group.write)}).`;
+  const hasReadQuorum = group.health !== 'data at risk';
   return (
-    <p className={styles['recovery']} data-risk={!safe || undefined}>
-      {up} Crash recovery needs a read quorum ({sizesOf(group.read)}),{' '}
-      {safe ? has : 'which is not available.'}
+    <p className={styles['recovery']} data-risk={!hasReadQuorum || undefined}>
+      {up} Crash recovery needs a read quorum ({formatQuorumSizes(group.read)}),{' '}
+      {hasReadQuorum ? availableText : 'which is not available.'}
     </p>
   );
 }

@@ -5,21 +5,21 @@ import { formatCount } from '../../../../text/format.ts';
 /** One row of the meter: k of these members, joined to the row before by a word. */
 export interface QuorumRow {
   readonly k: number;
-  readonly of: readonly string[];
-  readonly joiner: 'and' | 'or' | null;
+  readonly members: readonly string[];
+  readonly operator: 'and' | 'or' | null;
 }
 
 /** A quorum expression as rows, in reading order. Nothing is taken for granted about 4 or 6. */
-export function meterRows(quorum: Quorum, joiner: QuorumRow['joiner'] = null): QuorumRow[] {
-  if ('k' in quorum) return [{ k: quorum.k, of: quorum.of, joiner }];
+export function flattenQuorum(quorum: Quorum, operator: QuorumRow['operator'] = null): QuorumRow[] {
+  if ('k' in quorum) return [{ k: quorum.k, members: quorum.of, operator }];
   const [connective, parts] =
     'and' in quorum ? (['and', quorum.and] as const) : (['or', quorum.or] as const);
-  return parts.flatMap((part, index) => meterRows(part, index === 0 ? joiner : connective));
+  return parts.flatMap((part, index) => flattenQuorum(part, index === 0 ? operator : connective));
 }
 
 /** How many members of a row have acknowledged the record at hand, as far as they are needed. */
-export function ackedOf({ k, of }: QuorumRow, { slots }: QuorumMeterView): number {
-  const acked = slots.filter(({ state, member }) => state === 'acked' && of.includes(member));
+export function countRowAcks({ k, members }: QuorumRow, { slots }: QuorumMeterView): number {
+  const acked = slots.filter(({ state, member }) => state === 'acked' && members.includes(member));
   return Math.min(acked.length, k);
 }
 
@@ -27,19 +27,19 @@ export function ackedOf({ k, of }: QuorumRow, { slots }: QuorumMeterView): numbe
 export function describeAckProgress(
   row: QuorumRow,
   meter: QuorumMeterView,
-  waits: boolean,
+  writesBlocked: boolean,
 ): string {
   if (meter.durable) return 'durable';
-  const acked = ackedOf(row, meter);
+  const acked = countRowAcks(row, meter);
   const missing = row.k - acked;
   const count = `${acked} of ${row.k}`;
   if (missing === 0) return `${count}, waiting for earlier records`;
-  if (waits) return `${count}, writes are waiting for a segment to return`;
+  if (writesBlocked) return `${count}, writes are waiting for a segment to return`;
   return `${count}, waiting for ${formatCount(missing, 'more ack')}`;
 }
 
 /** The sizes of a quorum's sets: "4 of 6 and 4 of 6". */
-export const sizesOf = (quorum: Quorum): string =>
-  meterRows(quorum)
-    .map(({ k, of, joiner }) => `${joiner ? `${joiner} ` : ''}${k} of ${of.length}`)
+export const formatQuorumSizes = (quorum: Quorum): string =>
+  flattenQuorum(quorum)
+    .map(({ k, members, operator }) => `${operator ? `${operator} ` : ''}${k} of ${members.length}`)
     .join(' ');

@@ -22,7 +22,7 @@ import {
 } from 'lucide-react';
 import { memo } from 'react';
 import styles from './glyph.module.css';
-import { isDrawn, StageGlyph } from './glyph.tsx';
+import { hasGlyphShape, SceneGlyph } from './glyph.tsx';
 
 const ICONS: Readonly<Record<string, readonly [icon: LucideIcon, className: string]>> = {
   sql: [SquareTerminal, 'plain'],
@@ -36,7 +36,7 @@ const ICONS: Readonly<Record<string, readonly [icon: LucideIcon, className: stri
 };
 
 /** Moments that have a picture of their own, whatever family they belong to. */
-const BEATS: Readonly<Record<string, readonly [icon: LucideIcon, className: string]>> = {
+const KEY_EVENT_ICONS: Readonly<Record<string, readonly [icon: LucideIcon, className: string]>> = {
   epoch: [Stamp, 'plain'],
   recovery: [LifeBuoy, 'warn-icon'],
   truncated: [Scissors, 'fail-icon'],
@@ -59,8 +59,8 @@ interface EventGlyphProps {
 
 /** The small picture before a sentence: the stage's own mark, or an icon for what the stage has no mark for. */
 export const EventGlyph = memo(function EventGlyph({ name, beat = null }: EventGlyphProps) {
-  const keyEventIcon = beat === null ? undefined : BEATS[beat];
-  if (!keyEventIcon && isDrawn(name)) return <StageGlyph name={name} />;
+  const keyEventIcon = beat === null ? undefined : KEY_EVENT_ICONS[beat];
+  if (!keyEventIcon && hasGlyphShape(name)) return <SceneGlyph name={name} />;
   const [Icon, className] = keyEventIcon ?? ICONS[name] ?? [Settings2, 'plain'];
   return <Icon className={`${styles['glyph']} ${styles[className]}`} aria-hidden="true" />;
 });

@@ -28,10 +28,10 @@ const SHAPES: Readonly<Record<string, { readonly d: string; readonly look: strin
 export const glyphShape = (name: string): { readonly d: string; readonly look: string } | null =>
   SHAPES[name] ?? null;
 
-export const isDrawn = (name: string): boolean => name in SHAPES;
+export const hasGlyphShape = (name: string): boolean => name in SHAPES;
 
 /** A mark of the stage. Words beside it say the same, so it is never read out. */
-export function StageGlyph({ name }: { readonly name: string }) {
+export function SceneGlyph({ name }: { readonly name: string }) {
   const shape = SHAPES[name];
   if (!shape) return null;
   return (

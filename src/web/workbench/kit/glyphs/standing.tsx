@@ -3,7 +3,11 @@ import type { ComponentStatus } from '../../../../status/components/condition.ts
 import styles from './standing.module.css';
 
 /** How a thing stands in a word, with the sign that the stage has for it. */
-export const StatusBadge = ({ of: { icon, tone, label } }: { readonly of: ComponentStatus }) => (
+export const StatusBadge = ({
+  status: { icon, tone, label },
+}: {
+  readonly status: ComponentStatus;
+}) => (
   <span className={styles['standing']} data-tone={tone}>
     {icon ? (
       <svg viewBox="0 0 24 24" aria-hidden="true">
@@ -15,5 +19,5 @@ export const StatusBadge = ({ of: { icon, tone, label } }: { readonly of: Compon
 );
 
 /** The same where there is a sign for it, and nothing where all is well. */
-export const Trouble = ({ of }: { readonly of: ComponentStatus }) =>
-  of.icon ? <StatusBadge of={of} /> : null;
+export const UnhealthyStatusBadge = ({ status }: { readonly status: ComponentStatus }) =>
+  status.icon ? <StatusBadge status={status} /> : null;

@@ -6,42 +6,42 @@ import {
 import { formatLatency } from '../../../../graphics/scene/metrics/axis-words.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../../text/format.ts';
-import { useApp, useSummary, useView } from '../../hooks/page.ts';
+import { useAppState, useClusterView, useRunSummary } from '../../hooks/page.ts';
 import { DataTable } from '../frame/data-table.tsx';
 import styles from './compare.module.css';
-import { Unmatched } from './faults.tsx';
-import { Board, SinceFault } from './numbers.tsx';
-import { Published } from './published.tsx';
-import { shownWait, txnOf } from './shown.ts';
-import { useComparison } from './use-comparison.ts';
+import { AuroraOnlyNote } from './faults.tsx';
+import { CompareStatsTable, LatencySinceFaultNote } from './numbers.tsx';
+import { PublishedResults } from './published.tsx';
+import { buildTransactionWaterfalls, selectedTxnId } from './shown.ts';
+import { useComparedRuns } from './use-comparison.ts';
 
 const MAX_ROWS = 100;
 
 /** Transactions that both systems have answered, newest first, and the same numbers as the picture has. */
 export function CompareTable() {
-  const { both } = useComparison();
-  const view = useView();
-  const nowUs = useSummary((summary) => summary.shownUs);
-  const selected = useApp((state) => txnOf(state.selection));
+  const { getCommits } = useComparedRuns();
+  const view = useClusterView();
+  const nowUs = useRunSummary((summary) => summary.shownUs);
+  const selected = useAppState((state) => selectedTxnId(state.selection));
   if (!view) return null;
-  const commits = both();
+  const commits = getCommits();
   const pairs = commitPairsUpTo(commits, nowUs).slice(-MAX_ROWS).reverse();
-  const shown = (pair: CommitPair) => shownWait(pair, commits, view, nowUs);
-  const first = commitPairAt(commits, nowUs, selected);
-  const now = first && shown(first);
+  const compare = (pair: CommitPair) => buildTransactionWaterfalls(pair, commits, view, nowUs);
+  const selectedPair = commitPairAt(commits, nowUs, selected);
+  const current = selectedPair && compare(selectedPair);
   return (
     <div className={styles['table']}>
-      <Unmatched />
-      <Board
-        both={both}
-        hops={{ aurora: now?.aurora.hops ?? null, mysql: now?.mysql?.hops ?? null }}
+      <AuroraOnlyNote />
+      <CompareStatsTable
+        getCommits={getCommits}
+        hops={{ aurora: current?.aurora.hops ?? null, mysql: current?.mysql?.hops ?? null }}
       />
-      <SinceFault both={both} />
-      <Published both={both} />
+      <LatencySinceFaultNote getCommits={getCommits} />
+      <PublishedResults getCommits={getCommits} />
       <div className={styles['listing']}>
         <DataTable
           caption={`Latest ${formatCount(pairs.length, 'transaction')} committed on both systems, newest first (simulated).`}
-          heads={[
+          headers={[
             'Transaction',
             'MySQL transaction ID',
             'Committed on both at',
@@ -52,7 +52,7 @@ export function CompareTable() {
             'Statement',
           ]}
           rows={pairs.map((pair) => {
-            const { txn, mysqlTxn, text, aurora, mysql } = shown(pair);
+            const { txn, mysqlTxn, text, aurora, mysql } = compare(pair);
             const atUs = Math.max(pair.aurora.returned.timeUs, pair.mysql.returnedUs);
             return [
               `Transaction\u00a0${txn}`,

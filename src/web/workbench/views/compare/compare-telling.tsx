@@ -3,30 +3,32 @@ import type { ComparisonPicture } from '../../../../graphics/scene/compare/pictu
 import { toggleSlowAction } from '../../../../scenario/acts/power.ts';
 import { PAPER_LOAD_DEMO } from '../../../../scenario/comparison/paper-load.ts';
 import { usePage } from '../../hooks/page.ts';
-import { useHelp } from '../../hooks/use-help.ts';
-import { useIntervene } from '../../hooks/use-perform.ts';
-import { Fold, ViewPanel } from '../frame/panel.tsx';
+import { useSuggestedAction } from '../../hooks/use-help.ts';
+import { useApplyAct } from '../../hooks/use-perform.ts';
+import { CollapsibleSection, ViewPanel } from '../frame/panel.tsx';
 import { PublishCaption } from '../frame/says.ts';
-import { Faults, SLOWED, Unmatched } from './faults.tsx';
-import { Board, SinceFault } from './numbers.tsx';
-import { Published } from './published.tsx';
+import { AuroraOnlyNote, CompareFaultButtons, SLOW_DISK_NODE } from './faults.tsx';
+import { CompareStatsTable, LatencySinceFaultNote } from './numbers.tsx';
+import { PublishedResults } from './published.tsx';
 
-interface WriteChoiceProps {
-  both(): CommitHistories;
+interface TransactionSelectProps {
+  getCommits(): CommitHistories;
   /** The transaction that stays in the picture; null lets it go with the newest. */
-  readonly picked: number | null;
-  pick(txn: number | null): void;
+  readonly pinnedTxn: number | null;
+  setPinnedTxn(txn: number | null): void;
 }
 
 /** What the comparison says first, both systems in figures, and what can be done to both. */
-export function ComparePanel(props: WriteChoiceProps & { readonly comparison: ComparisonPicture }) {
-  const { comparison, both } = props;
+export function ComparePanel(
+  props: TransactionSelectProps & { readonly comparison: ComparisonPicture },
+) {
+  const { comparison, getCommits } = props;
   const { player } = usePage();
-  const help = useHelp();
-  const intervene = useIntervene();
+  const suggestedAction = useSuggestedAction();
+  const intervene = useApplyAct();
   const { transaction } = comparison.moment;
-  const { act, on } = toggleSlowAction(player.view(), SLOWED);
-  const slow = act && {
+  const { act, on } = toggleSlowAction(player.view(), SLOW_DISK_NODE);
+  const slowDiskAction = act && {
     label: on ? 'Restore disk speed' : 'Slow down a disk',
     run: () => intervene(act),
   };
@@ -36,22 +38,22 @@ export function ComparePanel(props: WriteChoiceProps & { readonly comparison: Co
   };
   return (
     <>
-      <PublishCaption text={comparison.description} action={help ?? slow} />
+      <PublishCaption text={comparison.description} action={suggestedAction ?? slowDiskAction} />
       <ViewPanel>
-        <Board both={both} hops={hops}>
-          <WriteChoice {...props} />
-        </Board>
-        <Fold name="Faults">
-          <Faults />
-        </Fold>
-        <Fold
+        <CompareStatsTable getCommits={getCommits} hops={hops}>
+          <TransactionSelect {...props} />
+        </CompareStatsTable>
+        <CollapsibleSection name="Faults">
+          <CompareFaultButtons />
+        </CollapsibleSection>
+        <CollapsibleSection
           name="Published results"
-          startsOpen={player.run().scenario.id === PAPER_LOAD_DEMO.run.scenario.id}
+          defaultOpen={player.run().scenario.id === PAPER_LOAD_DEMO.run.scenario.id}
         >
-          <Published both={both} />
-        </Fold>
-        <SinceFault both={both} />
-        <Unmatched />
+          <PublishedResults getCommits={getCommits} />
+        </CollapsibleSection>
+        <LatencySinceFaultNote getCommits={getCommits} />
+        <AuroraOnlyNote />
       </ViewPanel>
     </>
   );
@@ -59,18 +61,18 @@ export function ComparePanel(props: WriteChoiceProps & { readonly comparison: Co
 
 const MAX_LISTED_TRANSACTIONS = 20;
 
-function WriteChoice({ both, picked, pick }: WriteChoiceProps) {
+function TransactionSelect({ getCommits, pinnedTxn, setPinnedTxn }: TransactionSelectProps) {
   const nowUs = usePage().player.shownUs();
-  const newest = both()
+  const newest = getCommits()
     .aurora.all.filter(({ returned }) => returned.timeUs <= nowUs)
     .slice(-MAX_LISTED_TRANSACTIONS)
     .map(({ txn }) => txn);
-  const listed = new Set([...newest.reverse(), ...(picked === null ? [] : [picked])]);
+  const listed = new Set([...newest.reverse(), ...(pinnedTxn === null ? [] : [pinnedTxn])]);
   return (
     <select
       aria-label="Transaction shown"
-      value={picked ?? ''}
-      onChange={({ target: { value } }) => pick(value === '' ? null : Number(value))}
+      value={pinnedTxn ?? ''}
+      onChange={({ target: { value } }) => setPinnedTxn(value === '' ? null : Number(value))}
     >
       <option value="">Latest</option>
       {[...listed].map((txn) => (

@@ -1,5 +1,5 @@
 import { performActWithToast } from '../../../../app/commands/acts.ts';
-import type { Deed } from '../../../../scenario/acts/act-kind.ts';
+import type { Action } from '../../../../scenario/acts/act-kind.ts';
 import { describeActWithTime, whyNoMysqlCounterpart } from '../../../../scenario/acts/acts.ts';
 import {
   killOrRestartAction,
@@ -16,79 +16,80 @@ import {
   isDownOrDestroyed,
 } from '../../../../status/components/machines.ts';
 import { formatCount } from '../../../../text/format.ts';
-import { usePage, useSummary, useView } from '../../hooks/page.ts';
+import { useClusterView, usePage, useRunSummary } from '../../hooks/page.ts';
 import { Button } from '../../kit/button.tsx';
-import { Buttons, Note } from '../frame/panel.tsx';
+import { ButtonGroup, PanelNote } from '../frame/panel.tsx';
 
 /** The node whose disk is slowed, and what stands for it on the other side. */
-export const SLOWED = 'B1';
+export const SLOW_DISK_NODE = 'B1';
 
 /** What can be done to both systems at once; pressed again it is taken back. */
-export function Faults() {
+export function CompareFaultButtons() {
   const { player, store } = usePage();
-  const view = useView();
+  const view = useClusterView();
   if (!view) return null;
   // The first writer stays the one that is brought back, whoever has taken over meanwhile.
-  const first = findInstanceView(view, INITIAL_WRITER_ID);
-  const database = first && isDownOrDestroyed(first) ? first : currentWriter(view);
-  const press = ({ act, reason }: Deed): void => {
+  const originalWriter = findInstanceView(view, INITIAL_WRITER_ID);
+  const writer =
+    originalWriter && isDownOrDestroyed(originalWriter) ? originalWriter : currentWriter(view);
+  const onClick = ({ act, reason }: Action): void => {
     if (act) performActWithToast(player, store, act);
     else if (reason) store.getState().toast(reason, { tone: 'problem' });
   };
-  const fault = (title: string, to: string, action: Deed) => (
+  const renderButton = (title: string, tooltip: string, action: Action) => (
     <Button
       key={title}
-      title={to}
+      title={tooltip}
       aria-pressed={action.on}
       aria-disabled={action.reason !== null}
-      onClick={() => press(action)}
+      onClick={() => onClick(action)}
     >
       {title}
     </Button>
   );
   return (
-    <Buttons name="Faults on both systems">
-      {fault(
+    <ButtonGroup name="Faults on both systems">
+      {renderButton(
         'Slow down one disk 10×',
-        `Slows down storage node ${SLOWED} on Aurora and the standby’s EBS volume on MySQL`,
-        toggleSlowAction(view, SLOWED),
+        `Slows down storage node ${SLOW_DISK_NODE} on Aurora and the standby’s EBS volume on MySQL`,
+        toggleSlowAction(view, SLOW_DISK_NODE),
       )}
-      {fault(
+      {renderButton(
         'Kill AZ B',
         'Aurora loses two of six copies and any replica there. MySQL loses its standby.',
         killOrRestartZoneAction(view, 'B'),
       )}
-      {fault(
+      {renderButton(
         'Kill AZ C',
         'Aurora loses two of six copies and any replica there. MySQL has nothing in AZ C.',
         killOrRestartZoneAction(view, 'C'),
       )}
-      {fault(
+      {renderButton(
         'Kill the writer',
         'Kills Aurora’s writer and MySQL’s primary',
-        killOrRestartAction(view, database?.id ?? null),
+        killOrRestartAction(view, writer?.id ?? null),
       )}
-    </Buttons>
+    </ButtonGroup>
   );
 }
 
 /** What was done by now and means nothing to the other side. */
-const unmatched = (run: Run, nowUs: number): readonly Intervention[] =>
+const auroraOnlyUpTo = (run: Run, nowUs: number): readonly Intervention[] =>
   auroraOnlyInterventions(run).filter(({ at }) => at.timeUs <= nowUs);
 
 /** Says what was done to Aurora alone, and why. */
-export function Unmatched() {
+export function AuroraOnlyNote() {
   const { player } = usePage();
-  const nowUs = useSummary((summary) => summary.shownUs);
-  const acts = unmatched(player.run(), nowUs);
+  const nowUs = useRunSummary((summary) => summary.shownUs);
+  const acts = auroraOnlyUpTo(player.run(), nowUs);
   const last = acts.at(-1);
   if (!last) return null;
-  const done = describeActWithTime(last.act, last.at.timeUs, player.writerAt(last.at));
+  const description = describeActWithTime(last.act, last.at.timeUs, player.writerAt(last.at));
   const others = acts.length > 1 ? ` (and ${formatCount(acts.length - 1, 'earlier action')})` : '';
   return (
-    <Note>
-      <strong>Aurora only:</strong> {done}
+    <PanelNote>
+      <strong>Aurora only:</strong> {description}
       {others}. MySQL has no equivalent: {whyNoMysqlCounterpart(last.act)}.
-    </Note>
+    </PanelNote>
   );
 }

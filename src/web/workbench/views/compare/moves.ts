@@ -5,34 +5,39 @@ import type {
 } from '../../../../graphics/scene/compare/moment.ts';
 import type { WaterfallBar } from '../../../../graphics/scene/compare/waterfall.ts';
 
-const barsOf = (shown: ComparedTransaction | null, side: ComparedSystem): readonly WaterfallBar[] =>
-  shown?.[side]?.bars ?? [];
+const barsForSide = (
+  transaction: ComparedTransaction | null,
+  side: ComparedSystem,
+): readonly WaterfallBar[] => transaction?.[side]?.bars ?? [];
 
 /** The bar that is read; null for none. */
-export const barOf = (
-  shown: ComparedTransaction | null,
+export const barAtCursor = (
+  transaction: ComparedTransaction | null,
   cursor: WaterfallCursor | null,
-): WaterfallBar | null => (cursor && barsOf(shown, cursor.side)[cursor.bar]) ?? null;
+): WaterfallBar | null => (cursor && barsForSide(transaction, cursor.side)[cursor.bar]) ?? null;
 
-const STEPS: Readonly<Record<string, (bar: number, count: number) => number>> = {
+const STEP_BY_KEY: Readonly<Record<string, (bar: number, count: number) => number>> = {
   ArrowRight: (bar) => bar + 1,
   ArrowLeft: (bar) => bar - 1,
   Home: () => 0,
   End: (_, count) => count - 1,
 };
 /** Aurora's bars stand above MySQL's. */
-const SIDES: Readonly<Record<string, ComparedSystem>> = { ArrowUp: 'aurora', ArrowDown: 'mysql' };
+const SIDE_BY_KEY: Readonly<Record<string, ComparedSystem>> = {
+  ArrowUp: 'aurora',
+  ArrowDown: 'mysql',
+};
 
 /** Where a key leads from a bar; null for a key that leads nowhere. */
-export function barAfter(
+export function moveBarCursor(
   key: string,
   cursor: WaterfallCursor | null,
-  shown: ComparedTransaction | null,
+  transaction: ComparedTransaction | null,
 ): WaterfallCursor | null {
-  const side = SIDES[key] ?? cursor?.side ?? 'aurora';
-  const step = STEPS[key];
-  const { length } = barsOf(shown, side);
-  if ((step === undefined && SIDES[key] === undefined) || length === 0) return null;
+  const side = SIDE_BY_KEY[key] ?? cursor?.side ?? 'aurora';
+  const step = STEP_BY_KEY[key];
+  const { length } = barsForSide(transaction, side);
+  if ((step === undefined && SIDE_BY_KEY[key] === undefined) || length === 0) return null;
   if (cursor === null || cursor.side !== side) return { side, bar: key === 'End' ? length - 1 : 0 };
   const to = step?.(cursor.bar, length) ?? cursor.bar;
   return { side, bar: Math.max(0, Math.min(length - 1, to)) };

@@ -9,23 +9,23 @@ import {
 import { formatByteSize, formatLatency } from '../../../../graphics/scene/metrics/axis-words.ts';
 import { describeActWithTime, isFault } from '../../../../scenario/acts/acts.ts';
 import { formatNumber } from '../../../../text/format.ts';
-import { usePage, useSummary } from '../../hooks/page.ts';
-import { Note } from '../frame/panel.tsx';
+import { usePage, useRunSummary } from '../../hooks/page.ts';
+import { PanelNote } from '../frame/panel.tsx';
 import styles from './compare.module.css';
 
-export const some = (value: number | null, text: (value: number) => string): string =>
-  value === null ? '–' : text(value);
+export const formatOrDash = (value: number | null, format: (value: number) => string): string =>
+  value === null ? '–' : format(value);
 
-interface SidesProps {
+interface SideBySideTableProps {
   readonly name: string;
   /** What is counted, and its figure on either side. */
-  readonly rows: readonly (readonly [what: string, textOf: (side: ComparedSystem) => string])[];
+  readonly rows: readonly (readonly [label: string, textOf: (side: ComparedSystem) => string])[];
   /** What stands above the names of the rows. */
   readonly children?: ReactNode;
 }
 
 /** Figures of both systems beside each other. */
-export function Sides({ name, rows, children }: SidesProps) {
+export function SideBySideTable({ name, rows, children }: SideBySideTableProps) {
   return (
     <table className={styles['sides']} aria-label={name}>
       <thead>
@@ -36,9 +36,9 @@ export function Sides({ name, rows, children }: SidesProps) {
         </tr>
       </thead>
       <tbody>
-        {rows.map(([what, textOf]) => (
-          <tr key={what}>
-            <th scope="row">{what}</th>
+        {rows.map(([label, textOf]) => (
+          <tr key={label}>
+            <th scope="row">{label}</th>
             <td>{textOf('aurora')}</td>
             <td>{textOf('mysql')}</td>
           </tr>
@@ -48,58 +48,58 @@ export function Sides({ name, rows, children }: SidesProps) {
   );
 }
 
-interface BoardProps extends Pick<SidesProps, 'children'> {
-  both(): CommitHistories;
+interface CompareStatsTableProps extends Pick<SideBySideTableProps, 'children'> {
+  getCommits(): CommitHistories;
   /** Messages in a row before the commit shown was answered; null while none is shown. */
   readonly hops: Readonly<Record<ComparedSystem, number | null>>;
 }
 
 /** Both systems over the run so far, what decides first. */
-export function Board({ both, hops, children }: BoardProps) {
-  const scores = commitStatsAt(
-    both(),
-    useSummary((summary) => summary.shownUs),
+export function CompareStatsTable({ getCommits, hops, children }: CompareStatsTableProps) {
+  const stats = commitStatsAt(
+    getCommits(),
+    useRunSummary((summary) => summary.shownUs),
   );
   return (
     <>
-      <Sides
+      <SideBySideTable
         name="Both systems over the run so far, simulated"
         rows={[
-          ['Sequential hops', (side) => some(hops[side], String)],
-          ['Median latency', (side) => some(scores[side].p50Us, formatLatency)],
-          ['p99 latency', (side) => some(scores[side].p99Us, formatLatency)],
-          ['Bytes per commit', (side) => some(scores[side].bytes, formatByteSize)],
+          ['Sequential hops', (side) => formatOrDash(hops[side], String)],
+          ['Median latency', (side) => formatOrDash(stats[side].p50Us, formatLatency)],
+          ['p99 latency', (side) => formatOrDash(stats[side].p99Us, formatLatency)],
+          ['Bytes per commit', (side) => formatOrDash(stats[side].bytes, formatByteSize)],
           [
-            scores.aurora.isPartial ? 'Recent commits' : 'Commits',
-            (side) => formatNumber(scores[side].commits),
+            stats.aurora.isPartial ? 'Recent commits' : 'Commits',
+            (side) => formatNumber(stats[side].commits),
           ],
         ]}
       >
         {children}
-      </Sides>
-      <Note>Offered load limits the commit counts.</Note>
+      </SideBySideTable>
+      <PanelNote>Offered load limits the commit counts.</PanelNote>
     </>
   );
 }
 
 /** How the median commit has changed since the last fault. */
-export function SinceFault({ both }: Pick<BoardProps, 'both'>) {
+export function LatencySinceFaultNote({ getCommits }: Pick<CompareStatsTableProps, 'getCommits'>) {
   const { player } = usePage();
-  const nowUs = useSummary((summary) => summary.shownUs);
-  const last = player
+  const nowUs = useRunSummary((summary) => summary.shownUs);
+  const lastFault = player
     .run()
     .interventions.findLast(({ act, at }) => at.timeUs <= nowUs && isFault(act));
-  if (!last) return null;
-  const { timeUs } = last.at;
-  const { aurora, mysql } = latencyChangesAt(both(), timeUs, nowUs);
-  const done = describeActWithTime(last.act, timeUs, player.writerAt(last.at));
+  if (!lastFault) return null;
+  const { timeUs } = lastFault.at;
+  const { aurora, mysql } = latencyChangesAt(getCommits(), timeUs, nowUs);
+  const description = describeActWithTime(lastFault.act, timeUs, player.writerAt(lastFault.at));
   return (
-    <Note>
-      {done}. Median commit latency before and after: <b>Aurora {shiftText(aurora)}</b>,{' '}
-      <b>MySQL {shiftText(mysql)}</b>
-    </Note>
+    <PanelNote>
+      {description}. Median commit latency before and after:{' '}
+      <b>Aurora {formatLatencyChange(aurora)}</b>, <b>MySQL {formatLatencyChange(mysql)}</b>
+    </PanelNote>
   );
 }
 
-const shiftText = ({ beforeUs, afterUs }: MedianLatencyChange): string =>
-  `${some(beforeUs, formatLatency)} → ${afterUs === null ? 'no commits yet' : formatLatency(afterUs)}`;
+const formatLatencyChange = ({ beforeUs, afterUs }: MedianLatencyChange): string =>
+  `${formatOrDash(beforeUs, formatLatency)} → ${afterUs === null ? 'no commits yet' : formatLatency(afterUs)}`;

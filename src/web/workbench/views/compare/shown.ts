@@ -20,11 +20,11 @@ import { usePage } from '../../hooks/page.ts';
 import type { ComparedRuns } from './use-comparison.ts';
 
 /** The transaction that is selected; null when something else is, or nothing. */
-export const txnOf = (selection: EntityRef | null): number | null =>
+export const selectedTxnId = (selection: EntityRef | null): number | null =>
   selection?.kind === 'transaction' ? Number(selection.id) : null;
 
 /** One transaction's wait on both systems. */
-export function shownWait(
+export function buildTransactionWaterfalls(
   pair: CommitPair,
   { aurora }: CommitHistories,
   { groups }: ClusterView,
@@ -42,7 +42,7 @@ export function shownWait(
 }
 
 /** Why there is no transaction to compare. */
-function nothingIn({ scenario }: Run, { aurora }: CommitHistories): string {
+function emptyStateText({ scenario }: Run, { aurora }: CommitHistories): string {
   if (scenario.config.source === 'records') return 'This scenario has no transactions to compare.';
   return aurora.isComplete
     ? 'No transaction has committed on both systems yet.'
@@ -50,41 +50,41 @@ function nothingIn({ scenario }: Run, { aurora }: CommitHistories): string {
 }
 
 /** While time runs, a transaction stays to be looked at for so long. */
-const HELD_MS = 1_500;
+const MIN_DISPLAY_MS = 1_500;
 
 /** What there is to be drawn at the present moment. */
-export function useMoment(
-  { mirrored, both }: ComparedRuns,
+export function useComparedMoment(
+  { mirrored, getCommits }: ComparedRuns,
   requestedTxn: number | null,
 ): () => ComparisonMoment {
   const { player, frames } = usePage();
-  const held = useRef<{
+  const displayed = useRef<{
     readonly pair: CommitPair;
     readonly run: unknown;
     readonly sinceMs: number;
   }>(null);
-  const pairNow = (
+  const currentPair = (
     commits: CommitHistories,
     nowUs: number,
     txn: number | null,
   ): CommitPair | null => {
-    const last = held.current;
+    const last = displayed.current;
     const playing = player.state() === 'playing';
     const now = frames.now();
-    const isHeld = last?.run === player.run() && now - last.sinceMs < HELD_MS;
+    const isHeld = last?.run === player.run() && now - last.sinceMs < MIN_DISPLAY_MS;
     if (playing && requestedTxn === null && isHeld) return last.pair;
     const pair = commitPairAt(commits, nowUs, txn);
-    held.current = pair && { pair, run: player.run(), sinceMs: now };
+    displayed.current = pair && { pair, run: player.run(), sinceMs: now };
     return pair;
   };
   return () => {
     const view = player.view();
-    const commits = both();
+    const commits = getCommits();
     const nowUs = player.shownUs();
     const stopped = findStoppedSystems(view, mirrored.isCaughtUp ? mirrored.view() : null);
     // What MySQL answered last says nothing of a MySQL that has stopped.
     const newest = commits.aurora.all.findLast(({ returned }) => returned.timeUs <= nowUs);
-    const pair = pairNow(
+    const pair = currentPair(
       commits,
       nowUs,
       requestedTxn ?? (stopped.mysql ? (newest?.txn ?? null) : null),
@@ -92,8 +92,8 @@ export function useMoment(
     return {
       stopped,
       isBehind: !mirrored.isCaughtUp && player.state() !== 'playing',
-      transaction: pair && shownWait(pair, commits, view, nowUs),
-      emptyText: nothingIn(player.run(), commits),
+      transaction: pair && buildTransactionWaterfalls(pair, commits, view, nowUs),
+      emptyText: emptyStateText(player.run(), commits),
     };
   };
 }

@@ -4,32 +4,35 @@ import { extrapolationProblem } from '../../../../analysis/history/fleet/fleet-a
 import { VOLUME_SIZE_PRESETS } from '../../../../analysis/history/fleet/fleet-scales.ts';
 import type { FleetScale } from '../../../../app/store/app-store.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
-import { useApp, useView } from '../../hooks/page.ts';
+import { useAppState, useClusterView } from '../../hooks/page.ts';
 import styles from './fleet.module.css';
 
-export interface FleetFields {
+export interface FleetControlProps {
   readonly scale: FleetScale;
-  onScale(scale: FleetScale): void;
+  onScaleChange(scale: FleetScale): void;
   /** Goes to a group or a node; false when there is no such thing. */
-  onSeek(text: string): boolean;
+  onSearch(text: string): boolean;
 }
 
-export function ScaleSelect({ scale, onScale }: Pick<FleetFields, 'scale' | 'onScale'>) {
-  const view = useView();
-  const blocked = view && extrapolationProblem(view);
+export function VolumeSizeSelect({
+  scale,
+  onScaleChange,
+}: Pick<FleetControlProps, 'scale' | 'onScaleChange'>) {
+  const view = useClusterView();
+  const disabledReason = view && extrapolationProblem(view);
   return (
     <select
       aria-label="Volume size"
-      title={blocked ?? undefined}
+      title={disabledReason ?? undefined}
       value={scale}
-      onChange={({ target: { value } }) => onScale(value === 'live' ? 'live' : Number(value))}
+      onChange={({ target: { value } }) => onScaleChange(value === 'live' ? 'live' : Number(value))}
     >
       <optgroup label="This run">
         <option value="live">{formatCount(view?.groups.length ?? 0, 'PG')}</option>
       </optgroup>
       <optgroup label="Extrapolated from this run">
         {VOLUME_SIZE_PRESETS.map(({ groups }) => (
-          <option key={groups} value={groups} disabled={blocked !== null}>
+          <option key={groups} value={groups} disabled={disabledReason !== null}>
             {`${formatNumber(groups)} PGs`}
           </option>
         ))}
@@ -38,12 +41,12 @@ export function ScaleSelect({ scale, onScale }: Pick<FleetFields, 'scale' | 'onS
   );
 }
 
-export function SeekBox({ onSeek }: Pick<FleetFields, 'onSeek'>) {
-  const toast = useApp((state) => state.toast);
+export function FleetSearchBox({ onSearch }: Pick<FleetControlProps, 'onSearch'>) {
+  const toast = useAppState((state) => state.toast);
   const [text, setText] = useState('');
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    if (!text.trim() || onSeek(text)) return;
+    if (!text.trim() || onSearch(text)) return;
     toast(`No protection group or storage node is named “${text.trim()}”. Try PG 0 or A1.`, {
       tone: 'problem',
     });

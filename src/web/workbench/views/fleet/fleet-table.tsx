@@ -2,28 +2,28 @@ import { fleetFromView, type StorageFleet } from '../../../../analysis/history/f
 import { describeSegmentState } from '../../../../graphics/scene/fleet/fleet-words.ts';
 import { formatPageCounts } from '../../../../graphics/scene/fleet/owner-words.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
-import { useView } from '../../hooks/page.ts';
+import { useClusterView } from '../../hooks/page.ts';
 import { usePageOwners } from '../../hooks/use-page-owners.ts';
-import { lsnText } from '../../kit/format.ts';
+import { formatLsn } from '../../kit/format.ts';
 import { DataTable } from '../frame/data-table.tsx';
 
 const SLOTS = ['a', 'b', 'c', 'd', 'e', 'f'] as const;
 
-function describeMember(fleet: StorageFleet, group: number, k: number): string {
-  const segment = fleet.segmentAt(group, k);
+function describeMember(fleet: StorageFleet, group: number, slotIndex: number): string {
+  const segment = fleet.segmentAt(group, slotIndex);
   return segment ? `${segment.host.id}: ${describeSegmentState(fleet, group, segment)}` : 'none';
 }
 
 /** The fleet as a table: one row a protection group. */
 export function FleetTable() {
-  const view = useView();
+  const view = useClusterView();
   const owners = usePageOwners();
   if (!view) return null;
   const fleet = fleetFromView(view);
   return (
     <DataTable
       caption={`${formatCount(view.groups.length, 'protection group')} of 10 GB on ${formatCount(view.hosts.length, 'storage node')} (simulated).`}
-      heads={[
+      headers={[
         'PG',
         ...SLOTS.map((slot) => `Segment ${slot}`),
         'Available segments',
@@ -35,11 +35,11 @@ export function FleetTable() {
       ]}
       rows={view.groups.map((group) => [
         `PG ${group.id}`,
-        ...SLOTS.map((_, k) => describeMember(fleet, group.id, k)),
+        ...SLOTS.map((_, slotIndex) => describeMember(fleet, group.id, slotIndex)),
         `${group.healthy} of ${group.copies}`,
         group.writesOk ? 'yes' : 'no',
         group.readsOk ? 'yes' : 'no',
-        lsnText(group.pgcl),
+        formatLsn(group.pgcl),
         formatNumber(group.membershipEpoch),
         formatPageCounts(owners().groupPages(group.id)),
       ])}

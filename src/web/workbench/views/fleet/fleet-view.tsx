@@ -19,16 +19,16 @@ import {
   maxFleetZoom,
 } from '../../../../graphics/scene/fleet/plan.ts';
 import { parseSegmentId, type SegmentId } from '../../../../sim/aurora/volume/topology.ts';
-import { useApp, usePage, useSummary } from '../../hooks/page.ts';
-import { useZoomable } from '../../hooks/use-zoomable.ts';
-import { ViewPicture } from '../frame/view-picture.tsx';
+import { useAppState, usePage, useRunSummary } from '../../hooks/page.ts';
+import { useRegisterZoomTarget } from '../../hooks/use-zoomable.ts';
+import { ViewCanvas } from '../frame/view-picture.tsx';
 import { FleetPanel } from './fleet-telling.tsx';
-import { movedCursor } from './moves.ts';
-import { describeLossTarget, hostTarget, soughtIn } from './targets.ts';
+import { moveFleetCursor } from './moves.ts';
+import { describeLossTarget, hostLossTarget, searchFleet } from './targets.ts';
 import { useFleet } from './use-fleet.ts';
-import { useTarget } from './use-target.ts';
+import { useLossSelection } from './use-target.ts';
 
-const HINT = 'Arrow keys move between protection groups, or between segments with Shift';
+const KEYBOARD_HINT = 'Arrow keys move between protection groups, or between segments with Shift';
 
 const describeCursor = (fleet: StorageFleet, { group, slotIndex }: FleetCursor): string => {
   const segment = slotIndex === null ? null : fleet.segmentAt(group, slotIndex);
@@ -38,129 +38,133 @@ const describeCursor = (fleet: StorageFleet, { group, slotIndex }: FleetCursor):
 /** The whole volume: a honeycomb of groups, or nodes against groups, with what losses would leave of it. */
 export function FleetView() {
   const { store } = usePage();
-  const options = useApp((state) => state.fleet);
-  const isFixed = useSummary(({ view }) => view !== null && extrapolationProblem(view) !== null);
-  const scale = isFixed ? 'live' : options.scale;
-  const liveSize = useSummary(({ view }) => view?.groups.length ?? 0);
+  const options = useAppState((state) => state.fleet);
+  const isLiveOnly = useRunSummary(
+    ({ view }) => view !== null && extrapolationProblem(view) !== null,
+  );
+  const scale = isLiveOnly ? 'live' : options.scale;
+  const liveSize = useRunSummary(({ view }) => view?.groups.length ?? 0);
   const size = scale === 'live' ? liveSize : scale;
   const form = size > MAX_MATRIX_GROUPS ? 'comb' : options.form;
   const [cursor, setCursor] = useState<FleetCursor | null>(null);
-  const [under, setUnder] = useState<FleetCursor | null>(null);
+  const [hovered, setHovered] = useState<FleetCursor | null>(null);
   const camera = useRef<Camera | null>(null);
-  const drawn = useRef<FleetPicture | null>(null);
-  const fleetNow = useFleet(scale);
-  const target = useTarget();
-  const selected = useApp((state) => state.selection);
-  const { shown } = target;
-  const activeCursor = cursor ?? (scale === 'live' ? cursorAt(selected, size) : null);
+  const lastPicture = useRef<FleetPicture | null>(null);
+  const getFleet = useFleet(scale);
+  const lossSelection = useLossSelection();
+  const selected = useAppState((state) => state.selection);
+  const { active } = lossSelection;
+  const activeCursor = cursor ?? (scale === 'live' ? cursorForSelection(selected, size) : null);
   // What is read follows the run; the picture does by itself.
-  const reading = useSummary(() =>
-    shown
-      ? describeLossTarget(fleetNow(), shown)
-      : activeCursor && describeCursor(fleetNow(), activeCursor),
+  const readout = useRunSummary(() =>
+    active
+      ? describeLossTarget(getFleet(), active)
+      : activeCursor && describeCursor(getFleet(), activeCursor),
   );
 
-  const onScale = (next: FleetScale): void => {
+  const onScaleChange = (next: FleetScale): void => {
     store.getState().setFleet({ scale: next });
     setCursor(null);
-    target.choose(null);
+    lossSelection.select(null);
   };
-  const onSeek = (text: string): boolean => {
-    const found = soughtIn(fleetNow(), text);
+  const onSearch = (text: string): boolean => {
+    const found = searchFleet(getFleet(), text);
     if (found === null) return false;
     const { group } = found;
-    target.choose(group === null ? hostTarget(found.host) : null);
+    lossSelection.select(group === null ? hostLossTarget(found.host) : null);
     if (group === null) return true;
     setCursor({ group, slotIndex: null });
-    if (drawn.current && form === 'comb')
-      camera.current?.zoomTo(areaOf(drawn.current.layout, group));
+    if (lastPicture.current && form === 'comb')
+      camera.current?.zoomTo(groupZoomBounds(lastPicture.current.layout, group));
     return true;
   };
-  useCloser(camera, drawn, form);
+  useFleetZoom(camera, lastPicture, form);
   const onKey = (event: KeyboardEvent, { layout }: FleetPicture): boolean => {
-    const moved = movedCursor(event, layout, cursor);
+    const moved = moveFleetCursor(event, layout, cursor);
     if (moved || event.key === 'Escape') {
       setCursor(moved);
-      target.choose(null);
+      lossSelection.select(null);
     }
-    const enters = event.key === 'Enter' && cursor !== null;
-    const entity = enters ? entityAtCursor(layout.fleet, cursor) : null;
+    const isEnter = event.key === 'Enter' && cursor !== null;
+    const entity = isEnter ? entityAtCursor(layout.fleet, cursor) : null;
     if (entity) store.getState().select(entity);
-    return moved !== null || enters;
+    return moved !== null || isEnter;
   };
   return (
-    <ViewPicture<FleetPicture>
+    <ViewCanvas<FleetPicture>
       label={
         form === 'comb'
           ? 'Fleet: one hexagon per protection group'
           : 'Fleet: placement of segments on storage nodes'
       }
       {...{
-        hint: scale === 'live' ? `${HINT}. Enter selects one.` : `${HINT}.`,
-        reading,
+        hint: scale === 'live' ? `${KEYBOARD_HINT}. Enter selects one.` : `${KEYBOARD_HINT}.`,
+        readout,
         onKey,
         camera,
       }}
-      stamp={fleetNow}
-      onPoint={(hitTarget) => setUnder(hitTarget ? parseFleetCursor(hitTarget.id) : null)}
+      revision={getFleet}
+      onHover={(hitTarget) => setHovered(hitTarget ? parseFleetCursor(hitTarget.id) : null)}
       maxZoom={(viewport) => (form === 'matrix' ? 1 : maxFleetZoom(size, viewport))}
       draw={(viewport, transform) => {
-        const hosts = shown?.hosts ?? hostsAt(fleetNow(), under ?? cursor);
+        const hosts = active?.hosts ?? hostsAtCursor(getFleet(), hovered ?? cursor);
         const display = { theme: viewport.theme, form, camera: transform, cursor, hosts, selected };
-        drawn.current = buildFleetPicture(fleetNow(), display, viewport, viewport.measure);
-        return drawn.current;
+        lastPicture.current = buildFleetPicture(getFleet(), display, viewport, viewport.measure);
+        return lastPicture.current;
       }}
     >
-      {(sketch) => <FleetPanel {...{ sketch, scale, target, onScale, onSeek }} />}
-    </ViewPicture>
+      {(picture) => <FleetPanel {...{ picture, scale, lossSelection, onScaleChange, onSearch }} />}
+    </ViewCanvas>
   );
 }
 
-const NONE: ReadonlySet<string> = new Set();
+const NO_HOSTS: ReadonlySet<string> = new Set();
 
 /** The node that carries a sector, if it is one that is meant. */
-function hostsAt(fleet: StorageFleet, at: FleetCursor | null): ReadonlySet<string> {
+function hostsAtCursor(fleet: StorageFleet, cursor: FleetCursor | null): ReadonlySet<string> {
   const segment =
-    at === null || at.slotIndex === null ? null : fleet.segmentAt(at.group, at.slotIndex);
-  return segment ? new Set([segment.host.id]) : NONE;
+    cursor === null || cursor.slotIndex === null
+      ? null
+      : fleet.segmentAt(cursor.group, cursor.slotIndex);
+  return segment ? new Set([segment.host.id]) : NO_HOSTS;
 }
 
 /** Looks closer through the camera, which the honeycomb has. */
-function useCloser(
+function useFleetZoom(
   camera: RefObject<Camera | null>,
-  drawn: RefObject<FleetPicture | null>,
+  lastPicture: RefObject<FleetPicture | null>,
   form: FleetLayoutMode,
 ): void {
-  useZoomable({
+  useRegisterZoomTarget({
     zoomIn: () => camera.current?.zoomIn(),
     zoomOut: () => camera.current?.zoomOut(),
     fit: () => camera.current?.fit(),
     zoomTo: ({ kind, id }) => {
-      const group = groupOf(kind, id);
-      if (group === null || !drawn.current || form !== 'comb') return false;
+      const group = groupOfEntity(kind, id);
+      if (group === null || !lastPicture.current || form !== 'comb') return false;
       if (isZoomedIn(camera.current)) camera.current?.fit();
-      else camera.current?.zoomTo(areaOf(drawn.current.layout, group));
+      else camera.current?.zoomTo(groupZoomBounds(lastPicture.current.layout, group));
       return true;
     },
   });
 }
 
 /** The group that a selection is or belongs to. */
-function groupOf(kind: EntityRef['kind'], id: string): number | null {
+function groupOfEntity(kind: EntityRef['kind'], id: string): number | null {
   if (kind === 'group') return Number(id);
   return kind === 'segment' ? parseSegmentId(id as SegmentId).group : null;
 }
 
 /** The group that is selected, or a copy of which is, if it is among so many. */
-function cursorAt(selected: EntityRef | null, groups: number): FleetCursor | null {
-  const group = selected && groupOf(selected.kind, selected.id);
-  return group === null || group >= groups ? null : { group, slotIndex: null };
+function cursorForSelection(selected: EntityRef | null, groupCount: number): FleetCursor | null {
+  const group = selected && groupOfEntity(selected.kind, selected.id);
+  return group === null || group >= groupCount ? null : { group, slotIndex: null };
 }
 
 const isZoomedIn = (camera: Camera | null): boolean => (camera?.transform.k ?? 1) > 1;
 
 /** A group and those around it, before any camera. */
-function areaOf({ fleet, size }: FleetLayout, group: number) {
+function groupZoomBounds({ fleet, size }: FleetLayout, group: number) {
   const grid = fleetHexGrid(fleet.groupCount, size);
   const { x, y } = cellOfGroup(grid, group);
   const r = grid.r * 1.7;

@@ -3,7 +3,7 @@ import { groupAtCell, type HexGrid } from '../../../../graphics/scene/fleet/comb
 import type { FleetCursor, FleetLayout } from '../../../../graphics/scene/fleet/plan.ts';
 
 /** Rows down and columns across. */
-const STEPS: Readonly<Record<string, readonly [number, number]>> = {
+const GRID_STEP_BY_KEY: Readonly<Record<string, readonly [number, number]>> = {
   ArrowLeft: [0, -1],
   ArrowRight: [0, 1],
   ArrowUp: [-1, 0],
@@ -11,7 +11,11 @@ const STEPS: Readonly<Record<string, readonly [number, number]>> = {
 };
 
 /** The next group that way, across the free middle and the end of a row; the same where there is none. */
-function beside(grid: HexGrid, group: number, [down, across]: readonly [number, number]): number {
+function adjacentGroup(
+  grid: HexGrid,
+  group: number,
+  [down, across]: readonly [number, number],
+): number {
   const { columns, rows, placement } = grid;
   const step = down * columns + across;
   for (
@@ -26,31 +30,34 @@ function beside(grid: HexGrid, group: number, [down, across]: readonly [number, 
 }
 
 /** With Shift around the copies of one group: the middle, then places a to f. */
-const TURNS: Readonly<Record<string, number>> = {
+const ROTATION_BY_KEY: Readonly<Record<string, number>> = {
   ArrowLeft: -1,
   ArrowUp: -1,
   ArrowRight: 1,
   ArrowDown: 1,
 };
 
-const STOPS = 7;
+const POSITIONS_PER_GROUP = 7;
 
 /** Where a key takes the cursor; null when it means nothing. The first key shows where one is. */
-export function movedCursor(
+export function moveFleetCursor(
   { key, shiftKey }: Pick<KeyboardEvent, 'key' | 'shiftKey'>,
   { grid, fleet: { groupCount } }: FleetLayout,
   cursor: FleetCursor | null,
 ): FleetCursor | null {
   const { group, slotIndex } = cursor ?? { group: 0, slotIndex: null };
-  if (shiftKey) return turned({ group, slotIndex }, TURNS[key]);
+  if (shiftKey) return rotateCursor({ group, slotIndex }, ROTATION_BY_KEY[key]);
   if (key === 'Home' || key === 'End')
     return { group: key === 'Home' ? 0 : groupCount - 1, slotIndex };
-  const step = STEPS[key];
-  return step ? { group: cursor ? beside(grid, group, step) : group, slotIndex } : null;
+  const step = GRID_STEP_BY_KEY[key];
+  return step ? { group: cursor ? adjacentGroup(grid, group, step) : group, slotIndex } : null;
 }
 
-function turned({ group, slotIndex }: FleetCursor, turn: number | undefined): FleetCursor | null {
-  if (turn === undefined) return null;
-  const stop = ((slotIndex ?? -1) + 1 + turn + STOPS) % STOPS;
-  return { group, slotIndex: stop === 0 ? null : stop - 1 };
+function rotateCursor(
+  { group, slotIndex }: FleetCursor,
+  direction: number | undefined,
+): FleetCursor | null {
+  if (direction === undefined) return null;
+  const position = ((slotIndex ?? -1) + 1 + direction + POSITIONS_PER_GROUP) % POSITIONS_PER_GROUP;
+  return { group, slotIndex: position === 0 ? null : position - 1 };
 }

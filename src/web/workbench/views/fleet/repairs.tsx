@@ -1,11 +1,11 @@
 import { formatShortDuration } from '../../../../graphics/scene/drawing/amount-words.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
-import { Note } from '../frame/panel.tsx';
+import { PanelNote } from '../frame/panel.tsx';
 
 interface SegmentRepair {
   readonly id: string;
   readonly percent: number;
-  readonly from: string;
+  readonly sourceLabel: string;
   readonly label: string;
 }
 
@@ -15,14 +15,14 @@ function activeRepairs({ groups, timeUs }: ClusterView): readonly SegmentRepair[
       if (replacement === null || replacement.hydrated) return [];
       const { segment, host, percent, source, doneAtUs } = replacement;
       const peer = segments.find((each) => each.id === source)?.host;
-      const rest =
+      const remainingText =
         doneAtUs === null ? '' : `, ${formatShortDuration(Math.max(0, doneAtUs - timeUs))} left`;
       return [
         {
           id: segment,
           percent,
-          from: peer ? `source: ${peer}` : 'waiting for a source',
-          label: `Copying PG ${id} segment ${slot} to ${host}: ${percent}%${rest}`,
+          sourceLabel: peer ? `source: ${peer}` : 'waiting for a source',
+          label: `Copying PG ${id} segment ${slot} to ${host}: ${percent}%${remainingText}`,
         },
       ];
     }),
@@ -30,16 +30,16 @@ function activeRepairs({ groups, timeUs }: ClusterView): readonly SegmentRepair[
 }
 
 /** Copies of segments on their way, with their sources. */
-export function Repairs({ view }: { readonly view: ClusterView }) {
+export function RepairProgressList({ view }: { readonly view: ClusterView }) {
   const repairs = activeRepairs(view);
   if (repairs.length === 0) return null;
   return (
     <section aria-label="Repairs in progress">
-      {repairs.map(({ id, percent, from, label }) => (
-        <Note key={id}>
+      {repairs.map(({ id, percent, sourceLabel, label }) => (
+        <PanelNote key={id}>
           <progress max={100} value={percent} aria-label={label} />
-          {`${label} (${from})`}
-        </Note>
+          {`${label} (${sourceLabel})`}
+        </PanelNote>
       ))}
     </section>
   );

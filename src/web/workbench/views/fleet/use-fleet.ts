@@ -9,10 +9,10 @@ import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import type { FleetScale } from '../../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { usePage } from '../../hooks/page.ts';
-import { type PagesOf, usePageOwners } from '../../hooks/use-page-owners.ts';
+import { type GroupPagesLookup, usePageOwners } from '../../hooks/use-page-owners.ts';
 
 /** All that a volume laid out by rule takes from the run: which hosts are away, which places count, what is mended. */
-const keyOf = (
+const fleetCacheKey = (
   { hosts, volume, groups }: ClusterView,
   size: number,
   repairs: RepairProgress,
@@ -26,26 +26,26 @@ const keyOf = (
   ].join(' ');
 
 /** Remembers the last fleet, as long as nothing in it has changed. */
-class FleetMemo {
+class FleetCache {
   #view: ClusterView | null = null;
   #scale: FleetScale = 'live';
   #key = '';
   #fleet: StorageFleet | null = null;
 
-  of(player: RunPlayer, scale: FleetScale, pages: PagesOf): StorageFleet {
+  get(player: RunPlayer, scale: FleetScale, pages: GroupPagesLookup): StorageFleet {
     const view = player.view();
     if (this.#fleet && view === this.#view && scale === this.#scale) return this.#fleet;
     this.#view = view;
     this.#scale = scale;
-    this.#fleet = scale === 'live' ? fleetFromView(view, pages) : this.#atScale(player, scale);
+    this.#fleet = scale === 'live' ? fleetFromView(view, pages) : this.#extrapolate(player, scale);
     return this.#fleet;
   }
 
-  #atScale(player: RunPlayer, size: number): StorageFleet {
+  #extrapolate(player: RunPlayer, size: number): StorageFleet {
     const view = player.view();
-    const done = player.run().interventions.filter(({ at }) => at.timeUs <= view.timeUs);
-    const repairs = computeRepairProgress(view, done);
-    const key = keyOf(view, size, repairs);
+    const applied = player.run().interventions.filter(({ at }) => at.timeUs <= view.timeUs);
+    const repairs = computeRepairProgress(view, applied);
+    const key = fleetCacheKey(view, size, repairs);
     if (this.#fleet?.extrapolated && key === this.#key) return this.#fleet;
     this.#key = key;
     return extrapolateFleet(view, size, repairs);
@@ -55,7 +55,7 @@ class FleetMemo {
 /** The fleet at the present moment; the same object for as long as nothing in it changes. */
 export function useFleet(scale: FleetScale): () => StorageFleet {
   const { player } = usePage();
-  const [memo] = useState(() => new FleetMemo());
+  const [cache] = useState(() => new FleetCache());
   const owners = usePageOwners();
-  return () => memo.of(player, scale, (group) => owners().groupPages(group));
+  return () => cache.get(player, scale, (group) => owners().groupPages(group));
 }

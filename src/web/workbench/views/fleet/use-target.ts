@@ -1,29 +1,29 @@
 import { useState } from 'react';
-import { useApp } from '../../hooks/page.ts';
-import { hostTarget, type LossTarget } from './targets.ts';
+import { useAppState } from '../../hooks/page.ts';
+import { hostLossTarget, type LossTarget } from './targets.ts';
 
 /** The nodes whose loss is considered. */
-export interface Target {
+export interface LossSelection {
   /** Those pointed at or chosen in this view, else a node that is so anywhere on the page: their copies are outlined. */
-  readonly shown: LossTarget | null;
-  point(target: LossTarget | null): void;
-  choose(target: LossTarget | null): void;
+  readonly active: LossTarget | null;
+  hover(target: LossTarget | null): void;
+  select(target: LossTarget | null): void;
   toggle(target: LossTarget): void;
 }
 
-export function useTarget(): Target {
-  const [pointed, point] = useState<LossTarget | null>(null);
-  const [selected, choose] = useState<LossTarget | null>(null);
-  const id = useApp(({ hover, selection }) =>
+export function useLossSelection(): LossSelection {
+  const [hovered, hover] = useState<LossTarget | null>(null);
+  const [selected, select] = useState<LossTarget | null>(null);
+  const id = useAppState(({ hover, selection }) =>
     hover?.kind === 'node' ? hover.id : selection?.kind === 'node' ? selection.id : null,
   );
-  const localTarget = pointed ?? selected;
+  const localTarget = hovered ?? selected;
   const toggle = (target: LossTarget): void =>
-    choose(selected?.name === target.name ? null : target);
+    select(selected?.name === target.name ? null : target);
   return {
-    shown: localTarget ?? (id === null ? null : hostTarget({ id })),
-    point,
-    choose,
+    active: localTarget ?? (id === null ? null : hostLossTarget({ id })),
+    hover,
+    select,
     toggle,
   };
 }

@@ -3,27 +3,27 @@ import { hostsInZone } from '../../../../analysis/history/fleet/fleet.ts';
 import { AZS, type Az } from '../../../../sim/aurora/volume/topology.ts';
 import styles from './fleet.module.css';
 import {
+  azPlusOneLossTarget,
   describeLossTarget,
-  hostTarget,
+  hostLossTarget,
   type LossTarget,
-  zoneAndNode,
-  zoneTarget,
+  zoneLossTarget,
 } from './targets.ts';
 
-interface WhatIfProps {
+interface LossTargetPickerProps {
   readonly fleet: StorageFleet;
   /** How many nodes of each zone are listed: those that the run has. */
-  readonly listed: number;
-  readonly shown: LossTarget | null;
+  readonly nodesPerZone: number;
+  readonly active: LossTarget | null;
   /** Something is pointed at, or nothing any more. */
-  onPoint(target: LossTarget | null): void;
-  onChoose(target: LossTarget): void;
+  onHover(target: LossTarget | null): void;
+  onSelect(target: LossTarget): void;
 }
 
 /** What the loss of each node or zone would leave. */
-export function WhatIf(props: WhatIfProps) {
-  const { fleet, listed } = props;
-  const worst = zoneAndNode(fleet);
+export function LossTargetPicker(props: LossTargetPickerProps) {
+  const { fleet, nodesPerZone } = props;
+  const azPlusOne = azPlusOneLossTarget(fleet);
   return (
     <div>
       <div
@@ -33,16 +33,20 @@ export function WhatIf(props: WhatIfProps) {
       >
         {AZS.map((az) => (
           <div key={az} className={styles['zone']}>
-            <TargetButton {...props} target={zoneTarget(fleet, az)} down={isDown(fleet, az)}>
+            <TargetButton
+              {...props}
+              target={zoneLossTarget(fleet, az)}
+              down={isZoneDown(fleet, az)}
+            >
               {`AZ ${az}`}
             </TargetButton>
             {hostsInZone(fleet, az)
-              .slice(0, listed)
+              .slice(0, nodesPerZone)
               .map((host) => (
                 <TargetButton
                   key={host.id}
                   {...props}
-                  target={hostTarget(host)}
+                  target={hostLossTarget(host)}
                   down={host.downReason !== null}
                 >
                   <span>{host.id}</span>
@@ -53,18 +57,18 @@ export function WhatIf(props: WhatIfProps) {
         ))}
       </div>
       <div className={styles['worst']}>
-        <TargetButton {...props} target={worst} down={false}>
-          {worst.name}
+        <TargetButton {...props} target={azPlusOne} down={false}>
+          {azPlusOne.name}
         </TargetButton>
       </div>
     </div>
   );
 }
 
-const isDown = (fleet: StorageFleet, az: Az): boolean =>
+const isZoneDown = (fleet: StorageFleet, az: Az): boolean =>
   hostsInZone(fleet, az).every(({ downReason }) => downReason !== null);
 
-interface TargetButtonProps extends WhatIfProps {
+interface TargetButtonProps extends LossTargetPickerProps {
   readonly target: LossTarget;
   readonly down: boolean;
   readonly children: React.ReactNode;
@@ -73,10 +77,10 @@ interface TargetButtonProps extends WhatIfProps {
 function TargetButton({
   fleet,
   target,
-  shown,
+  active,
   down,
-  onPoint,
-  onChoose,
+  onHover,
+  onSelect,
   children,
 }: TargetButtonProps) {
   return (
@@ -84,14 +88,14 @@ function TargetButton({
       type="button"
       className={styles['target']}
       aria-label={describeLossTarget(fleet, target)}
-      aria-pressed={shown?.name === target.name}
+      aria-pressed={active?.name === target.name}
       data-down={down || undefined}
       data-group={target.hosts.size > 1 || undefined}
-      onPointerEnter={() => onPoint(target)}
-      onPointerLeave={() => onPoint(null)}
-      onFocus={() => onPoint(target)}
-      onBlur={() => onPoint(null)}
-      onClick={() => onChoose(target)}
+      onPointerEnter={() => onHover(target)}
+      onPointerLeave={() => onHover(null)}
+      onFocus={() => onHover(target)}
+      onBlur={() => onHover(null)}
+      onClick={() => onSelect(target)}
     >
       {children}
     </button>

@@ -1,17 +1,17 @@
 import { useCommand } from '../../hooks/page.ts';
 import { Button } from '../../kit/button.tsx';
-import { Buttons } from './panel.tsx';
+import { ButtonGroup } from './panel.tsx';
 
 /** For whoever has neither wheel nor keys. */
-export function Closer() {
+export function ZoomButtons() {
   const commands = [useCommand('zoom-in'), useCommand('zoom-out'), useCommand('zoom-fit')];
   return (
-    <Buttons name="Zoom">
+    <ButtonGroup name="Zoom">
       {commands.map((command) => (
         <Button key={command.id} onClick={() => void command.run()}>
           {command.title()}
         </Button>
       ))}
-    </Buttons>
+    </ButtonGroup>
   );
 }

@@ -6,13 +6,13 @@ interface DataTableProps {
   readonly name?: string;
   /** What the table holds, in a sentence. */
   readonly caption: string;
-  readonly heads: readonly string[];
+  readonly headers: readonly string[];
   /** The first cell of each names its row. */
   readonly rows: readonly (readonly (string | number)[])[];
 }
 
 /** What a view draws, as a table. */
-export function DataTable({ name = 'Data table', caption, heads, rows }: DataTableProps) {
+export function DataTable({ name = 'Data table', caption, headers, rows }: DataTableProps) {
   return (
     <section className={styles['frame']} aria-label={name} tabIndex={0}>
       <table>
@@ -23,9 +23,9 @@ export function DataTable({ name = 'Data table', caption, heads, rows }: DataTab
         </caption>
         <thead>
           <tr>
-            {heads.map((head) => (
-              <th key={head} scope="col">
-                {head}
+            {headers.map((header) => (
+              <th key={header} scope="col">
+                {header}
               </th>
             ))}
           </tr>
@@ -35,7 +35,7 @@ export function DataTable({ name = 'Data table', caption, heads, rows }: DataTab
             <tr key={name}>
               <th scope="row">{name}</th>
               {cells.map((cell, i) => (
-                <td key={heads[i + 1]}>{cell}</td>
+                <td key={headers[i + 1]}>{cell}</td>
               ))}
             </tr>
           ))}

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { rect } from '../../../../graphics/scene/drawing/geometry.ts';
 import { createSceneLayers } from '../../../../graphics/scene/drawing/sheets.ts';
 import { testViewport } from '../../../../graphics/scene/texts.testkit.ts';
-import { differences } from './differences.ts';
+import { findDirtyLayers } from './differences.ts';
 
 function sceneOf({ groundX = 0, actorsX = 0, frontX = 0 }) {
   const { ground, actors, front, scene } = createSceneLayers(testViewport());
@@ -15,18 +15,25 @@ function sceneOf({ groundX = 0, actorsX = 0, frontX = 0 }) {
 const STILL = sceneOf({});
 
 it('has nothing painted of a scene that was drawn anew and is the same', () => {
-  expect(differences(STILL, sceneOf({}))).toEqual({ ground: false, actors: false, front: false });
+  expect(findDirtyLayers(STILL, sceneOf({}))).toEqual({
+    ground: false,
+    actors: false,
+    front: false,
+  });
 });
 
 it('finds one number that differs, in any layer', () => {
-  expect(differences(STILL, sceneOf({ groundX: 1 })).ground).toBe(true);
-  expect(differences(STILL, sceneOf({ actorsX: 1 })).actors).toBe(true);
-  expect(differences(STILL, sceneOf({ frontX: 1 }))).toMatchObject({ actors: false, front: true });
+  expect(findDirtyLayers(STILL, sceneOf({ groundX: 1 })).ground).toBe(true);
+  expect(findDirtyLayers(STILL, sceneOf({ actorsX: 1 })).actors).toBe(true);
+  expect(findDirtyLayers(STILL, sceneOf({ frontX: 1 }))).toMatchObject({
+    actors: false,
+    front: true,
+  });
 });
 
 it('leaves alone what stands beside a scrolling part, until that changes', () => {
   const scrollArea = rect(50, 0, 100, 100);
   const frontOf = (now: Parameters<typeof sceneOf>[0]) =>
-    differences(STILL, { ...sceneOf(now), scrollArea }).front;
+    findDirtyLayers(STILL, { ...sceneOf(now), scrollArea }).front;
   expect([frontOf({ actorsX: 1 }), frontOf({ actorsX: 1, frontX: 1 })]).toEqual([false, true]);
 });

@@ -1,14 +1,14 @@
-import { useApp, usePage, useView } from '../../hooks/page.ts';
-import { Setting } from './panel.tsx';
+import { useAppState, useClusterView, usePage } from '../../hooks/page.ts';
+import { SettingRow } from './panel.tsx';
 
 /** More are found by Search, or in the Fleet. */
 const MAX_LISTED_GROUPS = 64;
 
 /** Which protection group a view tells of, where there are several. */
-export function GroupChoice() {
+export function ProtectionGroupSelect() {
   const { store } = usePage();
-  const groups = useView()?.groups ?? [];
-  const focus = useApp((state) => (state.focusPinned ? state.focusGroup : 'newest'));
+  const groups = useClusterView()?.groups ?? [];
+  const focus = useAppState((state) => (state.focusPinned ? state.focusGroup : 'newest'));
   if (groups.length < 2) return null;
   const choose = (value: string): void =>
     store
@@ -16,7 +16,7 @@ export function GroupChoice() {
       .setFocusGroup(value === 'newest' ? null : value === 'all' ? 'all' : Number(value));
   const listed = groups.filter(({ id }) => id < MAX_LISTED_GROUPS || id === focus);
   return (
-    <Setting name="Protection group">
+    <SettingRow name="Protection group">
       <select value={focus} onChange={({ target }) => choose(target.value)}>
         <option value="newest">Last written</option>
         <option value="all">All</option>
@@ -26,6 +26,6 @@ export function GroupChoice() {
           </option>
         ))}
       </select>
-    </Setting>
+    </SettingRow>
   );
 }

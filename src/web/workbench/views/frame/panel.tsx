@@ -1,30 +1,30 @@
 import { Children, type ReactNode, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { useApp } from '../../hooks/page.ts';
-import inspector from '../../inspector/inspector.module.css';
+import { useAppState } from '../../hooks/page.ts';
+import inspectorStyles from '../../inspector/inspector.module.css';
 import { TermText } from '../../kit/term-text.tsx';
 import styles from './panel.module.css';
 
-interface Within {
+interface ChildrenProps {
   readonly children: ReactNode;
 }
 
 /** A view's figures and tools, in Inspect, below whatever is selected. */
-export function ViewPanel({ children }: Within) {
-  const place = useApp((state) => state.viewPanel);
-  return place && createPortal(children, place);
+export function ViewPanel({ children }: ChildrenProps) {
+  const container = useAppState((state) => state.viewPanel);
+  return container && createPortal(children, container);
 }
 
-export function Title({ children, more }: Within & { readonly more?: string }) {
+export function PanelTitle({ children, subtitle }: ChildrenProps & { readonly subtitle?: string }) {
   return (
     <h2 className={styles['title']}>
-      {children} {more ? <small>{more}</small> : null}
+      {children} {subtitle ? <small>{subtitle}</small> : null}
     </h2>
   );
 }
 
 /** A setting on a line of its own: its name, and at the right its field. */
-export function Setting({ name, children }: Within & { readonly name: string }) {
+export function SettingRow({ name, children }: ChildrenProps & { readonly name: string }) {
   return (
     // biome-ignore lint/a11y/noLabelWithoutControl: the field is among its children.
     <label className={styles['setting']}>
@@ -35,7 +35,7 @@ export function Setting({ name, children }: Within & { readonly name: string }) 
 }
 
 /** Buttons that belong together, as many in a row as fit. */
-export function Buttons({ name, children }: Within & { readonly name: string }) {
+export function ButtonGroup({ name, children }: ChildrenProps & { readonly name: string }) {
   return (
     <div className={styles['buttons']} role="group" aria-label={name}>
       {children}
@@ -44,15 +44,15 @@ export function Buttons({ name, children }: Within & { readonly name: string }) 
 }
 
 /** What is one press away. */
-export function Fold({
+export function CollapsibleSection({
   name,
-  startsOpen = false,
+  defaultOpen = false,
   children,
-}: Within & { readonly name: string; readonly startsOpen?: boolean }) {
-  const [isOpen, setOpen] = useState(startsOpen);
+}: ChildrenProps & { readonly name: string; readonly defaultOpen?: boolean }) {
+  const [isOpen, setOpen] = useState(defaultOpen);
   return (
     <details
-      className={inspector['more']}
+      className={inspectorStyles['more']}
       open={isOpen}
       onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
     >
@@ -63,7 +63,7 @@ export function Fold({
 }
 
 /** What a figure rests on, or what went wrong, in small letters. */
-export const Note = ({ children }: Within) => (
+export const PanelNote = ({ children }: ChildrenProps) => (
   <p className={styles['note']}>
     {Children.map(children, (child) =>
       typeof child === 'string' ? <TermText text={child} /> : child,

@@ -1,5 +1,5 @@
 import type { StallReport } from '../../../../scenario/links/stall-link.ts';
 
 /** Opens the run that stalled in an experiment. */
-export const StallLink = ({ stall }: { readonly stall: StallReport | undefined }) =>
+export const StalledRunLink = ({ stall }: { readonly stall: StallReport | undefined }) =>
   stall ? <a href={stall.link}>Open the stalled run</a> : null;

@@ -9,13 +9,13 @@ import {
   type Viewport,
 } from '../../../../graphics/scene/drawing/picture.ts';
 import { usePage } from '../../hooks/page.ts';
-import { useShowing } from '../../hooks/showing.ts';
-import { STILL, useCamera } from '../../hooks/use-camera.ts';
-import { useIntervene } from '../../hooks/use-perform.ts';
-import { differences } from './differences.ts';
+import { useViewExport } from '../../hooks/showing.ts';
+import { IDENTITY_TRANSFORM, useCamera } from '../../hooks/use-camera.ts';
+import { useApplyAct } from '../../hooks/use-perform.ts';
+import { findDirtyLayers } from './differences.ts';
 
 /** How a view is drawn. */
-export interface Drawing<P extends Picture> {
+export interface ViewDrawingProps<P extends Picture> {
   /** What the picture is, for those who do not see it. */
   readonly label: string;
   /** The present moment, seen through the camera where there is one. */
@@ -25,38 +25,38 @@ export interface Drawing<P extends Picture> {
   /** Whether what it draws has come to the present moment; without it, it always has. */
   isReady?(): boolean;
   /** What changes whenever the picture does, beside what `draw` closes over. */
-  stamp?(): unknown;
+  revision?(): unknown;
   /** With it the picture can be moved and enlarged, so many times at most in that much room. */
   maxZoom?(viewport: PictureSize): number;
   /** Where the camera is to be had, once it is there. */
   readonly camera?: RefObject<Camera | null>;
   /** Something was pressed; true when that was not meant to select it. */
-  onPress?(hitTarget: HitTarget): boolean;
+  onClick?(hitTarget: HitTarget): boolean;
 }
 
 /** A view's picture in its host. */
-export interface Hosted<P extends Picture> {
+export interface HostedPicture<P extends Picture> {
   host: PictureHost<HitTarget> | null;
   picture: P | null;
   transform: CameraTransform;
   /** Hears of a picture that is new for another reason than that the run has moved. */
-  redrawn(): void;
+  onRedraw(): void;
 }
 
 /** Shows a view by the picture host, anew whenever its stamp, its room or React has changed something. */
-export function useHost<P extends Picture>(
+export function usePictureHost<P extends Picture>(
   frame: RefObject<HTMLElement | null>,
-  drawing: Drawing<P>,
-): Hosted<P> {
+  drawing: ViewDrawingProps<P>,
+): HostedPicture<P> {
   const { player, store } = usePage();
-  const intervene = useIntervene();
+  const intervene = useApplyAct();
   const latest = useRef(drawing);
   latest.current = drawing;
-  const [hosted] = useState<Hosted<P>>({
+  const [hosted] = useState<HostedPicture<P>>({
     host: null,
     picture: null,
-    transform: STILL,
-    redrawn() {},
+    transform: IDENTITY_TRANSFORM,
+    onRedraw() {},
   });
   const [size, setSize] = useState<PictureSize | null>(null);
   useLayoutEffect(() => {
@@ -67,7 +67,7 @@ export function useHost<P extends Picture>(
       openMenu: (subject) => store.getState().openMenu(subject),
       activate: (hitTarget) => {
         if (hitTarget.action?.act) intervene(hitTarget.action.act);
-        else if (!latest.current.onPress?.(hitTarget) && hitTarget.entity)
+        else if (!latest.current.onClick?.(hitTarget) && hitTarget.entity)
           store.getState().select(hitTarget.entity);
       },
     });
@@ -80,44 +80,50 @@ export function useHost<P extends Picture>(
   }, [frame, hosted, store, intervene]);
   useLayoutEffect(() => {
     if (!size) return;
-    let stamp = drawing.stamp?.();
+    let revision = drawing.revision?.();
     paint(hosted, drawing);
-    hosted.redrawn();
+    hosted.onRedraw();
     return player.subscribe(() => {
-      const now = drawing.stamp?.();
-      if (now !== stamp) paint(hosted, drawing);
-      stamp = now;
+      const nextRevision = drawing.revision?.();
+      if (nextRevision !== revision) paint(hosted, drawing);
+      revision = nextRevision;
     });
   });
   const frameRequest = useRef(0);
   useCamera(frame, {
     viewport: size,
     maxZoom: (size && drawing.maxZoom?.(size)) ?? null,
-    handle: drawing.camera,
+    cameraRef: drawing.camera,
     // The picture is drawn anew through it, once a frame.
-    moved(transform) {
+    onTransform(transform) {
       hosted.transform = transform;
       cancelAnimationFrame(frameRequest.current);
       frameRequest.current = requestAnimationFrame(() => paint(hosted, latest.current));
     },
   });
-  useShowing(
+  useViewExport(
     ({ theme, size }) => {
       if (!hosted.host || !hosted.picture) return null;
       const { draw, print = draw } = latest.current;
-      const here = { ...hosted.host.viewport, theme };
-      if (!size) return print(here, hosted.transform).scene;
-      return print({ ...here, widthPx: size.width, heightPx: size.height }, STILL).scene;
+      const screenViewport = { ...hosted.host.viewport, theme };
+      if (!size) return print(screenViewport, hosted.transform).scene;
+      return print(
+        { ...screenViewport, widthPx: size.width, heightPx: size.height },
+        IDENTITY_TRANSFORM,
+      ).scene;
     },
     () => latest.current.isReady?.() ?? true,
   );
   return hosted;
 }
 
-function paint<P extends Picture>(hosted: Hosted<P>, { draw, label }: Drawing<P>): void {
+function paint<P extends Picture>(
+  hosted: HostedPicture<P>,
+  { draw, label }: ViewDrawingProps<P>,
+): void {
   hosted.host?.show((viewport) => {
     const picture = draw(viewport, hosted.transform);
-    const dirty = hosted.picture && differences(hosted.picture.scene, picture.scene);
+    const dirty = hosted.picture && findDirtyLayers(hosted.picture.scene, picture.scene);
     hosted.picture = picture;
     // Marks are too many for a button each: arrow keys read them. What acts on the run has one.
     const hitTargets = picture.hitTargets.filter(({ action }) => action);

@@ -12,20 +12,25 @@ import {
   hitTargetAt,
   type Picture,
 } from '../../../../graphics/scene/drawing/picture.ts';
-import { usePage, useSummary } from '../../hooks/page.ts';
-import { type Dragged, useDrag, useLeaving, useWheel } from './gestures.ts';
-import { type Drawing, type Hosted, useHost } from './use-host.ts';
+import { usePage, useRunSummary } from '../../hooks/page.ts';
+import {
+  type PanHandler,
+  useDragToPan,
+  usePointerDownOutside,
+  useWheelPanZoom,
+} from './gestures.ts';
+import { type HostedPicture, usePictureHost, type ViewDrawingProps } from './use-host.ts';
 import styles from './view-picture.module.css';
 
-interface ViewPictureProps<P extends Picture> extends Drawing<P> {
+interface ViewCanvasProps<P extends Picture> extends ViewDrawingProps<P> {
   /** What keys do on it. */
   readonly hint: string;
   /** What keys have gone to, in words; null for nothing. */
-  readonly reading: string | null;
+  readonly readout: string | null;
   /** A key pressed on the picture; true when it meant something. */
   onKey(event: KeyboardEvent, picture: P): boolean;
   /** What is pointed at now; null for nothing. */
-  onPoint?(hitTarget: HitTarget | null): void;
+  onHover?(hitTarget: HitTarget | null): void;
   /** The picture was dragged or wheeled so far towards later; pictures without it stay where they are. */
   onPan?(dxPx: number, picture: P): void;
   /** The wheel was turned with Control: 1 asks for more of less, −1 for less of more. */
@@ -35,40 +40,47 @@ interface ViewPictureProps<P extends Picture> extends Drawing<P> {
 }
 
 /** What is read out stands at the top, clear of any axis, unless it would cover what it is about. */
-const READING_PX = 96;
+const READOUT_HEIGHT_PX = 96;
 
 /** The picture of a view. Pointing at something reads it out; pressing selects it. */
-export function ViewPicture<P extends Picture>(props: ViewPictureProps<P>) {
+export function ViewCanvas<P extends Picture>(props: ViewCanvasProps<P>) {
   const { store } = usePage();
   const frame = useRef<HTMLDivElement>(null);
-  const hosted = useHost(frame, props);
-  const [pointed, setPointed] = useState<HitTarget | null>(null);
+  const hosted = usePictureHost(frame, props);
+  const [hovered, setHovered] = useState<HitTarget | null>(null);
   // What a finger has touched stays to be read, but not over another picture.
   const [label, setLabel] = useState(props.label);
   if (label !== props.label) {
     setLabel(props.label);
-    setPointed(null);
+    setHovered(null);
   }
-  const pan: Dragged = (dxPx) => hosted.picture && props.onPan?.(dxPx, hosted.picture);
-  const drag = useDrag(props.onPan ? pan : null);
-  useWheel(frame, props.onPan ? { pan, zoom: (direction) => props.onZoom?.(direction) } : null);
-  const point = (hitTarget: HitTarget | null): void => {
-    setPointed((old) => (old?.id === hitTarget?.id ? old : hitTarget));
-    if (hitTarget?.id !== pointed?.id) props.onPoint?.(hitTarget);
+  const pan: PanHandler = (dxPx) => hosted.picture && props.onPan?.(dxPx, hosted.picture);
+  const drag = useDragToPan(props.onPan ? pan : null);
+  useWheelPanZoom(
+    frame,
+    props.onPan ? { pan, zoom: (direction) => props.onZoom?.(direction) } : null,
+  );
+  const hover = (hitTarget: HitTarget | null): void => {
+    setHovered((old) => (old?.id === hitTarget?.id ? old : hitTarget));
+    if (hitTarget?.id !== hovered?.id) props.onHover?.(hitTarget);
     store.getState().setHover(hitTarget?.entity ?? null);
   };
-  useLeaving(frame, pointed && (() => point(null)));
-  const at = ({ currentTarget, clientX, clientY }: PointerEvent<HTMLElement>): HitTarget | null => {
+  usePointerDownOutside(frame, hovered && (() => hover(null)));
+  const hitTest = ({
+    currentTarget,
+    clientX,
+    clientY,
+  }: PointerEvent<HTMLElement>): HitTarget | null => {
     const { left, top } = currentTarget.getBoundingClientRect();
     return hosted.picture && hitTargetAt(hosted.picture, clientX - left, clientY - top);
   };
   const onKey = (event: KeyboardEvent): void => {
     if (event.target !== event.currentTarget || !hosted.picture) return;
     // What keys go to is read, wherever the pointer rests.
-    if (pointed) point(null);
+    if (hovered) hover(null);
     if (props.onKey(event, hosted.picture)) event.preventDefault();
   };
-  const reading = pointed?.name ?? props.reading;
+  const readout = hovered?.name ?? props.readout;
   return (
     <div className={styles['picture']}>
       <div
@@ -81,21 +93,21 @@ export function ViewPicture<P extends Picture>(props: ViewPictureProps<P>) {
         data-keys="stage"
         tabIndex={0}
         onKeyDown={onKey}
-        onPointerDown={drag.begin}
-        onPointerMove={(event) => drag.move(event) || point(at(event))}
+        onPointerDown={drag.start}
+        onPointerMove={(event) => drag.move(event) || hover(hitTest(event))}
         // A finger leaves as it is lifted: what it has touched stays to be read.
-        onPointerLeave={({ pointerType }) => pointerType === 'touch' || point(null)}
+        onPointerLeave={({ pointerType }) => pointerType === 'touch' || hover(null)}
         onPointerCancel={drag.end}
-        onPointerUp={(event) => drag.end() || point(at(event))}
+        onPointerUp={(event) => drag.end() || hover(hitTest(event))}
       />
       <p
         className={styles['reading']}
         id="view-reading"
-        aria-live={pointed ? 'off' : 'polite'}
-        data-low={(pointed !== null && pointed.y + pointed.h < READING_PX) || undefined}
-        data-hint={reading === null || undefined}
+        aria-live={hovered ? 'off' : 'polite'}
+        data-low={(hovered !== null && hovered.y + hovered.h < READOUT_HEIGHT_PX) || undefined}
+        data-hint={readout === null || undefined}
       >
-        {reading ?? props.hint}
+        {readout ?? props.hint}
       </p>
       <PictureConsumer hosted={hosted} render={props.children} />
     </div>
@@ -103,16 +115,16 @@ export function ViewPicture<P extends Picture>(props: ViewPictureProps<P>) {
 }
 
 interface PictureConsumerProps<P extends Picture> {
-  readonly hosted: Hosted<P>;
-  readonly render: ViewPictureProps<P>['children'];
+  readonly hosted: HostedPicture<P>;
+  readonly render: ViewCanvasProps<P>['children'];
 }
 
 /** Follows the picture as often as React shows the run, not with every frame. */
 function PictureConsumer<P extends Picture>({ hosted, render }: PictureConsumerProps<P>) {
-  useSummary((summary) => summary);
+  useRunSummary((summary) => summary);
   const [, forceUpdate] = useReducer((times: number) => times + 1, 0);
   useLayoutEffect(() => {
-    hosted.redrawn = forceUpdate;
+    hosted.onRedraw = forceUpdate;
   }, [hosted]);
   return hosted.picture && render?.(hosted.picture);
 }

@@ -1,14 +1,14 @@
 import type { HitTarget } from '../../../../graphics/scene/drawing/picture.ts';
 
-type Move = (at: number, last: number) => number;
+type IndexStep = (index: number, last: number) => number;
 
-const onward: Move = (at, last) => Math.min(last, at + 1);
-const back: Move = (at) => Math.max(0, at - 1);
-const MOVES: Readonly<Record<string, Move>> = {
-  ArrowRight: onward,
-  ArrowDown: onward,
-  ArrowLeft: back,
-  ArrowUp: back,
+const nextIndex: IndexStep = (index, last) => Math.min(last, index + 1);
+const previousIndex: IndexStep = (index) => Math.max(0, index - 1);
+const STEP_BY_KEY: Readonly<Record<string, IndexStep>> = {
+  ArrowRight: nextIndex,
+  ArrowDown: nextIndex,
+  ArrowLeft: previousIndex,
+  ArrowUp: previousIndex,
   Home: () => 0,
   End: (_, last) => last,
 };
@@ -16,10 +16,10 @@ const MOVES: Readonly<Record<string, Move>> = {
 /** Where a key leads from one mark of a picture; undefined for a key that leads nowhere. */
 export function nextChartTargetForKey<S extends HitTarget>(
   key: string,
-  from: string | null,
+  currentId: string | null,
   targets: readonly S[],
 ): S | undefined {
-  const at = targets.findIndex(({ id }) => id === from);
-  const to = MOVES[key]?.(at, targets.length - 1);
+  const index = targets.findIndex(({ id }) => id === currentId);
+  const to = STEP_BY_KEY[key]?.(index, targets.length - 1);
   return to === undefined ? undefined : targets[to];
 }

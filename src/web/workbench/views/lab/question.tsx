@@ -3,13 +3,13 @@ import type { CrossCheck } from '../../../../analysis/experiments/checks/cross-c
 import type { ExperimentState } from '../../../../analysis/experiments/study.ts';
 import type { ViewAction } from '../../../../app/store/look.ts';
 import type { StallReport } from '../../../../scenario/links/stall-link.ts';
-import { StudyProgress } from '../../kit/progress.tsx';
+import { ExperimentProgress } from '../../kit/progress.tsx';
 import { TermText } from '../../kit/term-text.tsx';
-import { Fold, Note, ViewPanel } from '../frame/panel.tsx';
+import { CollapsibleSection, PanelNote, ViewPanel } from '../frame/panel.tsx';
 import { PublishCaption } from '../frame/says.ts';
-import { StallLink } from '../frame/stall-link.tsx';
+import { StalledRunLink } from '../frame/stall-link.tsx';
 import styles from './lab.module.css';
-import { useVerdict } from './use-answer.ts';
+import { useExportableFinding } from './use-answer.ts';
 
 interface ExperimentLayoutProps {
   /** The question, as a person would ask it. */
@@ -17,7 +17,7 @@ interface ExperimentLayoutProps {
   /** The answer as a sentence, as far as it is known. */
   readonly answer: string;
   /** There is no answer yet, and one will come by itself. */
-  readonly isAwaited?: boolean;
+  readonly isPending?: boolean;
   /** What begins or ends the search for it. */
   readonly action: ViewAction | null;
   /** How far that search is, or what kept it from going on. */
@@ -25,8 +25,8 @@ interface ExperimentLayoutProps {
   readonly problem: string | null;
   readonly stall?: StallReport | undefined;
   /** How much was tried, and what is assumed. */
-  readonly tried: string;
-  readonly assumes?: string;
+  readonly sampleText: string;
+  readonly assumptions?: string;
   /** Null while there is nothing to check. */
   readonly check: CrossCheck | null;
   readonly settings: ReactNode;
@@ -34,7 +34,7 @@ interface ExperimentLayoutProps {
   readonly children: ReactNode;
 }
 
-const VERDICTS: Readonly<Record<CrossCheck['verdict'], string>> = {
+const CROSS_CHECK_LABELS: Readonly<Record<CrossCheck['verdict'], string>> = {
   agrees: 'Cross-check agrees',
   differs: 'Cross-check disagrees',
   none: 'No cross-check',
@@ -45,25 +45,28 @@ export function ExperimentLayout(props: ExperimentLayoutProps) {
   const {
     question,
     answer,
-    isAwaited = false,
+    isPending = false,
     action,
     progress,
     problem,
-    tried,
-    assumes = '',
+    sampleText,
+    assumptions = '',
     check,
   } = props;
-  useVerdict(() => ({ summary: `${question} ${answer}`, note: `${tried} ${assumes}`.trim() }));
+  useExportableFinding(() => ({
+    summary: `${question} ${answer}`,
+    note: `${sampleText} ${assumptions}`.trim(),
+  }));
   return (
-    <div className={styles['question']} aria-busy={isAwaited}>
+    <div className={styles['question']} aria-busy={isPending}>
       <header>
         <h2>
           <TermText text={question} />
         </h2>
-        {progress ?? <p>{tried}</p>}
+        {progress ?? <p>{sampleText}</p>}
         {problem === null ? null : (
           <p role="alert">
-            {problem} <StallLink stall={props.stall} />
+            {problem} <StalledRunLink stall={props.stall} />
           </p>
         )}
       </header>
@@ -71,37 +74,37 @@ export function ExperimentLayout(props: ExperimentLayoutProps) {
       <PublishCaption text={answer} action={action} />
       <ViewPanel>
         <div>{props.settings}</div>
-        {check || assumes ? (
-          <Fold name={check ? VERDICTS[check.verdict] : 'Assumptions'}>
-            {check ? <Note>{check.says}</Note> : null}
-            {assumes ? <Note>{assumes}</Note> : null}
-          </Fold>
+        {check || assumptions ? (
+          <CollapsibleSection name={check ? CROSS_CHECK_LABELS[check.verdict] : 'Assumptions'}>
+            {check ? <PanelNote>{check.says}</PanelNote> : null}
+            {assumptions ? <PanelNote>{assumptions}</PanelNote> : null}
+          </CollapsibleSection>
         ) : null}
       </ViewPanel>
     </div>
   );
 }
 
-interface Studied {
+interface ExperimentControls {
   readonly state: ExperimentState<unknown, unknown>;
   /** Says what a press begins; null where nothing is left to try. */
   readonly startLabel: string | null;
-  begin(): void;
+  start(): void;
   stop(): void;
 }
 
 /** What begins and stops a study, and how far it is. */
-export function studied({ state, startLabel, begin, stop }: Studied) {
+export function experimentStatusProps({ state, startLabel, start, stop }: ExperimentControls) {
   const { isRunning, error, stall } = state;
   if (!isRunning)
     return {
-      action: startLabel === null ? null : { label: startLabel, run: begin },
+      action: startLabel === null ? null : { label: startLabel, run: start },
       problem: error,
       stall,
     };
   const progress = (
     <p>
-      <StudyProgress part="run" state={state} />
+      <ExperimentProgress unit="run" state={state} />
     </p>
   );
   return { action: { label: 'Stop', run: stop }, problem: error, progress };

@@ -1,24 +1,28 @@
 import { useEffect, useRef } from 'react';
-import type { LabFinding, OfferedRows, Showing } from '../../hooks/offer.ts';
+import type { ExportableTable, LabConclusion, ViewExportRegistry } from '../../hooks/offer.ts';
 import { usePage } from '../../hooks/page.ts';
 
 /** Offers something of the answer on screen for as long as it is there. */
-function useOffered<K extends 'answer' | 'verdict'>(what: K, make: NonNullable<Showing[K]>): void {
-  const { showing } = usePage();
-  const latest = useRef(make);
-  latest.current = make;
+function useExportProvider<K extends 'answer' | 'verdict'>(
+  key: K,
+  getValue: NonNullable<ViewExportRegistry[K]>,
+): void {
+  const { viewExports } = usePage();
+  const latest = useRef(getValue);
+  latest.current = getValue;
   useEffect(() => {
-    const offered = (() => latest.current()) as Showing[K];
-    showing[what] = offered;
+    const provider = (() => latest.current()) as ViewExportRegistry[K];
+    viewExports[key] = provider;
     return () => {
-      if (showing[what] === offered) showing[what] = null as Showing[K];
+      if (viewExports[key] === provider) viewExports[key] = null as ViewExportRegistry[K];
     };
-  }, [showing, what]);
+  }, [viewExports, key]);
 }
 
 /** Offers the answer as data, for files; null while there is none. */
-export const useExportableRows = (make: () => OfferedRows | null): void =>
-  useOffered('answer', make);
+export const useExportableRows = (getValue: () => ExportableTable | null): void =>
+  useExportProvider('answer', getValue);
 
 /** Offers question and answer in words. */
-export const useVerdict = (make: () => LabFinding): void => useOffered('verdict', make);
+export const useExportableFinding = (getValue: () => LabConclusion): void =>
+  useExportProvider('verdict', getValue);

@@ -4,22 +4,26 @@ import type { Position } from '../../../../sim/engine/time.ts';
 import { usePage } from '../../hooks/page.ts';
 
 /** Runs that the laboratory has opened: whoever comes back from one means the run before. */
-const opened = new WeakSet<Run>();
+const runsOpenedFromLab = new WeakSet<Run>();
 
-interface Excursion {
+interface RunOpener {
   /** The present run is one that the laboratory has opened, and nothing was done to it. */
-  readonly isAway: boolean;
+  readonly isLabRunOpen: boolean;
   /** Shows a moment of a run in another view. Undo leads back to the run before. */
-  open(run: Run, at: Position, how: { readonly tab: ViewTab; readonly toastText: string }): void;
+  open(
+    run: Run,
+    at: Position,
+    options: { readonly tab: ViewTab; readonly toastText: string },
+  ): void;
 }
 
 /** From an answer to a moment of the run that it rests on. */
-export function useExcursion(): Excursion {
+export function useRunOpener(): RunOpener {
   const { player, store } = usePage();
   return {
-    isAway: opened.has(player.run()),
+    isLabRunOpen: runsOpenedFromLab.has(player.run()),
     open: (run, at, { tab, toastText }) => {
-      opened.add(run);
+      runsOpenedFromLab.add(run);
       player.pause();
       if (player.run() === run) player.seek(at);
       else player.replaceRun(run, at);

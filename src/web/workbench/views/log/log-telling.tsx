@@ -2,15 +2,15 @@ import { min } from 'd3-array';
 import type { LogPicture } from '../../../../graphics/scene/log/log-picture.ts';
 import type { LogLayout } from '../../../../graphics/scene/log/plan.ts';
 import { runningReplicas } from '../../../../status/components/machines.ts';
-import { useHelp } from '../../hooks/use-help.ts';
-import { useIntervene } from '../../hooks/use-perform.ts';
-import type { Fact } from '../../inspector/facts/fact.ts';
-import { newestChange, safeUpTo } from '../../inspector/facts/facts-of-volume.ts';
-import { Figures } from '../../inspector/facts/figures.tsx';
-import { lsnText } from '../../kit/format.ts';
-import { Closer } from '../frame/closer.tsx';
-import { GroupChoice } from '../frame/group-choice.tsx';
-import { Fold, Title, ViewPanel } from '../frame/panel.tsx';
+import { useSuggestedAction } from '../../hooks/use-help.ts';
+import { useApplyAct } from '../../hooks/use-perform.ts';
+import type { InspectorFact } from '../../inspector/facts/fact.ts';
+import { durableLsnFact, latestLsnFact } from '../../inspector/facts/facts-of-volume.ts';
+import { KeyFigures } from '../../inspector/facts/figures.tsx';
+import { formatLsn } from '../../kit/format.ts';
+import { ZoomButtons } from '../frame/closer.tsx';
+import { ProtectionGroupSelect } from '../frame/group-choice.tsx';
+import { CollapsibleSection, PanelTitle, ViewPanel } from '../frame/panel.tsx';
 import { PublishCaption } from '../frame/says.ts';
 
 /** Further replicas are among the points that are folded away. */
@@ -22,65 +22,70 @@ export function LogViewPanel({
 }: {
   readonly picture: LogPicture;
 }) {
-  const help = useHelp();
-  const intervene = useIntervene();
+  const suggestedAction = useSuggestedAction();
+  const intervene = useApplyAct();
   const { view } = layout;
   const readers = runningReplicas(view).map(({ id, readPoint }) =>
-    point(`${id} read point`, readPoint),
+    lsnFact(`${id} read point`, readPoint),
   );
   const range = view.volume.ranges.at(-1);
   const annulled = range
     ? [{ label: 'Truncated LSNs', value: `${range.above + 1}–${range.upTo}` }]
     : [];
   // A gap is what there is to see here, and one lost message makes it.
-  const victim = layout.tracks.at(-2)?.segmentOf(layout.groups[0]?.id ?? 0);
-  const lose = victim && {
-    label: `Drop a message to ${victim.host}`,
-    run: () => intervene({ op: 'drop-next', target: victim.id }),
+  const dropTarget = layout.tracks.at(-2)?.segmentOf(layout.groups[0]?.id ?? 0);
+  const dropAction = dropTarget && {
+    label: `Drop a message to ${dropTarget.host}`,
+    run: () => intervene({ op: 'drop-next', target: dropTarget.id }),
   };
   return (
     <>
-      <PublishCaption text={description} action={help ?? lose ?? null} />
+      <PublishCaption text={description} action={suggestedAction ?? dropAction ?? null} />
       <ViewPanel>
-        <Title>Redo log</Title>
-        <Figures
+        <PanelTitle>Redo log</PanelTitle>
+        <KeyFigures
           facts={[
-            newestChange(view),
-            safeUpTo(view),
+            latestLsnFact(view),
+            durableLsnFact(view),
             ...readers.slice(0, MAX_LISTED_REPLICAS),
             ...annulled,
           ]}
         />
-        <GroupChoice />
-        <Fold name="More">
-          <MorePoints plan={layout} readers={readers.slice(MAX_LISTED_REPLICAS)} />
-          <Closer />
-        </Fold>
+        <ProtectionGroupSelect />
+        <CollapsibleSection name="More">
+          <AdditionalLsnFacts plan={layout} replicaFacts={readers.slice(MAX_LISTED_REPLICAS)} />
+          <ZoomButtons />
+        </CollapsibleSection>
       </ViewPanel>
     </>
   );
 }
 
-const point = (label: string, lsn: number): Fact => ({ label, value: lsnText(lsn) });
+const lsnFact = (label: string, lsn: number): InspectorFact => ({ label, value: formatLsn(lsn) });
 
-function MorePoints({
+function AdditionalLsnFacts({
   plan,
-  readers,
+  replicaFacts,
 }: {
   readonly plan: LogLayout;
-  readonly readers: readonly Fact[];
+  readonly replicaFacts: readonly InspectorFact[];
 }) {
   const { groups, view } = plan;
-  const [only] = groups.length === 1 ? groups : [];
+  const [onlyGroup] = groups.length === 1 ? groups : [];
   const floor = min(groups, ({ segments }) => min(segments, (segment) => segment.floor));
   const facts = [
-    ...readers,
-    ...(only
-      ? [{ ...point(`PG ${only.id} complete LSN (PGCL)`, only.pgcl), term: 'PGCL' as const }]
+    ...replicaFacts,
+    ...(onlyGroup
+      ? [
+          {
+            ...lsnFact(`PG ${onlyGroup.id} complete LSN (PGCL)`, onlyGroup.pgcl),
+            term: 'PGCL' as const,
+          },
+        ]
       : []),
-    { ...point('Volume complete LSN (VCL)', view.volume.vcl), term: 'VCL' as const },
-    { ...point('Min read point (PGMRPL)', view.volume.pgmrpl), term: 'PGMRPL' as const },
-    point('Garbage-collected up to', floor ?? 0),
+    { ...lsnFact('Volume complete LSN (VCL)', view.volume.vcl), term: 'VCL' as const },
+    { ...lsnFact('Min read point (PGMRPL)', view.volume.pgmrpl), term: 'PGMRPL' as const },
+    lsnFact('Garbage-collected up to', floor ?? 0),
   ];
-  return <Figures facts={facts} />;
+  return <KeyFigures facts={facts} />;
 }

@@ -9,69 +9,77 @@ import {
   MAX_COLUMN_PX,
   MIN_COLUMN_PX,
 } from '../../../../graphics/scene/log/plan.ts';
-import { useApp, usePage } from '../../hooks/page.ts';
-import { useZoomable } from '../../hooks/use-zoomable.ts';
-import { ViewPicture } from '../frame/view-picture.tsx';
+import { useAppState, usePage } from '../../hooks/page.ts';
+import { useRegisterZoomTarget } from '../../hooks/use-zoomable.ts';
+import { ViewCanvas } from '../frame/view-picture.tsx';
 import { LogViewPanel } from './log-telling.tsx';
-import { useLog } from './use-log.ts';
+import { useLogHistory } from './use-log.ts';
 
-const ZOOM = 1.25;
+const ZOOM_FACTOR = 1.25;
 const PAGE_COLUMNS = 10;
-const HINT = 'Arrow keys move between records, Enter selects one, and + and − zoom.';
+const KEYBOARD_HINT = 'Arrow keys move between records, Enter selects one, and + and − zoom.';
 
-type Cursor = NonNullable<LogDisplayOptions['cursor']>;
+type LogCursor = NonNullable<LogDisplayOptions['cursor']>;
 
-const lsnOf = (selection: EntityRef | null): number | null =>
+const recordLsnOf = (selection: EntityRef | null): number | null =>
   selection?.kind === 'record' ? Number(selection.id) : null;
 
 /** The log on the rulers of its copies. Follows the newest record until somebody reads further back. */
 export function LogView() {
   const { player, store } = usePage();
-  const log = useLog();
-  const group = useApp((state) => state.focusGroup);
-  const selected = useApp((state) => lsnOf(state.selection));
-  const hovered = useApp((state) => lsnOf(state.hover));
+  const getLog = useLogHistory();
+  const group = useAppState((state) => state.focusGroup);
+  const selected = useAppState((state) => recordLsnOf(state.selection));
+  const hovered = useAppState((state) => recordLsnOf(state.hover));
   const [columnPx, setColumnPx] = useState<number | null>(null);
-  const shownPx = useRef(0);
-  const [back, setBack] = useState(0);
-  const [cursor, setCursor] = useState<Cursor | null>(null);
-  const [reading, setReading] = useState<string | null>(null);
+  const renderedColumnPx = useRef(0);
+  const [scrollBack, setScrollBack] = useState(0);
+  const [cursor, setCursor] = useState<LogCursor | null>(null);
+  const [readout, setReadout] = useState<string | null>(null);
 
-  const moveTo = (plan: LogLayout, requested: Cursor): void => {
+  const moveTo = (plan: LogLayout, requested: LogCursor): void => {
     const { columns, tracks, from, to } = plan;
     const column = clamp(requested.column, 0, columns.length - 1);
     const row = clamp(requested.row, 0, tracks.length - 1);
     setCursor({ row, column });
-    setReading(describeLogCursor(plan, row, column));
-    if (column < from) setBack(Math.max(0, columns.length - column - (to - from)));
-    if (column >= to) setBack(columns.length - column - 1);
+    setReadout(describeLogCursor(plan, row, column));
+    if (column < from) setScrollBack(Math.max(0, columns.length - column - (to - from)));
+    if (column >= to) setScrollBack(columns.length - column - 1);
   };
   const onKey = ({ key }: KeyboardEvent, { layout }: LogPicture): boolean => {
-    const here = cursor ?? { row: 0, column: layout.to - 1 };
-    const to = MOVES[key]?.(here, layout);
-    if (to) moveTo(layout, cursor ? to : here);
-    const column = layout.columns[here.column];
+    const current = cursor ?? { row: 0, column: layout.to - 1 };
+    const to = MOVE_BY_KEY[key]?.(current, layout);
+    if (to) moveTo(layout, cursor ? to : current);
+    const column = layout.columns[current.column];
     if (key === 'Enter' && column?.kind === 'record')
       store.getState().select({ kind: 'record', id: String(column.entry.lsn) });
     if (key === 'Escape') {
       setCursor(null);
-      setReading(null);
+      setReadout(null);
     }
     return to !== undefined || key === 'Enter';
   };
-  const widen = (direction: 1 | -1): void =>
-    setColumnPx(clamp(shownPx.current * ZOOM ** direction, MIN_COLUMN_PX, MAX_COLUMN_PX));
-  useZoomable({ zoomIn: () => widen(1), zoomOut: () => widen(-1), fit: () => setColumnPx(null) });
+  const zoom = (direction: 1 | -1): void =>
+    setColumnPx(
+      clamp(renderedColumnPx.current * ZOOM_FACTOR ** direction, MIN_COLUMN_PX, MAX_COLUMN_PX),
+    );
+  useRegisterZoomTarget({
+    zoomIn: () => zoom(1),
+    zoomOut: () => zoom(-1),
+    fit: () => setColumnPx(null),
+  });
   return (
-    <ViewPicture<LogPicture>
+    <ViewCanvas<LogPicture>
       label="Log: the redo records on each segment, in LSN order"
-      hint={HINT}
-      reading={reading}
-      stamp={() => player.count()}
+      hint={KEYBOARD_HINT}
+      readout={readout}
+      revision={() => player.count()}
       onKey={onKey}
-      onZoom={widen}
+      onZoom={zoom}
       onPan={(dxPx, { layout: { columns, from, to } }) =>
-        setBack((now) => clamp(now - dxPx / shownPx.current, 0, columns.length - (to - from)))
+        setScrollBack((previous) =>
+          clamp(previous - dxPx / renderedColumnPx.current, 0, columns.length - (to - from)),
+        )
       }
       draw={(viewport) => {
         const display = {
@@ -79,20 +87,20 @@ export function LogView() {
           selected,
           hovered,
           columnPx,
-          scrollColumns: Math.round(back),
+          scrollColumns: Math.round(scrollBack),
           cursor,
         };
-        const picture = renderLogPicture(player.view(), log().entries, display, viewport);
-        shownPx.current = picture.layout.columnPx;
+        const picture = renderLogPicture(player.view(), getLog().entries, display, viewport);
+        renderedColumnPx.current = picture.layout.columnPx;
         return picture;
       }}
     >
       {(picture) => <LogViewPanel picture={picture} />}
-    </ViewPicture>
+    </ViewCanvas>
   );
 }
 
-const MOVES: Readonly<Record<string, (from: Cursor, plan: LogLayout) => Cursor>> = {
+const MOVE_BY_KEY: Readonly<Record<string, (from: LogCursor, plan: LogLayout) => LogCursor>> = {
   ArrowLeft: ({ row, column }) => ({ row, column: column - 1 }),
   ArrowRight: ({ row, column }) => ({ row, column: column + 1 }),
   ArrowUp: ({ row, column }) => ({ row: row - 1, column }),

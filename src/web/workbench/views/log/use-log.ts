@@ -4,7 +4,7 @@ import { IncrementalRunReader } from '../../../../app/reading/run-reader.ts';
 import { usePage } from '../../hooks/page.ts';
 
 /** What the log has to say up to now, read on as the run goes on. */
-export function useLog(): () => LogHistory {
+export function useLogHistory(): () => LogHistory {
   const { player } = usePage();
   const [reader] = useState(() => new IncrementalRunReader(() => new LogHistory()));
   return () => reader.readToPlayhead(player);

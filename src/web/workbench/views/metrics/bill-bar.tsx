@@ -7,14 +7,14 @@ import {
 } from '../../../../graphics/scene/metrics/bill-words.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatNumber } from '../../../../text/format.ts';
-import { useApp, usePage } from '../../hooks/page.ts';
+import { useAppState, usePage } from '../../hooks/page.ts';
 import styles from './bill.module.css';
 import { PriceFields } from './price-fields.tsx';
 
 /** Which configuration is cheaper for what the run does; opened, the whole bill and its prices. */
-export function BillBar({ estimate }: { readonly estimate: CostEstimate }) {
+export function CostSummary({ estimate }: { readonly estimate: CostEstimate }) {
   const { store } = usePage();
-  const open = useApp((state) => state.billOpen);
+  const open = useAppState((state) => state.billOpen);
   return (
     <details
       className={styles['bill']}
@@ -24,7 +24,7 @@ export function BillBar({ estimate }: { readonly estimate: CostEstimate }) {
       <summary>{describeCostComparison(estimate.bill.total)}</summary>
       {open ? (
         <>
-          <BillTable {...estimate} />
+          <CostTable {...estimate} />
           <PriceFields />
         </>
       ) : null}
@@ -35,14 +35,14 @@ export function BillBar({ estimate }: { readonly estimate: CostEstimate }) {
 const MILLION = 1_000_000;
 
 /** `37`, `946 million`. */
-const amountText = (amount: number): string =>
+const formatAmount = (amount: number): string =>
   amount < MILLION
     ? formatNumber(Math.round(amount))
     : `${formatNumber(Number((amount / MILLION).toPrecision(3)))}\u00a0million`;
 
-function BillTable({ usage, measuredUs, bill }: CostEstimate) {
+function CostTable({ usage, measuredUs, bill }: CostEstimate) {
   const { writeIos, readIos, fromUs } = usage;
-  const sofar: Partial<Record<string, number>> = { writes: writeIos, reads: readIos };
+  const usageSoFar: Partial<Record<string, number>> = { writes: writeIos, reads: readIos };
   const since = fromUs > 0 ? ` since ${formatClockTime(fromUs)}` : '';
   return (
     <table>
@@ -53,9 +53,9 @@ function BillTable({ usage, measuredUs, bill }: CostEstimate) {
       <thead>
         <tr>
           <td />
-          {['So far', 'Per month', 'Standard', 'I/O-Optimized'].map((head) => (
-            <th key={head} scope="col">
-              {head}
+          {['So far', 'Per month', 'Standard', 'I/O-Optimized'].map((header) => (
+            <th key={header} scope="col">
+              {header}
             </th>
           ))}
         </tr>
@@ -63,13 +63,13 @@ function BillTable({ usage, measuredUs, bill }: CostEstimate) {
       <tbody>
         {BILL_LINE_ITEMS.map(([part, name, unit]) => {
           const { amount, standard, optimized } = bill.lines[part];
-          const counted = sofar[part];
+          const counted = usageSoFar[part];
           return (
             <tr key={part}>
               <th scope="row">{name}</th>
               <td>{counted === undefined ? '' : formatNumber(counted)}</td>
               <td>
-                {amountText(amount)}
+                {formatAmount(amount)}
                 {unit === 'GB' ? ' GB' : ''}
               </td>
               <td>{formatExactDollars(standard)}</td>

@@ -16,10 +16,10 @@ import {
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { DataTable } from '../frame/data-table.tsx';
-import { BillBar } from './bill-bar.tsx';
-import { useBill } from './use-bill.ts';
+import { CostSummary } from './bill-bar.tsx';
+import { useCostEstimate } from './use-bill.ts';
 import { useMetrics } from './use-metrics.ts';
-import { useSeeds } from './use-seeds.ts';
+import { useSeedRuns } from './use-seeds.ts';
 
 const MAX_ROWS = 200;
 const ACK_NUMBERS = [1, 2, 3, 4, 5, 6] as const;
@@ -27,44 +27,44 @@ const ACK_NUMBERS = [1, 2, 3, 4, 5, 6] as const;
 /** What the charts draw, at every commit up to the present moment: newest first. */
 export function MetricsTable() {
   const { metrics, range, present } = useMetrics('all');
-  const { shown: seeds } = useSeeds();
-  const estimate = useBill();
+  const { overlay: seeds } = useSeedRuns();
+  const estimate = useCostEstimate();
   const { nowUs } = present;
   const shown = commitsInRange(metrics.commits, { ...range, toUs: nowUs }).slice(-MAX_ROWS);
   const replicas = [...(metrics.lsnProgress.at(-1)?.readPoints.keys() ?? [])].toSorted();
-  const found = buildMetricsPlots(metrics, range, present).map(({ summary }) => summary);
+  const findings = buildMetricsPlots(metrics, range, present).map(({ summary }) => summary);
   const rows = averageTrafficPerCommit(metrics.commits, shown).map((cost) => {
     const { returned, txn, waitedUs, acks, queuedUs, quorumUs } = cost.commit;
     const { timeUs } = returned;
-    const frontier = last(metrics.lsnProgress, timeUs);
+    const frontier = sampleAt(metrics.lsnProgress, timeUs);
     return [
       `Transaction\u00a0${txn}`,
       formatClockTime(timeUs),
       formatThreeDigits(usToMs(waitedUs)),
       quorumUs === null ? '–' : formatThreeDigits(usToMs(quorumUs - queuedUs)),
-      ...ACK_NUMBERS.map((_, i) => ackText(acks[i], queuedUs)),
-      ...points(frontier),
+      ...ACK_NUMBERS.map((_, i) => formatAck(acks[i], queuedUs)),
+      ...lsnCells(frontier),
       ...replicas.map((id) => frontier?.readPoints.get(id) ?? '–'),
-      ...replicas.map((id) => lagText(metrics, id, timeUs)),
-      last(metrics.segmentHealth, timeUs)?.healthy ?? '–',
+      ...replicas.map((id) => formatLag(metrics, id, timeUs)),
+      sampleAt(metrics.segmentHealth, timeUs)?.healthy ?? '–',
       formatThreeDigits(messageCount(cost)),
       formatByteSize(cost.bytes),
     ];
   });
-  const others = seeds ? (
+  const seedsTable = seeds ? (
     <DataTable
       name="Other seeds"
       caption={`This run repeated with ${formatCount(seeds.count, 'seed')}, times in milliseconds (simulated).`}
-      heads={SEED_TABLE_HEADERS}
+      headers={SEED_TABLE_HEADERS}
       rows={seedTableRows(seeds)}
     />
   ) : null;
   return (
     <>
-      {others}
+      {seedsTable}
       <DataTable
-        caption={`Latest ${formatCount(rows.length, 'commit')}, newest first, times in milliseconds (simulated). ${found.join('. ')}.`}
-        heads={[
+        caption={`Latest ${formatCount(rows.length, 'commit')}, newest first, times in milliseconds (simulated). ${findings.join('. ')}.`}
+        headers={[
           'Commit',
           'Committed at',
           'Latency',
@@ -81,24 +81,24 @@ export function MetricsTable() {
         ]}
         rows={rows.toReversed()}
       />
-      <BillBar estimate={estimate} />
+      <CostSummary estimate={estimate} />
     </>
   );
 }
 
-const ackText = (ack: CommitAck | undefined, queuedUs: number): string =>
+const formatAck = (ack: CommitAck | undefined, queuedUs: number): string =>
   ack ? `${formatThreeDigits(usToMs(ack.atUs - queuedUs))}\u00a0${ack.member}` : '–';
 
 /** What held at a moment. */
-const last = <S extends { readonly at: { readonly timeUs: number } }>(
+const sampleAt = <S extends { readonly at: { readonly timeUs: number } }>(
   samples: readonly S[],
   timeUs: number,
 ): S | undefined => samples.findLast(({ at }) => at.timeUs <= timeUs);
 
-const points = (sample: LsnProgressSample | undefined): readonly (string | number)[] =>
+const lsnCells = (sample: LsnProgressSample | undefined): readonly (string | number)[] =>
   sample ? [sample.allocated || '–', sample.vcl || '–', sample.vdl || '–'] : ['–', '–', '–'];
 
-function lagText({ lags }: RunMetrics, id: string, timeUs: number): string {
+function formatLag({ lags }: RunMetrics, id: string, timeUs: number): string {
   const sample = lags.findLast(({ at, replica }) => replica === id && at.timeUs <= timeUs);
   return sample ? formatThreeDigits(usToMs(sample.lagUs)) : '–';
 }

@@ -14,14 +14,14 @@ import {
 } from '../../../../graphics/scene/metrics/range.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../../text/format.ts';
-import { useApp, useSummary } from '../../hooks/page.ts';
-import { useHelp } from '../../hooks/use-help.ts';
+import { useAppState, useRunSummary } from '../../hooks/page.ts';
+import { useSuggestedAction } from '../../hooks/use-help.ts';
 import { Button } from '../../kit/button.tsx';
-import { Buttons, Note, Title, ViewPanel } from '../frame/panel.tsx';
+import { ButtonGroup, PanelNote, PanelTitle, ViewPanel } from '../frame/panel.tsx';
 import { PublishCaption } from '../frame/says.ts';
 import styles from './metrics.module.css';
 import { SeedRunsStatus } from './seeds-told.tsx';
-import { useSeeds } from './use-seeds.ts';
+import { useSeedRuns } from './use-seeds.ts';
 
 interface MetricsPanelProps extends MetricsChartData {
   readonly caption: string;
@@ -37,22 +37,22 @@ interface MetricsPanelProps extends MetricsChartData {
 /** What the large chart finds, and the figure of each chart, which opens it. */
 export function MetricsPanel(props: MetricsPanelProps) {
   const { caption, plots, range, estimate, retainedFromUs, open, setOpen } = props;
-  const help = useHelp();
-  const isHalted = useSummary(({ status }) => status.awaited !== null);
-  const seeds = useSeedRunsAction(range);
-  const isBillOpen = useApp((state) => state.billOpen);
-  const setBill = useApp((state) => state.setBillOpen);
-  const found = (plots.find(({ id }) => id === open) ?? plots[0])?.seedSummary;
+  const suggestedAction = useSuggestedAction();
+  const isBlocked = useRunSummary(({ status }) => status.awaited !== null);
+  const seedsAction = useSeedRunsAction(range);
+  const isBillOpen = useAppState((state) => state.billOpen);
+  const setBill = useAppState((state) => state.setBillOpen);
+  const seedsFinding = (plots.find(({ id }) => id === open) ?? plots[0])?.seedSummary;
   const { standard, optimized } = estimate.bill.total;
   return (
     <>
-      <PublishCaption text={caption} action={isHalted ? help : seeds} />
+      <PublishCaption text={caption} action={isBlocked ? suggestedAction : seedsAction} />
       <ViewPanel>
-        <Title>
-          <SpanChoice {...props} />
-        </Title>
+        <PanelTitle>
+          <TimeRangeSelect {...props} />
+        </PanelTitle>
         {plots.map(({ id, keyMetric }) => (
-          <Figure
+          <MetricButton
             key={id}
             label={keyMetric.label}
             value={keyMetric.value}
@@ -60,25 +60,25 @@ export function MetricsPanel(props: MetricsPanelProps) {
             onOpen={() => setOpen(id)}
           />
         ))}
-        <Figure
+        <MetricButton
           label="Cost per month"
           value={formatRoundedDollars(Math.min(standard, optimized))}
           isOpen={isBillOpen}
           onOpen={() => setBill(!isBillOpen)}
         />
-        <Buttons name="Charts">
+        <ButtonGroup name="Charts">
           <Button
             aria-pressed={open === 'all'}
             onClick={() => setOpen(open === 'all' ? 'answers' : 'all')}
           >
             All charts
           </Button>
-          {isHalted ? <Button onClick={seeds.run}>{seeds.label}</Button> : null}
-        </Buttons>
-        {found ? <Note>{found}</Note> : null}
+          {isBlocked ? <Button onClick={seedsAction.run}>{seedsAction.label}</Button> : null}
+        </ButtonGroup>
+        {seedsFinding ? <PanelNote>{seedsFinding}</PanelNote> : null}
         <SeedRunsStatus />
         {retainedFromUs > 0 ? (
-          <Note>Data before {formatClockTime(retainedFromUs)} was discarded.</Note>
+          <PanelNote>Data before {formatClockTime(retainedFromUs)} was discarded.</PanelNote>
         ) : null}
       </ViewPanel>
     </>
@@ -87,27 +87,27 @@ export function MetricsPanel(props: MetricsPanelProps) {
 
 /** Begins, stops and takes away what other seeds did. */
 function useSeedRunsAction(range: TimeRange): ViewAction {
-  const { state, begin, stop, forget } = useSeeds();
+  const { state, start, stop, clear } = useSeedRuns();
   if (state.isRunning) return { label: 'Stop running seeds', run: stop };
-  if (state.result) return { label: 'Clear other seeds', run: forget };
-  return { label: `Run ${formatCount(MAX_SEEDS, 'seed')}`, run: () => begin(range) };
+  if (state.result) return { label: 'Clear other seeds', run: clear };
+  return { label: `Run ${formatCount(MAX_SEEDS, 'seed')}`, run: () => start(range) };
 }
 
-interface FigureProps {
+interface MetricButtonProps {
   readonly label: string;
   readonly value: string;
   readonly isOpen: boolean;
   onOpen(): void;
 }
 
-const Figure = ({ label, value, isOpen, onOpen }: FigureProps) => (
+const MetricButton = ({ label, value, isOpen, onOpen }: MetricButtonProps) => (
   <button type="button" className={styles['figure']} aria-pressed={isOpen} onClick={onOpen}>
     <span>{label}</span> <b>{value}</b>
   </button>
 );
 
 /** How much time the charts show. */
-function SpanChoice({ span, setSpan }: Pick<MetricsPanelProps, 'span' | 'setSpan'>) {
+function TimeRangeSelect({ span, setSpan }: Pick<MetricsPanelProps, 'span' | 'setSpan'>) {
   return (
     <select
       aria-label="Time range"

@@ -6,20 +6,20 @@ import {
   PUBLISHED_PRICES,
   pricesWithOverrides,
 } from '../../../../scenario/cost/prices.ts';
-import { useApp, usePage } from '../../hooks/page.ts';
-import { useTyping } from '../../hooks/use-typing.ts';
+import { useAppState, usePage } from '../../hooks/page.ts';
+import { useDraftInput } from '../../hooks/use-typing.ts';
 import { Button } from '../../kit/button.tsx';
-import { readNumber } from '../../scenario-settings/switches.ts';
+import { parseNumberSetting } from '../../scenario-settings/switches.ts';
 import styles from './bill.module.css';
 
 /** Every price with its source, to be changed; what was typed stays with this browser. */
 export function PriceFields() {
   const { store } = usePage();
-  const typed = useApp((state) => state.settings.prices);
-  const hasOverrides = Object.keys(typed).length > 0;
+  const overrides = useAppState((state) => state.settings.prices);
+  const hasOverrides = Object.keys(overrides).length > 0;
   return (
     <details>
-      <summary>Prices: {describePriceSource(typed)}</summary>
+      <summary>Prices: {describePriceSource(overrides)}</summary>
       <div className={styles['prices']}>
         {PRICE_NAMES.map((name) => (
           <PriceField key={name} name={name} />
@@ -37,18 +37,18 @@ export function PriceFields() {
 function PriceField({ name }: { readonly name: PriceName }) {
   const { store } = usePage();
   const id = useId();
-  const typed = useApp((state) => state.settings.prices);
+  const overrides = useAppState((state) => state.settings.prices);
   const { title, unit, value, page, ...range } = PUBLISHED_PRICES[name];
-  const read = (text: string) => readNumber({ ...range, unit: '' }, text);
-  const typing = useTyping(String(pricesWithOverrides(typed)[name]), (text) => {
-    const parsed = read(text);
+  const parse = (text: string) => parseNumberSetting({ ...range, unit: '' }, text);
+  const inputProps = useDraftInput(String(pricesWithOverrides(overrides)[name]), (text) => {
+    const parsed = parse(text);
     if ('problem' in parsed) return;
-    const { [name]: _, ...others } = typed;
+    const { [name]: _, ...others } = overrides;
     const prices = parsed.value === value ? others : { ...others, [name]: parsed.value };
     store.getState().updateSettings({ prices });
   });
-  const shown = read(typing.value);
-  const problem = 'problem' in shown ? shown.problem : null;
+  const current = parse(inputProps.value);
+  const problem = 'problem' in current ? current.problem : null;
   return (
     <div>
       <label htmlFor={id}>{title}</label>
@@ -56,14 +56,14 @@ function PriceField({ name }: { readonly name: PriceName }) {
         id={id}
         inputMode="decimal"
         autoComplete="off"
-        {...typing}
+        {...inputProps}
         aria-invalid={problem !== null}
         aria-describedby={`${id}-source`}
       />
       <span>{unit}</span>
       <small id={`${id}-source`}>
         {problem ? <strong>{problem} </strong> : null}
-        {typed[name] === undefined ? null : `The published value is ${value}. `}
+        {overrides[name] === undefined ? null : `The published value is ${value}. `}
         <a href={page.url}>{page.title}</a>
       </small>
     </div>

@@ -2,25 +2,27 @@ import { describeActWithTime } from '../../../../scenario/acts/acts.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
 import { usePage } from '../../hooks/page.ts';
-import { StudyProgress } from '../../kit/progress.tsx';
-import { Note } from '../frame/panel.tsx';
-import { StallLink } from '../frame/stall-link.tsx';
-import { useSeeds } from './use-seeds.ts';
+import { ExperimentProgress } from '../../kit/progress.tsx';
+import { PanelNote } from '../frame/panel.tsx';
+import { StalledRunLink } from '../frame/stall-link.tsx';
+import { useSeedRuns } from './use-seeds.ts';
 
 /** How far the other seeds are, and what they are; nothing before anybody asked for them. */
 export function SeedRunsStatus() {
-  const { state } = useSeeds();
+  const { state } = useSeedRuns();
   const { isRunning, result, error } = state;
   if (error !== null)
     return (
-      <Note>
-        {error} <StallLink stall={state.stall} />
-      </Note>
+      <PanelNote>
+        {error} <StalledRunLink stall={state.stall} />
+      </PanelNote>
     );
   if (!isRunning && !result) return null;
   return (
     <section aria-label="Other seeds">
-      <Note>{isRunning ? <StudyProgress part="seed" state={state} /> : <SeedRunsSummary />}</Note>
+      <PanelNote>
+        {isRunning ? <ExperimentProgress unit="seed" state={state} /> : <SeedRunsSummary />}
+      </PanelNote>
     </section>
   );
 }
@@ -28,18 +30,18 @@ export function SeedRunsStatus() {
 /** What was run, and what it cannot tell. */
 function SeedRunsSummary() {
   const { player } = usePage();
-  const { setup, result, done } = useSeeds().state;
+  const { setup, result, framesDone } = useSeedRuns().state;
   if (!setup || !result) return null;
   const { run, slices } = setup;
   const { waiting, refused, broken } = result;
   const acts = run.interventions.filter(({ at }) => at.timeUs <= slices.toUs);
-  const idle = acts.filter(({ at }) => refused.has(at.timeUs));
+  const rejectedActs = acts.filter(({ at }) => refused.has(at.timeUs));
   return (
     <>
-      {`Seeds 1 to ${formatNumber(done)} of this scenario`}
+      {`Seeds 1 to ${formatNumber(framesDone)} of this scenario`}
       {acts.length > 0 ? ` with its ${formatCount(acts.length, 'action')}` : ''}
       {`, ${formatClockTime(slices.fromUs)} to ${formatClockTime(slices.toUs)}. The band spans p5 to p95, and its line is the median. `}
-      {idle.map(({ act, at }, i) => (
+      {rejectedActs.map(({ act, at }, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the acts of a run keep their places.
         <span key={i}>
           {`In ${formatCount(refused.get(at.timeUs) ?? 0, 'seed')}, “${describeActWithTime(act, at.timeUs, player.writerAt(at))}” had no effect. `}

@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import { type CostEstimate, createCostEstimator } from '../../../../app/reading/known-bill.ts';
-import { useApp, usePage } from '../../hooks/page.ts';
+import { useAppState, usePage } from '../../hooks/page.ts';
 
 /** The bill of the run up to the present moment, whenever the charts are made. */
-export function useBill(): CostEstimate {
+export function useCostEstimate(): CostEstimate {
   const { player } = usePage();
-  const typed = useApp((state) => state.settings.prices);
-  const [billOf] = useState(createCostEstimator);
-  return billOf(player, typed);
+  const priceOverrides = useAppState((state) => state.settings.prices);
+  const [estimateCost] = useState(createCostEstimator);
+  return estimateCost(player, priceOverrides);
 }

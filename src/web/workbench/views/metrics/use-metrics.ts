@@ -13,23 +13,23 @@ import {
 } from '../../../../graphics/scene/metrics/range.ts';
 import { comparePositions } from '../../../../sim/engine/time.ts';
 import { usePage } from '../../hooks/page.ts';
-import { useSlowSummary } from '../../hooks/use-slow-summary.ts';
+import { useThrottledSummary } from '../../hooks/use-slow-summary.ts';
 
 /** While the run plays. All charts are made anew each time, and nobody reads figures faster. */
-const CHARTED_EVERY_MS = 500;
+const CHART_REFRESH_MS = 500;
 
-export interface Measured {
+export interface MetricsSnapshot {
   /** Events up to the present moment. */
-  readonly count: number;
+  readonly eventCount: number;
   readonly metrics: RunMetrics;
   readonly range: TimeRange;
   readonly present: PlotContext;
 }
 
 /** What was measured up to the furthest moment computed. */
-export function useMetrics(span: TimeRangeLength): Measured {
+export function useMetrics(span: TimeRangeLength): MetricsSnapshot {
   const { player } = usePage();
-  const { shownUs: nowUs, edge, view, count } = useSlowSummary(CHARTED_EVERY_MS);
+  const { shownUs: nowUs, edge, view, count: eventCount } = useThrottledSummary(CHART_REFRESH_MS);
   const [reader] = useState(
     () => new IncrementalRunReader(({ scenario }) => new MetricsHistory(scenario.config)),
   );
@@ -38,7 +38,7 @@ export function useMetrics(span: TimeRangeLength): Measured {
     metrics.syncWithView(player.view(), player.position());
   const times = { nowUs, edgeUs: Math.max(edge.timeUs, nowUs) };
   return {
-    count,
+    eventCount,
     metrics,
     range: computeTimeRange(metrics, times, span),
     present: plotContextOf(view, nowUs),

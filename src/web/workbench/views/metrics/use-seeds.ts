@@ -11,60 +11,63 @@ import { summarizeLatencies } from '../../../../analysis/history/metrics/seed-su
 import type { TimeRange } from '../../../../graphics/scene/metrics/range.ts';
 import type { MultiSeedResults } from '../../../../graphics/scene/metrics/seeds.ts';
 import { formatNumber } from '../../../../text/format.ts';
-import { type PageParts, usePage } from '../../hooks/page.ts';
-import { useStudy, whenOver } from '../../hooks/use-study.ts';
+import { type PageServices, usePage } from '../../hooks/page.ts';
+import { onExperimentEnd, useExperimentRunner } from '../../hooks/use-study.ts';
 
 /** Stops when nobody looks any more, forgets what is of another run, and says when it is ready. */
-function keepHonest(
-  seeds: ExperimentRunner<MultiSeedSetup, MultiSeedResult, MultiSeedResult>,
-  { player, store, announce }: PageParts,
+function superviseSeedRuns(
+  study: ExperimentRunner<MultiSeedSetup, MultiSeedResult, MultiSeedResult>,
+  { player, store, announce }: PageServices,
 ): void {
   store.subscribe(({ tab }) => {
-    if (tab !== 'metrics' && seeds.state().isRunning) seeds.stop();
+    if (tab !== 'metrics' && study.state().isRunning) study.stop();
   });
   player.subscribe(() => {
-    const { setup, isRunning } = seeds.state();
+    const { setup, isRunning } = study.state();
     if (setup === null || setup.run === player.run()) return;
-    seeds.reset();
+    study.reset();
     if (isRunning) announce('The run changed, so the results for other seeds were discarded.');
   });
-  whenOver(seeds, ({ done, error }) => {
-    if (done === MAX_SEEDS)
+  onExperimentEnd(study, ({ framesDone, error }) => {
+    if (framesDone === MAX_SEEDS)
       announce(`${formatNumber(MAX_SEEDS)} seeds have finished. The charts show the results.`);
     if (error !== null) announce(error);
   });
 }
 
-interface UsedSeeds {
+interface SeedRunsState {
   readonly state: ExperimentState<MultiSeedSetup, MultiSeedResult>;
   /** What they did, for the charts; null before the first have come. */
-  readonly shown: MultiSeedResults | null;
-  begin(range: TimeRange): void;
+  readonly overlay: MultiSeedResults | null;
+  start(range: TimeRange): void;
   stop(): void;
-  forget(): void;
+  clear(): void;
 }
 
 /** What other seeds of the present run did, and how to run them. */
-export function useSeeds(): UsedSeeds {
+export function useSeedRuns(): SeedRunsState {
   const page = usePage();
-  const [state, seeds] = useStudy(MULTI_SEED_EXPERIMENT, (made) => keepHonest(made, page));
-  const { result, setup, done } = state;
-  const shown = useMemo(
+  const [state, study] = useExperimentRunner(MULTI_SEED_EXPERIMENT, (created) =>
+    superviseSeedRuns(created, page),
+  );
+  const { result, setup, framesDone } = state;
+  const overlay = useMemo(
     () =>
-      result && setup && { summary: summarizeLatencies(result.spread, setup.slices), count: done },
-    [result, setup, done],
+      result &&
+      setup && { summary: summarizeLatencies(result.spread, setup.slices), count: framesDone },
+    [result, setup, framesDone],
   );
   return {
     state,
-    shown,
-    begin: ({ fromUs, dataEndUs }) => {
+    overlay,
+    start: ({ fromUs, dataEndUs }) => {
       const slices = createTimeSlices(
         Math.max(0, Math.floor(fromUs)),
         Math.max(1, Math.floor(dataEndUs)),
       );
-      seeds.start({ run: page.player.run(), slices });
+      study.start({ run: page.player.run(), slices });
     },
-    stop: () => seeds.stop(),
-    forget: () => seeds.reset(),
+    stop: () => study.stop(),
+    clear: () => study.reset(),
   };
 }

@@ -5,18 +5,18 @@ import {
   messageKindLabel,
 } from '../../../../graphics/scene/spacetime/message-words.ts';
 import { formatCount } from '../../../../text/format.ts';
-import { useView } from '../../hooks/page.ts';
+import { useClusterView } from '../../hooks/page.ts';
 import { DataTable } from '../frame/data-table.tsx';
-import { useMessages } from './use-messages.ts';
+import { useMessageHistory } from './use-messages.ts';
 
 const MAX_ROWS = 200;
 
-const inMillis = (us: number): string => (us / 1_000).toFixed(3);
+const formatMillis = (us: number): string => (us / 1_000).toFixed(3);
 
 /** The diagram as a table: one row a message, newest first. */
 export function SpacetimeTable() {
-  const view = useView();
-  const history = useMessages()();
+  const view = useClusterView();
+  const history = useMessageHistory()();
   if (!view) return null;
   const messages = history.messages
     .filter(({ kind }) => kind !== 'heartbeat')
@@ -25,7 +25,7 @@ export function SpacetimeTable() {
   return (
     <DataTable
       caption={`Latest ${formatCount(messages.length, 'message')}, newest first, without heartbeats (simulated).`}
-      heads={[
+      headers={[
         'Message',
         'Kind',
         'From',
@@ -41,8 +41,8 @@ export function SpacetimeTable() {
         messageKindLabel(message.kind),
         actorDisplayName(view, message.from),
         actorDisplayName(view, message.to),
-        inMillis(message.sentUs),
-        message.lost === null ? inMillis(message.dueUs) : 'never',
+        formatMillis(message.sentUs),
+        message.lost === null ? formatMillis(message.dueUs) : 'never',
         message.lost ?? deliveryStatusOf(message, view.timeUs, history.isSlow(message)),
         message.count,
         describePayload(message),

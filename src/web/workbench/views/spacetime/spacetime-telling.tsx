@@ -9,72 +9,82 @@ import {
   writeStatusLabel,
 } from '../../../../graphics/scene/spacetime/write-words.ts';
 import { formatNumber } from '../../../../text/format.ts';
-import { useSummary } from '../../hooks/page.ts';
-import { useHelp } from '../../hooks/use-help.ts';
-import { Figures } from '../../inspector/facts/figures.tsx';
+import { useRunSummary } from '../../hooks/page.ts';
+import { useSuggestedAction } from '../../hooks/use-help.ts';
+import { KeyFigures } from '../../inspector/facts/figures.tsx';
 import { Button } from '../../kit/button.tsx';
-import { Closer } from '../frame/closer.tsx';
-import { GroupChoice } from '../frame/group-choice.tsx';
-import { Buttons, Fold, Note, Title, ViewPanel } from '../frame/panel.tsx';
+import { ZoomButtons } from '../frame/closer.tsx';
+import { ProtectionGroupSelect } from '../frame/group-choice.tsx';
+import {
+  ButtonGroup,
+  CollapsibleSection,
+  PanelNote,
+  PanelTitle,
+  ViewPanel,
+} from '../frame/panel.tsx';
 import { PublishCaption } from '../frame/says.ts';
-import type { Find } from './use-find.ts';
+import type { FindMessagePattern } from './use-find.ts';
 
 interface SpacetimePanelProps {
   readonly diagram: SpacetimeDiagram;
-  readonly find: Find;
-  onFolds(folds: boolean): void;
+  readonly findPattern: FindMessagePattern;
+  onCompressIdleChange(compressIdle: boolean): void;
 }
 
 /** What the diagram says first, the patterns to go to, and where the time of its write went. */
 export function SpacetimePanel({
   diagram: { description, layout },
-  find,
-  onFolds,
+  findPattern,
+  onCompressIdleChange,
 }: SpacetimePanelProps) {
-  const [motif, setMotif] = useState<MessagePattern>('Quorum write');
-  const help = useHelp();
-  const isHalted = useSummary(({ status }) => status.awaited !== null);
+  const [pattern, setPattern] = useState<MessagePattern>('Quorum write');
+  const suggestedAction = useSuggestedAction();
+  const isBlocked = useRunSummary(({ status }) => status.awaited !== null);
   const { write, options } = layout;
-  const next = (each: MessagePattern): void => {
-    setMotif(each);
-    find(each, 1);
+  const findNext = (each: MessagePattern): void => {
+    setPattern(each);
+    findPattern(each, 1);
   };
   const parts = write ? commitLatencyBreakdown(write) : [];
   return (
     <>
       <PublishCaption
         text={description}
-        action={isHalted ? help : { label: 'Next write', run: () => next('Quorum write') }}
+        action={
+          isBlocked ? suggestedAction : { label: 'Next write', run: () => findNext('Quorum write') }
+        }
       />
       <ViewPanel>
         {write ? (
-          <Title more={writeStatusLabel(write)}>{`LSN ${write.commit.lsn}`}</Title>
+          <PanelTitle subtitle={writeStatusLabel(write)}>{`LSN ${write.commit.lsn}`}</PanelTitle>
         ) : (
-          <Title>Messages</Title>
+          <PanelTitle>Messages</PanelTitle>
         )}
-        <Note>Jump to the next:</Note>
-        <Buttons name="Jump to the next">
+        <PanelNote>Jump to the next:</PanelNote>
+        <ButtonGroup name="Jump to the next">
           {MESSAGE_PATTERNS.map((each) => (
-            <Button key={each} onClick={() => next(each)}>
+            <Button key={each} onClick={() => findNext(each)}>
               {each}
             </Button>
           ))}
-        </Buttons>
-        <GroupChoice />
-        <Fold name="More">
-          <Buttons name="Time">
-            <Button onClick={() => find(motif, -1)}>{`Previous: ${motif}`}</Button>
+        </ButtonGroup>
+        <ProtectionGroupSelect />
+        <CollapsibleSection name="More">
+          <ButtonGroup name="Time">
+            <Button onClick={() => findPattern(pattern, -1)}>{`Previous: ${pattern}`}</Button>
             <Button
               aria-pressed={options.collapseIdle}
-              onClick={() => onFolds(!options.collapseIdle)}
+              onClick={() => onCompressIdleChange(!options.collapseIdle)}
             >
               Compress idle time
             </Button>
-          </Buttons>
-          <Closer />
-        </Fold>
+          </ButtonGroup>
+          <ZoomButtons />
+        </CollapsibleSection>
         {/* Last, since they come and go with every write. */}
-        <Figures facts={parts.map(([label, us]) => ({ label, value: `${formatNumber(us)} µs` }))} />
+        <KeyFigures
+          facts={parts.map(([label, us]) => ({ label, value: `${formatNumber(us)} µs` }))}
+        />
       </ViewPanel>
     </>
   );

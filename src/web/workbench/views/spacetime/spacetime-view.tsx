@@ -13,19 +13,19 @@ import {
 import { streakIdOfTarget } from '../../../../graphics/scene/spacetime/opened.ts';
 import { MAX_PX_PER_MS, MIN_PX_PER_MS } from '../../../../graphics/scene/spacetime/plan.ts';
 import type { SpacetimeLayout } from '../../../../graphics/scene/spacetime/seen.ts';
-import { useApp, usePage, useSummary } from '../../hooks/page.ts';
-import { useZoomable } from '../../hooks/use-zoomable.ts';
-import { ViewPicture } from '../frame/view-picture.tsx';
-import { cursorAfter, stopOf } from './moves.ts';
+import { useAppState, usePage, useRunSummary } from '../../hooks/page.ts';
+import { useRegisterZoomTarget } from '../../hooks/use-zoomable.ts';
+import { ViewCanvas } from '../frame/view-picture.tsx';
+import { findCursorStop, moveLaneCursor } from './moves.ts';
 import { SpacetimePanel } from './spacetime-telling.tsx';
-import { type Reading, useFind } from './use-find.ts';
-import { useMessages } from './use-messages.ts';
+import { type SpacetimeReadout, useFindMessagePattern } from './use-find.ts';
+import { useMessageHistory } from './use-messages.ts';
 
-const HINT =
+const KEYBOARD_HINT =
   'Arrow keys move between events, Enter selects one, Page Up and Page Down scroll, and + and − zoom.';
-const ZOOM = 1.3;
+const ZOOM_FACTOR = 1.3;
 /** How far a key moves the picture, in its widths. */
-const SCROLLS: Readonly<Record<string, number>> = {
+const SCROLL_WIDTHS_BY_KEY: Readonly<Record<string, number>> = {
   PageUp: -0.8,
   PageDown: 0.8,
   Home: Number.NEGATIVE_INFINITY,
@@ -35,34 +35,34 @@ const SCROLLS: Readonly<Record<string, number>> = {
 /** A run as a space-time diagram. Follows the present until somebody scrolls back. */
 export function SpacetimeView() {
   const { player } = usePage();
-  const history = useMessages();
-  const group = useApp((state) => state.focusGroup);
-  const selected = useApp((state) => state.hover ?? state.selection);
-  const labels = useApp((state) => state.settings.labels);
-  const { pxPerMs, shown, zoom } = useScale();
-  const [collapseIdle, setFolds] = useState(true);
-  const [hoveredMarkId, setPointed] = useState<string | null>(null);
-  const [expandedStreak, setOpened] = useState<string | null>(null);
-  const { endUs, at, onKey, scroll, find } = useCursor();
+  const history = useMessageHistory();
+  const group = useAppState((state) => state.focusGroup);
+  const selected = useAppState((state) => state.hover ?? state.selection);
+  const labels = useAppState((state) => state.settings.labels);
+  const { pxPerMs, renderedScale, zoom } = useTimeScale();
+  const [collapseIdle, setCompressIdle] = useState(true);
+  const [hoveredMarkId, setHovered] = useState<string | null>(null);
+  const [expandedStreak, setExpanded] = useState<string | null>(null);
+  const { endUs, readout, onKey, scroll, findPattern } = useDiagramNavigation();
   const toggle = (hitTarget: HitTarget): boolean => {
     const run = streakIdOfTarget(hitTarget);
-    if (run !== null) setOpened(run === expandedStreak ? null : run);
+    if (run !== null) setExpanded(run === expandedStreak ? null : run);
     return run !== null;
   };
   return (
-    <ViewPicture<SpacetimeDiagram>
+    <ViewCanvas<SpacetimeDiagram>
       label="Space-time: messages between instances and storage nodes over time"
-      hint={HINT}
-      reading={at?.text ?? null}
-      stamp={() => `${player.count()} ${player.shownUs()}`}
+      hint={KEYBOARD_HINT}
+      readout={readout?.text ?? null}
+      revision={() => `${player.count()} ${player.shownUs()}`}
       onKey={onKey}
-      onPoint={(hitTarget) => setPointed(hitTarget?.id ?? null)}
-      onPress={toggle}
+      onHover={(hitTarget) => setHovered(hitTarget?.id ?? null)}
+      onClick={toggle}
       onPan={scroll}
       onZoom={zoom}
       draw={(viewport) => {
-        const cursor = at?.cursor ?? null;
-        const now = { nowUs: player.shownUs(), group: at?.group ?? group };
+        const cursor = readout?.cursor ?? null;
+        const now = { nowUs: player.shownUs(), group: readout?.group ?? group };
         const display = {
           ...now,
           labels,
@@ -75,66 +75,81 @@ export function SpacetimeView() {
           expandedStreak,
         };
         const diagram = renderSpacetimeDiagram(player.view(), history(), display, viewport);
-        shown.current = diagram.layout.axis.pxPerUs * 1_000;
+        renderedScale.current = diagram.layout.axis.pxPerUs * 1_000;
         return diagram;
       }}
     >
-      {(diagram) => <SpacetimePanel {...{ diagram, find }} onFolds={setFolds} />}
-    </ViewPicture>
+      {(diagram) => (
+        <SpacetimePanel {...{ diagram, findPattern }} onCompressIdleChange={setCompressIdle} />
+      )}
+    </ViewCanvas>
   );
 }
 
 /** Where the picture ends and what is read in it. */
-function useCursor() {
+function useDiagramNavigation() {
   const { player, store } = usePage();
   const [endUs, setEndUs] = useState<number | null>(null);
-  const [read, setRead] = useState<Reading | null>(null);
+  const [lastReadout, setLastReadout] = useState<SpacetimeReadout | null>(null);
   // What is read belongs to its moment: with another one, or another group, the picture goes its own way again.
-  const at = useSummary(({ count }) => count === read?.count) ? read : null;
-  const focus = useApp((state) => (state.focusPinned ? state.focusGroup : null));
+  const readout = useRunSummary(({ count }) => count === lastReadout?.eventCount)
+    ? lastReadout
+    : null;
+  const focus = useAppState((state) => (state.focusPinned ? state.focusGroup : null));
   // biome-ignore lint/correctness/useExhaustiveDependencies: it is the change that matters.
-  useEffect(() => setRead(null), [focus]);
-  const find = useFind((found) => {
+  useEffect(() => setLastReadout(null), [focus]);
+  const findPattern = useFindMessagePattern((found) => {
     setEndUs(null);
-    setRead(focus === 'all' ? { ...found, group: null } : found);
+    setLastReadout(focus === 'all' ? { ...found, group: null } : found);
   });
   const scroll = (dxPx: number, { layout }: SpacetimeDiagram): void =>
-    setEndUs(endAfter(layout, dxPx));
+    setEndUs(endUsAfterScroll(layout, dxPx));
   const goTo = (stop: CursorStop, diagram: SpacetimeDiagram): void => {
     player.pause();
     const text = describeCursorStop(diagram.layout, stop);
-    setRead({ cursor: stop, text, group: at?.group ?? null, count: player.count() });
-    scroll(hiddenPx(diagram.layout, stop.atUs), diagram);
+    setLastReadout({
+      cursor: stop,
+      text,
+      group: readout?.group ?? null,
+      eventCount: player.count(),
+    });
+    scroll(scrollToRevealPx(diagram.layout, stop.atUs), diagram);
   };
-  const enter = ({ layout }: SpacetimeDiagram): void => {
-    const here = at?.cursor && stopOf(layout, at.cursor);
-    const entity = here && cursorStopEntity(here);
+  const selectAtCursor = ({ layout }: SpacetimeDiagram): void => {
+    const stop = readout?.cursor && findCursorStop(layout, readout.cursor);
+    const entity = stop && cursorStopEntity(stop);
     if (entity) store.getState().select(entity);
   };
   const onKey = ({ key }: KeyboardEvent, diagram: SpacetimeDiagram): boolean => {
-    const stop = cursorAfter(key, at?.cursor ?? null, diagram);
-    const widths = SCROLLS[key];
+    const stop = moveLaneCursor(key, readout?.cursor ?? null, diagram);
+    const widths = SCROLL_WIDTHS_BY_KEY[key];
     if (stop) goTo(stop, diagram);
     if (widths) scroll(widths * (diagram.layout.widthPx - diagram.layout.leftPx), diagram);
-    if (key === 'Enter') enter(diagram);
-    if (key === 'Escape') setRead(null);
+    if (key === 'Enter') selectAtCursor(diagram);
+    if (key === 'Escape') setLastReadout(null);
     return stop !== undefined || widths !== undefined || key === 'Enter';
   };
-  return { endUs, at, onKey, scroll, find };
+  return { endUs, readout, onKey, scroll, findPattern };
 }
 
-/** The time scale: chosen by a person, or null while the picture chooses; `shown` is the one in use. */
-function useScale() {
+/** The time scale: chosen by a person, or null while the picture chooses; `renderedScale` is the one in use. */
+function useTimeScale() {
   const [pxPerMs, setPxPerMs] = useState<number | null>(null);
-  const shown = useRef(0);
+  const renderedScale = useRef(0);
   const zoom = (direction: 1 | -1): void =>
-    setPxPerMs(clamp(shown.current * ZOOM ** direction, MIN_PX_PER_MS, MAX_PX_PER_MS));
-  useZoomable({ zoomIn: () => zoom(1), zoomOut: () => zoom(-1), fit: () => setPxPerMs(null) });
-  return { pxPerMs, shown, zoom };
+    setPxPerMs(
+      clamp(renderedScale.current * ZOOM_FACTOR ** direction, MIN_PX_PER_MS, MAX_PX_PER_MS),
+    );
+  useRegisterZoomTarget({
+    zoomIn: () => zoom(1),
+    zoomOut: () => zoom(-1),
+    fit: () => setPxPerMs(null),
+  });
+  return { pxPerMs, renderedScale, zoom };
 }
 
 /** The moment at the right edge after scrolling; null where the present is in the picture again. */
-function endAfter(
+function endUsAfterScroll(
   { axis, scrollPx, widthPx, leftPx }: SpacetimeLayout,
   dxPx: number,
 ): number | null {
@@ -143,10 +158,10 @@ function endAfter(
   return axis.lengthPx <= endPx ? null : axis.usAt(endPx);
 }
 
-const EDGE_PX = 40;
+const SCROLL_MARGIN_PX = 40;
 
 /** How far a moment lies outside of the picture. */
-function hiddenPx({ xOf, leftPx, widthPx }: SpacetimeLayout, us: number): number {
+function scrollToRevealPx({ xOf, leftPx, widthPx }: SpacetimeLayout, us: number): number {
   const x = xOf(us);
-  return x - clamp(x, leftPx + EDGE_PX, widthPx - EDGE_PX);
+  return x - clamp(x, leftPx + SCROLL_MARGIN_PX, widthPx - SCROLL_MARGIN_PX);
 }

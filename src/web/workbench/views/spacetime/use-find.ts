@@ -14,7 +14,7 @@ import { usePage } from '../../hooks/page.ts';
 import type { LaneCursor } from './moves.ts';
 
 /** What brings about a pattern that is nowhere yet. */
-const HOW: Readonly<Record<MessagePattern, string>> = {
+const PATTERN_TRIGGER_HINTS: Readonly<Record<MessagePattern, string>> = {
   'Quorum write': 'write a row',
   'Gap repair': 'drop a message to a segment and keep writing',
   'Page read': 'read a row that is not in the buffer cache',
@@ -23,52 +23,54 @@ const HOW: Readonly<Record<MessagePattern, string>> = {
 };
 
 /** Goes to the end of a pattern, later or earlier. */
-export type Find = (motif: MessagePattern, direction: 1 | -1) => void;
+export type FindMessagePattern = (pattern: MessagePattern, direction: 1 | -1) => void;
 
 /** What keys, or the search for a pattern, have gone to. */
-export interface Reading {
+export interface SpacetimeReadout {
   readonly cursor: LaneCursor | null;
   readonly text: string;
   /** The group that it is of, where the picture has to turn to that. */
   readonly group: number | null;
   /** The event that the run stood at. */
-  readonly count: number;
+  readonly eventCount: number;
 }
 
-export function useFind(onFound: (reading: Reading) => void): Find {
+export function useFindMessagePattern(
+  onFound: (readout: SpacetimeReadout) => void,
+): FindMessagePattern {
   const { player } = usePage();
   const show = (
-    motif: MessagePattern,
+    pattern: MessagePattern,
     found: AuroraEvent | null,
-    none: string,
-    more = '',
+    notFoundText: string,
+    suffix = '',
   ): void => {
-    const end = found && endedBy(motif, found);
+    const end = found && describePatternEnd(pattern, found);
     if (!found || !end) {
-      const text = `${motif}: ${none} in the recorded history. To cause one, ${HOW[motif]}.`;
-      onFound({ cursor: null, text, group: null, count: player.count() });
+      const text = `${pattern}: ${notFoundText} in the recorded history. To cause one, ${PATTERN_TRIGGER_HINTS[pattern]}.`;
+      onFound({ cursor: null, text, group: null, eventCount: player.count() });
       return;
     }
     player.pause();
     player.seek({ timeUs: found.timeUs, n: found.n });
-    const who = actorDisplayName(player.view(), end.actor);
+    const actorLabel = actorDisplayName(player.view(), end.actor);
     onFound({
       cursor: { lane: end.actor, markId: end.mark },
-      text: `${motif}: ${who} ${end.says}, at ${formatTimestampMs(found.timeUs)}.${more}`,
-      group: groupOf(found, end.actor),
-      count: found.count,
+      text: `${pattern}: ${actorLabel} ${end.says}, at ${formatTimestampMs(found.timeUs)}.${suffix}`,
+      group: groupOfEvent(found, end.actor),
+      eventCount: found.count,
     });
   };
-  return async (motif, direction) => {
-    const here = player.count();
-    const recorded = findNextPatternEvent(player, motif, here, direction);
-    if (recorded || direction === -1) return show(motif, recorded, 'none earlier');
-    const later = await ahead(player, motif);
-    if (later) show(motif, later, 'none');
+  return async (pattern, direction) => {
+    const currentCount = player.count();
+    const recorded = findNextPatternEvent(player, pattern, currentCount, direction);
+    if (recorded || direction === -1) return show(pattern, recorded, 'none earlier');
+    const later = await searchAhead(player, pattern);
+    if (later) show(pattern, later, 'none');
     else if (later === null)
       show(
-        motif,
-        findNextPatternEvent(player, motif, here + 1, -1),
+        pattern,
+        findNextPatternEvent(player, pattern, currentCount + 1, -1),
         'none',
         ' This is the last one.',
       );
@@ -76,13 +78,13 @@ export function useFind(onFound: (reading: Reading) => void): Find {
 }
 
 /** Looks beyond what was computed: null when none is on its way, undefined when the search was cut short. */
-async function ahead(
+async function searchAhead(
   player: RunPlayer,
-  motif: MessagePattern,
+  pattern: MessagePattern,
 ): Promise<AuroraEvent | null | undefined> {
   let found: AuroraEvent | null = null;
   player.stepTo((event) => {
-    found = findPatternEndNote(motif, event) && event;
+    found = findPatternEndNote(pattern, event) && event;
     return found !== null;
   });
   const didSettle = await player.settled();
@@ -90,8 +92,8 @@ async function ahead(
 }
 
 /** Who completes a pattern, and how its mark in the diagram is called. */
-function endedBy(motif: MessagePattern, event: AuroraEvent) {
-  const note = findPatternEndNote(motif, event);
+function describePatternEnd(pattern: MessagePattern, event: AuroraEvent) {
+  const note = findPatternEndNote(pattern, event);
   const description = note && describeLocalEvent(note, event.envelope.to);
   if (!description) return null;
   const { actor = event.envelope.to, text } = description;
@@ -99,7 +101,7 @@ function endedBy(motif: MessagePattern, event: AuroraEvent) {
 }
 
 /** The group whose copy completes a pattern, or has sent what does. */
-function groupOf({ envelope }: AuroraEvent, actor: string): number | null {
+function groupOfEvent({ envelope }: AuroraEvent, actor: string): number | null {
   const segmentId = [actor, envelope.from].find((id) => id.includes('/'));
   return segmentId === undefined ? null : Number.parseInt(segmentId, 10);
 }

@@ -4,11 +4,13 @@ import { IncrementalRunReader } from '../../../../app/reading/run-reader.ts';
 import { usePage } from '../../hooks/page.ts';
 
 /** So many events have more messages than are kept. */
-const BACK = 10_000;
+const MAX_LOOKBACK_EVENTS = 10_000;
 
 /** What was said and done up to now, read on as the run goes on. */
-export function useMessages(): () => MessageHistory {
+export function useMessageHistory(): () => MessageHistory {
   const { player } = usePage();
-  const [reader] = useState(() => new IncrementalRunReader(() => new MessageHistory(), BACK));
+  const [reader] = useState(
+    () => new IncrementalRunReader(() => new MessageHistory(), MAX_LOOKBACK_EVENTS),
+  );
   return () => reader.readToPlayhead(player);
 }

@@ -4,20 +4,24 @@ import type {
 } from '../../../../../analysis/experiments/broken/broken-story.ts';
 import { formatClockTime } from '../../../../../sim/aurora/narration/clock-text.ts';
 import styles from './broken.module.css';
-import { useBroken } from './use-broken.ts';
+import { useBrokenRuleExperiment } from './use-broken.ts';
 
-export const SIDES: Readonly<Record<CounterexampleStep['side'], string>> = {
+export const RUN_VARIANT_LABELS: Readonly<Record<CounterexampleStep['side'], string>> = {
   broken: 'Rule broken',
   whole: 'Rule in place',
   both: 'Both',
 };
 
 /** The story line by line; each leads to its moment. */
-export function BrokenLines({ story }: { readonly story: Counterexample }) {
-  const { open } = useBroken();
+export function CounterexampleSteps({
+  counterexample,
+}: {
+  readonly counterexample: Counterexample;
+}) {
+  const { open } = useBrokenRuleExperiment();
   return (
     <ol className={styles['lines']} aria-label="What happens">
-      {story.lines.map((line, i) => (
+      {counterexample.lines.map((line, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the lines of a story keep their places.
         <li key={i} data-side={line.side}>
           <button
@@ -25,7 +29,7 @@ export function BrokenLines({ story }: { readonly story: Counterexample }) {
             onClick={() => open(line.side === 'whole' ? 'whole' : 'broken', line)}
           >
             <time>{formatClockTime(line.at.timeUs)}</time>
-            {line.side === 'both' ? null : <b>{SIDES[line.side]}: </b>}
+            {line.side === 'both' ? null : <b>{RUN_VARIANT_LABELS[line.side]}: </b>}
             {line.says}
           </button>
         </li>

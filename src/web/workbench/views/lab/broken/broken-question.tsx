@@ -8,93 +8,99 @@ import {
 } from '../../../../../graphics/scene/experiments/broken-picture.ts';
 import { usePage } from '../../../hooks/page.ts';
 import { Button } from '../../../kit/button.tsx';
-import { Buttons, Fold } from '../../frame/panel.tsx';
-import { ViewPicture } from '../../frame/view-picture.tsx';
+import { ButtonGroup, CollapsibleSection } from '../../frame/panel.tsx';
+import { ViewCanvas } from '../../frame/view-picture.tsx';
 import styles from '../lab.module.css';
 import { nextChartTargetForKey } from '../next-spot.ts';
 import { ExperimentLayout } from '../question.tsx';
-import { BrokenLines } from './broken-lines.tsx';
-import { BreakableRules } from './broken-rules.tsx';
-import { describeCounterexample, triedText } from './broken-words.ts';
-import { useBroken } from './use-broken.ts';
+import { CounterexampleSteps } from './broken-lines.tsx';
+import { BrokenRuleSelect } from './broken-rules.tsx';
+import { describeCounterexample, describeSearchEffort } from './broken-words.ts';
+import { useBrokenRuleExperiment } from './use-broken.ts';
 
 /** A rule is broken, and the shortest run that suffers from it stands beside the same acts with the rule. */
-export function BrokenQuestion() {
-  const { story, open } = useBroken();
-  const [selection, choose] = useState<{
-    readonly of: unknown;
+export function BrokenRuleChart() {
+  const { counterexample, open } = useBrokenRuleExperiment();
+  const [selection, setSelection] = useState<{
+    readonly owner: unknown;
     readonly hitTarget: StepHitTarget;
   } | null>(null);
   // In another picture it is nowhere.
-  const cursor = selection && selection.of === story ? selection.hitTarget : null;
+  const cursor = selection && selection.owner === counterexample ? selection.hitTarget : null;
   const onKey = (key: string, { hitTargets }: CounterexamplePicture): boolean => {
     if (key === 'Enter' && cursor) open(cursor.run, cursor.step);
     const next = nextChartTargetForKey(key, cursor?.id ?? null, hitTargets);
-    if (next) choose({ of: story, hitTarget: next });
+    if (next) setSelection({ owner: counterexample, hitTarget: next });
     return next !== undefined || key === 'Enter';
   };
   return (
-    <BrokenFrame>
-      {story === null ? null : (
+    <BrokenRuleExperimentLayout>
+      {counterexample === null ? null : (
         <div className={styles['room']}>
-          <ViewPicture<CounterexamplePicture>
+          <ViewCanvas<CounterexamplePicture>
             label="The same actions with the rule broken and in place"
             hint="Arrow keys move between steps; Enter opens the run at that step."
-            reading={cursor?.name ?? null}
+            readout={cursor?.name ?? null}
             onKey={({ key }, picture) => onKey(key, picture)}
-            onPress={(hitTarget) => {
+            onClick={(hitTarget) => {
               const { run, step } = hitTarget as StepHitTarget;
               open(run, step);
               return true;
             }}
-            draw={(viewport) => buildCounterexamplePicture(story, cursor?.id ?? null, viewport)}
+            draw={(viewport) =>
+              buildCounterexamplePicture(counterexample, cursor?.id ?? null, viewport)
+            }
           />
         </div>
       )}
-    </BrokenFrame>
+    </BrokenRuleExperimentLayout>
   );
 }
 
 /** The rule, what comes of it so far, and the rules to choose from, around a picture or a table. */
-export function BrokenFrame({ children }: { readonly children: ReactNode }) {
+export function BrokenRuleExperimentLayout({ children }: { readonly children: ReactNode }) {
   const { links } = usePage();
-  const used = useBroken();
-  const { rule, search, shortening, story } = used;
-  const isOfThis = search.setup?.rule === rule.id;
-  const { done, size } = shortening;
-  const stall = isOfThis ? search.result?.stall : undefined;
+  const experiment = useBrokenRuleExperiment();
+  const { rule, search, minimization, counterexample } = experiment;
+  const isCurrentRule = search.setup?.rule === rule.id;
+  const { framesDone, frameCount } = minimization;
+  const stall = isCurrentRule ? search.result?.stall : undefined;
   // It begins by itself, as every question does.
   useEffect(() => {
-    if (!isOfThis) used.begin(rule);
+    if (!isCurrentRule) experiment.start(rule);
   });
   return (
     <ExperimentLayout
       question={`${rule.title}. ${rule.says}`}
-      answer={story ? describeCounterexample(story) : awaitedText(used)}
-      action={primaryAction(used)}
+      answer={
+        counterexample ? describeCounterexample(counterexample) : searchStatusText(experiment)
+      }
+      action={primaryAction(experiment)}
       progress={
-        isOfThis && shortening.isRunning ? (
-          <progress aria-label="Minimizing the failing run" value={done} max={size} />
+        isCurrentRule && minimization.isRunning ? (
+          <progress aria-label="Minimizing the failing run" value={framesDone} max={frameCount} />
         ) : null
       }
       problem={
-        search.error ?? shortening.error ?? (stall ? `A run was skipped: ${stall.message}` : null)
+        search.error ?? minimization.error ?? (stall ? `A run was skipped: ${stall.message}` : null)
       }
       stall={stall}
-      tried={isOfThis ? triedText(search) : ''}
-      check={story && BROKEN_RULE_CROSS_CHECK}
+      sampleText={isCurrentRule ? describeSearchEffort(search) : ''}
+      check={counterexample && BROKEN_RULE_CROSS_CHECK}
       settings={
         <>
-          <BreakableRules />
-          {story ? (
-            <Buttons name="Failing run">
-              <Button onClick={() => void links.copyFragment(story.link)}>Copy link</Button>
-            </Buttons>
+          <BrokenRuleSelect />
+          {counterexample ? (
+            <ButtonGroup name="Failing run">
+              <Button onClick={() => void links.copyFragment(counterexample.link)}>
+                Copy link
+              </Button>
+            </ButtonGroup>
           ) : null}
-          {story ? (
-            <Fold name="Step by step">
-              <BrokenLines story={story} />
-            </Fold>
+          {counterexample ? (
+            <CollapsibleSection name="Step by step">
+              <CounterexampleSteps counterexample={counterexample} />
+            </CollapsibleSection>
           ) : null}
         </>
       }
@@ -104,12 +110,12 @@ export function BrokenFrame({ children }: { readonly children: ReactNode }) {
   );
 }
 
-type Used = ReturnType<typeof useBroken>;
+type BrokenRuleExperiment = ReturnType<typeof useBrokenRuleExperiment>;
 
-function awaitedText({ rule, search, shortening }: Used): string {
+function searchStatusText({ rule, search, minimization }: BrokenRuleExperiment): string {
   if (search.setup?.rule !== rule.id || search.isRunning)
     return 'Searching for a run that fails without this rule.';
-  if (shortening.isRunning) return 'Found a failing run. Reducing it to the fewest actions.';
+  if (minimization.isRunning) return 'Found a failing run. Reducing it to the fewest actions.';
   if (search.result === null) return 'What would go wrong without this rule?';
   if (search.result.failed.length > 0)
     return 'A run failed, but the search was stopped before it was minimized.';
@@ -117,9 +123,18 @@ function awaitedText({ rule, search, shortening }: Used): string {
 }
 
 /** Begins the search, stops it, or plays what it found. */
-function primaryAction({ rule, search, shortening, story, begin, stop, play }: Used): ViewAction {
-  const isOfThis = search.setup?.rule === rule.id;
-  if (isOfThis && (search.isRunning || shortening.isRunning)) return { label: 'Stop', run: stop };
-  if (isOfThis && story !== null) return { label: 'Play the failure', run: play };
-  return { label: 'Break the rule', run: () => begin(rule) };
+function primaryAction({
+  rule,
+  search,
+  minimization,
+  counterexample,
+  start,
+  stop,
+  play,
+}: BrokenRuleExperiment): ViewAction {
+  const isCurrentRule = search.setup?.rule === rule.id;
+  if (isCurrentRule && (search.isRunning || minimization.isRunning))
+    return { label: 'Stop', run: stop };
+  if (isCurrentRule && counterexample !== null) return { label: 'Play the failure', run: play };
+  return { label: 'Break the rule', run: () => start(rule) };
 }

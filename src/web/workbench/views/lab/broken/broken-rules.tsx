@@ -1,18 +1,18 @@
 import { MUTATIONS_BY_IMPACT } from '../../../../../analysis/experiments/broken/harm.ts';
-import { Setting } from '../../frame/panel.tsx';
-import { useBroken } from './use-broken.ts';
+import { SettingRow } from '../../frame/panel.tsx';
+import { useBrokenRuleExperiment } from './use-broken.ts';
 
 /** Every rule that can be broken, by the harm that it does; choosing one breaks it. */
-export function BreakableRules() {
-  const { rule, begin } = useBroken();
+export function BrokenRuleSelect() {
+  const { rule, start } = useBrokenRuleExperiment();
   const choose = (id: string): void => {
     const selected = MUTATIONS_BY_IMPACT.flatMap(({ rules }) => rules).find(
       (each) => each.id === id,
     );
-    if (selected) begin(selected);
+    if (selected) start(selected);
   };
   return (
-    <Setting name="Rule">
+    <SettingRow name="Rule">
       <select value={rule.id} onChange={({ target }) => choose(target.value)}>
         {MUTATIONS_BY_IMPACT.map(({ title, rules }) => (
           <optgroup key={title} label={title}>
@@ -24,6 +24,6 @@ export function BreakableRules() {
           </optgroup>
         ))}
       </select>
-    </Setting>
+    </SettingRow>
   );
 }

@@ -1,26 +1,26 @@
 import { formatClockTime } from '../../../../../sim/aurora/narration/clock-text.ts';
 import { DataTable } from '../../frame/data-table.tsx';
-import { SIDES } from './broken-lines.tsx';
-import { BrokenFrame } from './broken-question.tsx';
-import { useBroken } from './use-broken.ts';
+import { RUN_VARIANT_LABELS } from './broken-lines.tsx';
+import { BrokenRuleExperimentLayout } from './broken-question.tsx';
+import { useBrokenRuleExperiment } from './use-broken.ts';
 
 /** The story as a table. */
-export function BrokenTable() {
-  const { rule, story } = useBroken();
+export function BrokenRuleTable() {
+  const { rule, counterexample } = useBrokenRuleExperiment();
   return (
-    <BrokenFrame>
-      {story === null ? null : (
+    <BrokenRuleExperimentLayout>
+      {counterexample === null ? null : (
         <DataTable
           caption={`“${rule.title}”: the same actions with the rule broken and in place (simulated).`}
-          heads={['Step', 'Time', 'Run', 'What happens']}
-          rows={story.lines.map(({ at, side, says }, i) => [
+          headers={['Step', 'Time', 'Run', 'What happens']}
+          rows={counterexample.lines.map(({ at, side, says }, i) => [
             i + 1,
             formatClockTime(at.timeUs),
-            SIDES[side],
+            RUN_VARIANT_LABELS[side],
             says,
           ])}
         />
       )}
-    </BrokenFrame>
+    </BrokenRuleExperimentLayout>
   );
 }

@@ -12,19 +12,21 @@ export function describeCounterexample({
   broken,
   violation: { invariant, title },
 }: Counterexample): string {
-  const acts = broken.interventions.length;
-  const takes =
-    acts === 0 ? 'Normal load is enough to cause it.' : `It takes ${formatCount(acts, 'action')}.`;
-  return `${describeViolationImpact(invariant, title)} ${takes}`;
+  const actionCount = broken.interventions.length;
+  const causeText =
+    actionCount === 0
+      ? 'Normal load is enough to cause it.'
+      : `It takes ${formatCount(actionCount, 'action')}.`;
+  return `${describeViolationImpact(invariant, title)} ${causeText}`;
 }
 
 /** How much was tried, and how fast. */
-export function triedText({
+export function describeSearchEffort({
   result,
   elapsedMs,
 }: ExperimentState<BrokenRuleSetup, ViolationSearchResult>): string {
   if (result === null) return '';
   const { seeds, events } = result;
-  const pace = Math.round((events * 1_000) / Math.max(1, elapsedMs) / 100) * 100;
-  return `${formatCount(seeds, 'run')} searched in ${(elapsedMs / 1_000).toFixed(1)} s (${formatCount(events, 'event')}, ${formatNumber(pace)} per second).`;
+  const eventsPerSecond = Math.round((events * 1_000) / Math.max(1, elapsedMs) / 100) * 100;
+  return `${formatCount(seeds, 'run')} searched in ${(elapsedMs / 1_000).toFixed(1)} s (${formatCount(events, 'event')}, ${formatNumber(eventsPerSecond)} per second).`;
 }

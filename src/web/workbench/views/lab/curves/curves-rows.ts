@@ -1,19 +1,25 @@
 import type { CurvesReport } from '../../../../../analysis/experiments/curves/curves-report.ts';
-import type { OfferedRows } from '../../../hooks/offer.ts';
+import type { ExportableTable } from '../../../hooks/offer.ts';
 
 /** Every point as data. */
-export const curvesRows = ({ curves, xUnit, yUnit, kind, basis }: CurvesReport): OfferedRows => ({
+export const curvesExportRows = ({
+  curves,
+  xUnit,
+  yUnit,
+  kind,
+  basis,
+}: CurvesReport): ExportableTable => ({
   columns: [
-    { key: 'system', head: 'System' },
-    { key: 'x', head: `At (${xUnit})` },
-    { key: 'simulated', head: `Mean (${yUnit}, simulated)` },
-    { key: 'least', head: `Least (${yUnit}, simulated)` },
-    { key: 'most', head: `Most (${yUnit}, simulated)` },
-    { key: 'calculated', head: `Check (${yUnit}, calculated)` },
-    { key: 'published', head: `Paper (${yUnit}, published)` },
-    { key: 'derived', head: `Paper (${yUnit}, derived)` },
-    { key: 'why', head: 'Why' },
-    { key: 'kind', head: 'Kind' },
+    { key: 'system', heading: 'System' },
+    { key: 'x', heading: `At (${xUnit})` },
+    { key: 'simulated', heading: `Mean (${yUnit}, simulated)` },
+    { key: 'least', heading: `Least (${yUnit}, simulated)` },
+    { key: 'most', heading: `Most (${yUnit}, simulated)` },
+    { key: 'calculated', heading: `Check (${yUnit}, calculated)` },
+    { key: 'published', heading: `Paper (${yUnit}, published)` },
+    { key: 'derived', heading: `Paper (${yUnit}, derived)` },
+    { key: 'why', heading: 'Why' },
+    { key: 'kind', heading: 'Kind' },
   ],
   rows: curves.flatMap(({ name, points }) =>
     points.map(({ x, simulated, min, max, calculated, published, why }) => {

@@ -2,28 +2,28 @@ import { type ReactNode, useEffect, useMemo } from 'react';
 import type { CurvesReport } from '../../../../../analysis/experiments/curves/curves-report.ts';
 import { formatCount } from '../../../../../text/format.ts';
 import { usePage } from '../../../hooks/page.ts';
-import { useStudy, whenOver } from '../../../hooks/use-study.ts';
-import { ChoiceField } from '../choice.tsx';
-import { ExperimentLayout, studied } from '../question.tsx';
+import { onExperimentEnd, useExperimentRunner } from '../../../hooks/use-study.ts';
+import { SelectField } from '../choice.tsx';
+import { ExperimentLayout, experimentStatusProps } from '../question.tsx';
 import { useExportableRows } from '../use-answer.ts';
 import { useExperimentSettings } from '../use-asked.ts';
-import { curvesRows } from './curves-rows.ts';
-import { SETTING_LABELS, type SweepTab, VALUE_LABELS } from './sweep-sheets.ts';
+import { curvesExportRows } from './curves-rows.ts';
+import { SWEEP_SETTING_LABELS, SWEEP_VALUE_LABELS, type SweepTab } from './sweep-sheets.ts';
 
-interface SweepFrameProps extends SweepTab {
+interface SweepExperimentLayoutProps extends SweepTab {
   children(report: CurvesReport | null): ReactNode;
 }
 
 /** The question, its answer so far and its settings around a picture or a table. It begins by itself. */
-export function SweepFrame({ sweep, question, children }: SweepFrameProps) {
+export function SweepExperimentLayout({ sweep, question, children }: SweepExperimentLayoutProps) {
   const { announce } = usePage();
-  const { settings, change } = useExperimentSettings(sweep.id);
-  const [state, study] = useStudy(sweep, (made) =>
-    whenOver(made, ({ result, done, size }) => {
-      if (result && done === size) announce('The experiment has finished.');
+  const { settings, update } = useExperimentSettings(sweep.id);
+  const [state, study] = useExperimentRunner(sweep, (created) =>
+    onExperimentEnd(created, ({ result, framesDone, frameCount }) => {
+      if (result && framesDone === frameCount) announce('The experiment has finished.');
     }),
   );
-  const { setup, result, done, isRunning } = state;
+  const { setup, result, framesDone, isRunning } = state;
   const params = sweep.parseSettings(settings);
   const isCurrent = JSON.stringify(setup) === JSON.stringify(params);
   useEffect(() => {
@@ -33,7 +33,7 @@ export function SweepFrame({ sweep, question, children }: SweepFrameProps) {
     () => (isCurrent && setup && result ? sweep.report(setup, result) : null),
     [sweep, isCurrent, setup, result],
   );
-  useExportableRows(() => report && curvesRows(report));
+  useExportableRows(() => report && curvesExportRows(report));
   const isAwaited = report === null && (isRunning || !isCurrent);
   const size = sweep.jobCount(params);
   // What grows is not set.
@@ -47,24 +47,24 @@ export function SweepFrame({ sweep, question, children }: SweepFrameProps) {
           ? 'Running the experiment…'
           : 'The experiment was stopped before it had a result.')
       }
-      isAwaited={isAwaited}
-      {...studied({
+      isPending={isAwaited}
+      {...experimentStatusProps({
         state,
-        startLabel: done === size ? null : `Simulate ${formatCount(size, 'run')}`,
-        begin: () => study.start(params),
+        startLabel: framesDone === size ? null : `Simulate ${formatCount(size, 'run')}`,
+        start: () => study.start(params),
         stop: () => study.stop(),
       })}
-      tried={report ? `Simulated: ${formatCount(done, 'run')}.` : ''}
-      assumes={report?.basis ?? ''}
+      sampleText={report ? `Simulated: ${formatCount(framesDone, 'run')}.` : ''}
+      assumptions={report?.basis ?? ''}
       check={report?.check ?? null}
       settings={fields.map(([name, values]) => (
-        <ChoiceField
+        <SelectField
           key={name}
-          label={name === 'over' ? 'Vary' : (SETTING_LABELS[name] ?? name)}
+          label={name === 'over' ? 'Vary' : (SWEEP_SETTING_LABELS[name] ?? name)}
           value={params[name] ?? values[0]}
           options={values.toSorted((a, b) => Number(a) - Number(b) || 0)}
-          formatOption={(value) => VALUE_LABELS[value] ?? value}
-          onChoose={(value) => change({ [name]: value === values[0] ? null : value })}
+          formatOption={(value) => SWEEP_VALUE_LABELS[value] ?? value}
+          onChange={(value) => update({ [name]: value === values[0] ? null : value })}
         />
       ))}
     >

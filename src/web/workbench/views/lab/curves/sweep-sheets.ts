@@ -18,7 +18,7 @@ export const SWEEP_TABS: readonly SweepTab[] = [
   },
 ];
 
-export const SETTING_LABELS: Readonly<Record<string, string>> = {
+export const SWEEP_SETTING_LABELS: Readonly<Record<string, string>> = {
   nodes: 'Storage nodes',
   load: 'Load',
   connections: 'Connections',
@@ -26,7 +26,7 @@ export const SETTING_LABELS: Readonly<Record<string, string>> = {
 };
 
 /** Labels for the setting values that do not explain themselves. */
-export const VALUE_LABELS: Readonly<Record<string, string>> = {
+export const SWEEP_VALUE_LABELS: Readonly<Record<string, string>> = {
   log: 'redo log length',
   volume: 'volume size',
   size: 'instance size',

@@ -4,17 +4,17 @@ import {
   provenanceLabel,
 } from '../../../../../graphics/scene/experiments/curves-words.ts';
 import { DataTable } from '../../frame/data-table.tsx';
-import { SweepFrame } from './sweep-frame.tsx';
+import { SweepExperimentLayout } from './sweep-frame.tsx';
 import type { SweepTab } from './sweep-sheets.ts';
 
 /** The figures behind the chart. */
 export const SweepTable = (tab: SweepTab) => (
-  <SweepFrame {...tab}>
+  <SweepExperimentLayout {...tab}>
     {(report) =>
       report && (
         <DataTable
           caption={`${tab.title}: ${report.yLabel}.`}
-          heads={[
+          headers={[
             'Point',
             report.kind === 'calibrated' ? 'Calibrated' : 'Simulated',
             'Range over seeds',
@@ -40,5 +40,5 @@ export const SweepTable = (tab: SweepTab) => (
         />
       )
     }
-  </SweepFrame>
+  </SweepExperimentLayout>
 );

@@ -7,9 +7,9 @@ import {
 import { formatSettingValue } from '../../../../../graphics/scene/experiments/quorum-words.ts';
 import { formatNumber } from '../../../../../text/format.ts';
 import styles from './quorum.module.css';
-import type { UsedQuorum } from './use-quorum.ts';
+import type { QuorumExperimentState } from './use-quorum.ts';
 
-const LABELS: readonly (readonly [QuorumSettingName, string])[] = [
+const SETTING_LABELS: readonly (readonly [QuorumSettingName, string])[] = [
   ['node', 'Each node fails'],
   ['zone', 'Each AZ fails'],
   ['down', 'An AZ outage lasts'],
@@ -22,12 +22,16 @@ const formatOptionValue = (name: QuorumSettingName, value: string): string =>
 
 /** All settings in a sentence. */
 export const describeQuorumSettings = (params: QuorumExperimentParams): string =>
-  `${LABELS.map(([name, label]) => `${label}: ${formatOptionValue(name, params[name])}`).join('; ')}.`;
+  `${SETTING_LABELS.map(([name, label]) => `${label}: ${formatOptionValue(name, params[name])}`).join('; ')}.`;
 
 /** What fails how often, how fast it is repaired, and how large the fleet is. */
-export function QuorumForm({ params, change }: Pick<UsedQuorum, 'params' | 'change'>) {
-  return LABELS.map(([name, label]) => {
-    const [steps, usual]: readonly [readonly string[], string] = QUORUM_SETTING_CHOICES[name];
+export function QuorumSettingsForm({
+  params,
+  update,
+}: Pick<QuorumExperimentState, 'params' | 'update'>) {
+  return SETTING_LABELS.map(([name, label]) => {
+    const [steps, defaultValue]: readonly [readonly string[], string] =
+      QUORUM_SETTING_CHOICES[name];
     const value = params[name];
     const valueText = formatOptionValue(name, value);
     return (
@@ -42,8 +46,8 @@ export function QuorumForm({ params, change }: Pick<UsedQuorum, 'params' | 'chan
           max={steps.length - 1}
           value={steps.indexOf(value)}
           onChange={({ target }) => {
-            const next = steps[Number(target.value)] ?? usual;
-            change({ [name]: next === usual ? null : next });
+            const next = steps[Number(target.value)] ?? defaultValue;
+            update({ [name]: next === defaultValue ? null : next });
           }}
         />
       </label>

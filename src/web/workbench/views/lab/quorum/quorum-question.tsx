@@ -7,51 +7,51 @@ import {
   describeRisk,
   summarizeRisks,
 } from '../../../../../graphics/scene/experiments/quorum-words.ts';
-import { ViewPicture } from '../../frame/view-picture.tsx';
-import { ChoiceField } from '../choice.tsx';
+import { ViewCanvas } from '../../frame/view-picture.tsx';
+import { SelectField } from '../choice.tsx';
 import styles from '../lab.module.css';
 import { nextChartTargetForKey } from '../next-spot.ts';
 import { ExperimentLayout } from '../question.tsx';
 import { useExportableRows } from '../use-answer.ts';
 import { useExperimentSettings } from '../use-asked.ts';
-import { describeQuorumSettings, QuorumForm } from './quorum-form.tsx';
-import { quorumRows } from './quorum-rows.ts';
-import { type UsedQuorum, useQuorum } from './use-quorum.ts';
+import { describeQuorumSettings, QuorumSettingsForm } from './quorum-form.tsx';
+import { quorumExportRows } from './quorum-rows.ts';
+import { type QuorumExperimentState, useQuorumExperiment } from './use-quorum.ts';
 
 /** How often each rule loses a quorum in a fleet, on one scale. */
-export function QuorumQuestion() {
-  const used = useQuorum();
-  const { rows } = used;
+export function QuorumLossChart() {
+  const experiment = useQuorumExperiment();
+  const { rows } = experiment;
   const [cursor, setCursor] = useState<string | null>(null);
-  const { settings, change } = useExperimentSettings('quorum');
+  const { settings, update } = useExperimentSettings('quorum');
   const loss = LOSS_KINDS.find((each) => each === settings.get('show')) ?? 'reads';
-  const setLoss = (next: LossKind): void => change({ show: next === 'reads' ? null : next });
-  const read = rows.find(({ id }) => id === cursor);
+  const setLoss = (next: LossKind): void => update({ show: next === 'reads' ? null : next });
+  const cursorRow = rows.find(({ id }) => id === cursor);
   const onKey = (key: string, { hitTargets }: Picture): boolean => {
     const next = nextChartTargetForKey(key, cursor, hitTargets);
     if (next) setCursor(next.id);
     return next !== undefined;
   };
   return (
-    <QuorumFrame {...{ used, loss, setLoss }}>
+    <QuorumExperimentLayout {...{ experiment, loss, setLoss }}>
       <div className={styles['room']}>
-        <ViewPicture
+        <ViewCanvas
           label="Lose a quorum: mean time between losses under each quorum rule"
           hint="Arrow keys move between quorum rules."
-          reading={read ? describeRisk(read.name, loss, read.risks[loss]) : null}
+          readout={cursorRow ? describeRisk(cursorRow.name, loss, cursorRow.risks[loss]) : null}
           onKey={({ key }, picture) => onKey(key, picture)}
           draw={(viewport) => buildQuorumRiskPicture(rows, { loss, cursor }, viewport)}
         />
       </div>
-    </QuorumFrame>
+    </QuorumExperimentLayout>
   );
 }
 
-const MONTHLY = '30d';
+const MONTHLY_FAILURE_INTERVAL = '30d';
 const LOSS_LABELS = { writes: 'write quorum', reads: 'read quorum', data: 'data' } as const;
 
-interface QuorumFrameProps {
-  readonly used: UsedQuorum;
+interface QuorumExperimentLayoutProps {
+  readonly experiment: QuorumExperimentState;
   /** The picture shows one loss at a time; the table has all. */
   readonly loss?: LossKind;
   setLoss?(loss: LossKind): void;
@@ -59,34 +59,44 @@ interface QuorumFrameProps {
 }
 
 /** The question, its answer and its settings around a picture or a table. */
-export function QuorumFrame({ used, loss = 'reads', setLoss, children }: QuorumFrameProps) {
-  useExportableRows(() => quorumRows(used.rows, describeQuorumSettings(used.params)));
-  const isMonthly = used.params.node === MONTHLY;
+export function QuorumExperimentLayout({
+  experiment,
+  loss = 'reads',
+  setLoss,
+  children,
+}: QuorumExperimentLayoutProps) {
+  useExportableRows(() =>
+    quorumExportRows(experiment.rows, describeQuorumSettings(experiment.params)),
+  );
+  const isMonthly = experiment.params.node === MONTHLY_FAILURE_INTERVAL;
   return (
     <ExperimentLayout
       question="How often is a quorum lost?"
-      answer={summarizeRisks(used.rows, loss)}
+      answer={summarizeRisks(experiment.rows, loss)}
       action={
         isMonthly
-          ? { label: 'Fail nodes yearly', run: () => used.change({ node: null }) }
-          : { label: 'Fail nodes monthly', run: () => used.change({ node: MONTHLY }) }
+          ? { label: 'Fail nodes yearly', run: () => experiment.update({ node: null }) }
+          : {
+              label: 'Fail nodes monthly',
+              run: () => experiment.update({ node: MONTHLY_FAILURE_INTERVAL }),
+            }
       }
-      problem={used.state.error && 'The simulation failed, so there are no error bars.'}
-      tried="Calculated, with simulated error bars."
-      assumes="The calculation and simulation assume independent failures. Losing a read quorum counts as data loss, so the data loss rate is an upper bound."
-      check={crossCheckLossRates(used.rows)}
+      problem={experiment.state.error && 'The simulation failed, so there are no error bars.'}
+      sampleText="Calculated, with simulated error bars."
+      assumptions="The calculation and simulation assume independent failures. Losing a read quorum counts as data loss, so the data loss rate is an upper bound."
+      check={crossCheckLossRates(experiment.rows)}
       settings={
         <>
           {setLoss ? (
-            <ChoiceField
+            <SelectField
               label="Loss of"
               value={loss}
               options={LOSS_KINDS}
               formatOption={(each) => LOSS_LABELS[each]}
-              onChoose={setLoss}
+              onChange={setLoss}
             />
           ) : null}
-          <QuorumForm {...used} />
+          <QuorumSettingsForm {...experiment} />
         </>
       }
     >

@@ -6,17 +6,17 @@ import {
   LOSS_DESCRIPTIONS,
 } from '../../../../../graphics/scene/experiments/quorum-words.ts';
 import { DataTable } from '../../frame/data-table.tsx';
-import { QuorumFrame } from './quorum-question.tsx';
-import { useQuorum } from './use-quorum.ts';
+import { QuorumExperimentLayout } from './quorum-question.tsx';
+import { useQuorumExperiment } from './use-quorum.ts';
 
 /** The figures behind the picture. */
-export function QuorumTable() {
-  const used = useQuorum();
+export function QuorumLossTable() {
+  const experiment = useQuorumExperiment();
   return (
-    <QuorumFrame used={used}>
+    <QuorumExperimentLayout experiment={experiment}>
       <DataTable
         caption="How often each loss occurs anywhere in the fleet, under each quorum rule. The rate of data loss is an upper bound."
-        heads={[
+        headers={[
           'Rule and loss',
           'Frequency (calculated)',
           'Times per year (calculated)',
@@ -25,7 +25,7 @@ export function QuorumTable() {
           'Times per year, including overlapping losses (calculated)',
           'Typical duration (calculated)',
         ]}
-        rows={used.rows.flatMap(({ name, risks }) =>
+        rows={experiment.rows.flatMap(({ name, risks }) =>
           LOSS_KINDS.map((loss) => {
             const { perYear, timesPerYear, chance, lastsYears, simulated } = risks[loss];
             return [
@@ -42,6 +42,6 @@ export function QuorumTable() {
           }),
         )}
       />
-    </QuorumFrame>
+    </QuorumExperimentLayout>
   );
 }

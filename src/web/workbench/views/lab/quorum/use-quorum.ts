@@ -14,23 +14,23 @@ import {
 import { findQuorumRule, slotsForRule } from '../../../../../analysis/experiments/rules/rule.ts';
 import type { ExperimentState } from '../../../../../analysis/experiments/study.ts';
 import type { RuleRiskRow } from '../../../../../graphics/scene/experiments/quorum-words.ts';
-import { useStudy } from '../../../hooks/use-study.ts';
+import { useExperimentRunner } from '../../../hooks/use-study.ts';
 import { useExperimentSettings } from '../use-asked.ts';
 
 /** The simulation begins when a slider has rested for so long. */
-const REST_MS = 400;
+const DEBOUNCE_MS = 400;
 
-export interface UsedQuorum {
+export interface QuorumExperimentState {
   readonly params: QuorumExperimentParams;
   readonly rows: readonly RuleRiskRow[];
   readonly state: ExperimentState<MeanFailureTimes, QuorumSamples>;
-  change(changes: Readonly<Record<string, string | null>>): void;
+  update(changes: Readonly<Record<string, string | null>>): void;
 }
 
 /** What every rule risks: computed at once, and simulated soon after. Picture and table show the same. */
-export function useQuorum(): UsedQuorum {
-  const { settings, change } = useExperimentSettings('quorum');
-  const [state, study] = useStudy(QUORUM_EXPERIMENT);
+export function useQuorumExperiment(): QuorumExperimentState {
+  const { settings, update } = useExperimentSettings('quorum');
+  const [state, study] = useExperimentRunner(QUORUM_EXPERIMENT);
   const params = parseQuorumParams(settings);
   const { node, zone, down, repair } = params;
   const groups = Number(params.groups);
@@ -38,10 +38,10 @@ export function useQuorum(): UsedQuorum {
     () => failureTimesFromParams({ node, zone, down, repair }),
     [node, zone, down, repair],
   );
-  const isCurrent = state.setup !== null && isSame(state.setup, failures);
+  const isCurrent = state.setup !== null && areFailuresEqual(state.setup, failures);
   useEffect(() => {
     if (isCurrent) return;
-    const timer = setTimeout(() => study.start(failures), REST_MS);
+    const timer = setTimeout(() => study.start(failures), DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [isCurrent, study, failures]);
   const samples = isCurrent ? state.result : null;
@@ -58,8 +58,8 @@ export function useQuorum(): UsedQuorum {
       ),
     [samples, failures, groups],
   );
-  return { params, rows, state, change };
+  return { params, rows, state, update };
 }
 
-const isSame = (a: MeanFailureTimes, b: MeanFailureTimes): boolean =>
+const areFailuresEqual = (a: MeanFailureTimes, b: MeanFailureTimes): boolean =>
   JSON.stringify(a) === JSON.stringify(b);

@@ -4,112 +4,112 @@ import { MAX_COMPARED_RULES } from '../../../../../analysis/experiments/rules/ru
 import { formatShortDuration } from '../../../../../graphics/scene/drawing/amount-words.ts';
 import { formatCount, formatNumber } from '../../../../../text/format.ts';
 import { Button } from '../../../kit/button.tsx';
-import { Buttons, Fold } from '../../frame/panel.tsx';
-import { ChoiceField } from '../choice.tsx';
-import type { UsedRules } from './use-rules.ts';
+import { ButtonGroup, CollapsibleSection } from '../../frame/panel.tsx';
+import { SelectField } from '../choice.tsx';
+import type { RulesExperimentState } from './use-rules.ts';
 
-const everyText = (ms: number): string =>
+const formatFailureInterval = (ms: number): string =>
   ms === 0 ? 'never' : `every ${formatShortDuration(ms * 1_000)}`;
 
-const FAILURES = ['random', 'by-hand'] as const;
-const DISKS = ['gone', 'kept'] as const;
+const FAILURE_SOURCES = ['random', 'by-hand'] as const;
+const DISK_OUTCOMES = ['gone', 'kept'] as const;
 
-type Changeable = Pick<UsedRules, 'params' | 'change'>;
+type RulesSettingsProps = Pick<RulesExperimentState, 'params' | 'update'>;
 
 /** Which rules, under what load, and what fails. */
-export function RulesForm({
+export function RulesSettingsForm({
   params,
   run,
-  change,
+  update,
   children,
-}: PropsWithChildren<Pick<UsedRules, 'params' | 'run' | 'change'>>) {
-  const acts = run.interventions.length;
+}: PropsWithChildren<Pick<RulesExperimentState, 'params' | 'run' | 'update'>>) {
+  const actionCount = run.interventions.length;
   return (
     <>
-      <ChoiceField
+      <SelectField
         label="Failures"
         value={params.byHand ? 'by-hand' : 'random'}
-        options={FAILURES}
-        formatOption={(how) =>
-          how === 'random' ? 'random' : `this run’s ${formatCount(acts, 'action')}`
+        options={FAILURE_SOURCES}
+        formatOption={(source) =>
+          source === 'random' ? 'random' : `this run’s ${formatCount(actionCount, 'action')}`
         }
-        onChoose={(how) => change({ fails: how === 'random' ? null : how })}
+        onChange={(source) => update({ fails: source === 'random' ? null : source })}
       />
       {params.byHand ? null : (
-        <ChoiceField
+        <SelectField
           label="Each node fails"
           value={params.node}
           options={[0, 3_000, 10_000, 30_000, 100_000]}
-          formatOption={everyText}
-          onChoose={(node) => change({ node: String(node) })}
+          formatOption={formatFailureInterval}
+          onChange={(node) => update({ node: String(node) })}
         />
       )}
-      <Fold name="Rules">
-        <RuleButtons {...{ params, change }} />
-      </Fold>
-      <Fold name="More">
-        {params.byHand ? null : <AtRandom {...{ params, change }} />}
-        <ChoiceField
+      <CollapsibleSection name="Rules">
+        <RuleButtons {...{ params, update }} />
+      </CollapsibleSection>
+      <CollapsibleSection name="More">
+        {params.byHand ? null : <RandomFailureFields {...{ params, update }} />}
+        <SelectField
           label="Runs"
           value={params.runs}
           options={[300, 1_000, 3_000, 10_000]}
           formatOption={(runs) => formatNumber(runs)}
-          onChoose={(runs) => change({ runs: String(runs) })}
+          onChange={(runs) => update({ runs: String(runs) })}
         />
         {children}
-      </Fold>
+      </CollapsibleSection>
     </>
   );
 }
 
-function AtRandom({ params, change }: Changeable) {
+function RandomFailureFields({ params, update }: RulesSettingsProps) {
   return (
     <>
-      <ChoiceField
+      <SelectField
         label="A failed node’s disk"
         value={params.losesDisk ? 'gone' : 'kept'}
-        options={DISKS}
+        options={DISK_OUTCOMES}
         formatOption={(disk) => (disk === 'gone' ? 'is destroyed' : 'survives')}
-        onChoose={(disk) => change({ disk: disk === 'gone' ? null : disk })}
+        onChange={(disk) => update({ disk: disk === 'gone' ? null : disk })}
       />
-      <ChoiceField
+      <SelectField
         label="Each AZ fails"
         value={params.zone}
         options={[0, 10_000, 30_000, 100_000]}
-        formatOption={everyText}
-        onChoose={(zone) => change({ zone: String(zone) })}
+        formatOption={formatFailureInterval}
+        onChange={(zone) => update({ zone: String(zone) })}
       />
-      <ChoiceField
+      <SelectField
         label="Load"
         value={params.load}
         options={[10, 40, 400]}
         formatOption={(load) => `${load} transactions/s`}
-        onChoose={(load) => change({ load: String(load) })}
+        onChange={(load) => update({ load: String(load) })}
       />
     </>
   );
 }
 
 /** Up to four at a time, one at least. */
-function RuleButtons({ params: { rules }, change }: Changeable) {
+function RuleButtons({ params: { rules }, update }: RulesSettingsProps) {
   return (
-    <Buttons name="Rules">
+    <ButtonGroup name="Rules">
       {QUORUM_RULES.map(({ id, name, description }) => {
         const isOn = rules.includes(id);
-        const cannot = isOn ? rules.length === 1 : rules.length === MAX_COMPARED_RULES;
+        const isDisabled = isOn ? rules.length === 1 : rules.length === MAX_COMPARED_RULES;
         const next = isOn ? rules.filter((each) => each !== id) : [...rules, id];
         return (
           <Button
             key={id}
             title={description}
             aria-pressed={isOn}
-            aria-disabled={cannot}
-            onClick={() => (cannot ? undefined : change({ of: next.join(',') }))}
+            aria-disabled={isDisabled}
+            onClick={() => (isDisabled ? undefined : update({ of: next.join(',') }))}
           >
             {name}
           </Button>
         );
       })}
-    </Buttons>
+    </ButtonGroup>
   );
 }

@@ -1,30 +1,30 @@
 import type { IntervalEstimate } from '../../../../../analysis/experiments/rules/figures.ts';
 import type { RuleResultRow } from '../../../../../graphics/scene/experiments/icicles.ts';
-import type { OfferedRows } from '../../../hooks/offer.ts';
+import type { ExportableTable } from '../../../hooks/offer.ts';
 
-const estimate = (key: string, head: string, unit: string): OfferedRows['columns'] => [
-  { key, head: `${head} (${unit}, simulated)` },
-  { key: `${key}Low`, head: `${head}, at least (${unit}, simulated)` },
-  { key: `${key}High`, head: `${head}, at most (${unit}, simulated)` },
+const estimateColumns = (key: string, head: string, unit: string): ExportableTable['columns'] => [
+  { key, heading: `${head} (${unit}, simulated)` },
+  { key: `${key}Low`, heading: `${head}, at least (${unit}, simulated)` },
+  { key: `${key}High`, heading: `${head}, at most (${unit}, simulated)` },
 ];
 
-const COLUMNS: OfferedRows['columns'] = [
-  { key: 'rule', head: 'Rule' },
-  { key: 'runs', head: 'Runs (number)' },
-  { key: 'commits', head: 'Commits (number)' },
-  { key: 'lossyRuns', head: 'Runs that lost answered writes (number)' },
-  { key: 'lost', head: 'Answered writes lost (number)' },
-  ...estimate('writable', 'Writes possible', 'part of the time'),
-  ...estimate('readable', 'Reads possible', 'part of the time'),
-  ...estimate('p50Us', 'Half of all commits within', 'µs'),
-  ...estimate('p99Us', '99 % within', 'µs'),
-  ...estimate('p999Us', '99.9 % within', 'µs'),
+const COLUMNS: ExportableTable['columns'] = [
+  { key: 'rule', heading: 'Rule' },
+  { key: 'runs', heading: 'Runs (number)' },
+  { key: 'commits', heading: 'Commits (number)' },
+  { key: 'lossyRuns', heading: 'Runs that lost answered writes (number)' },
+  { key: 'lost', heading: 'Answered writes lost (number)' },
+  ...estimateColumns('writable', 'Writes possible', 'part of the time'),
+  ...estimateColumns('readable', 'Reads possible', 'part of the time'),
+  ...estimateColumns('p50Us', 'Half of all commits within', 'µs'),
+  ...estimateColumns('p99Us', '99 % within', 'µs'),
+  ...estimateColumns('p999Us', '99.9 % within', 'µs'),
 ];
 
-const cells = ({ value, low, high }: IntervalEstimate) => [value, low, high];
+const estimateCells = ({ value, low, high }: IntervalEstimate) => [value, low, high];
 
 /** The comparison as data; empty where nobody was answered, or nobody waited longer. */
-export const rulesRows = (rows: readonly RuleResultRow[]): OfferedRows | null =>
+export const rulesExportRows = (rows: readonly RuleResultRow[]): ExportableTable | null =>
   rows.length === 0
     ? null
     : {
@@ -35,8 +35,8 @@ export const rulesRows = (rows: readonly RuleResultRow[]): OfferedRows | null =>
           stats.commits,
           stats.lossyRuns,
           stats.lost,
-          ...[stats.writable, stats.readable].flatMap(cells),
-          ...[stats.p50Us, stats.p99Us, stats.p999Us].flatMap(cells),
+          ...[stats.writable, stats.readable].flatMap(estimateCells),
+          ...[stats.p50Us, stats.p99Us, stats.p999Us].flatMap(estimateCells),
         ]),
         range: `Seeds 1 to ${rows[0]?.stats.runs ?? 0}.`,
       };

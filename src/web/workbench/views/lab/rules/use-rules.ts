@@ -23,54 +23,54 @@ import type { ExperimentState } from '../../../../../analysis/experiments/study.
 import type { RuleResultRow } from '../../../../../graphics/scene/experiments/icicles.ts';
 import { isFault } from '../../../../../scenario/acts/acts.ts';
 import type { Run } from '../../../../../scenario/run.ts';
-import { useApp, usePage, useSummary } from '../../../hooks/page.ts';
-import { useStudy, whenOver } from '../../../hooks/use-study.ts';
+import { useAppState, usePage, useRunSummary } from '../../../hooks/page.ts';
+import { onExperimentEnd, useExperimentRunner } from '../../../hooks/use-study.ts';
 import { useExperimentSettings } from '../use-asked.ts';
-import { useExcursion } from '../use-excursion.ts';
+import { useRunOpener } from '../use-excursion.ts';
 
-export interface UsedRules {
+export interface RulesExperimentState {
   readonly params: RulesExperimentParams;
   readonly state: ExperimentState<RulesExperimentSetup, ResultsByRule>;
   /** What has come so far, a row for each rule; empty before there is enough. */
   readonly rows: readonly RuleResultRow[];
   /** The run that is asked about. */
   readonly run: Run;
-  change(changes: Readonly<Record<string, string | null>>): void;
-  begin(runs: number): void;
+  update(changes: Readonly<Record<string, string | null>>): void;
+  start(runs: number): void;
   stop(): void;
   /** Opens a run where the waiting begins. */
   open(rule: string, example: Pick<SampledCommit, 'seed' | 'queuedUs'>): void;
 }
 
 /** As many as give a first answer. */
-const FIRST_RUNS = 20;
+const INITIAL_RUN_COUNT = 20;
 
 /** At the usual rate those few runs would mostly show no failure that matters. */
-const FIRST_QUESTION = { node: '3000' };
+const INITIAL_SETTINGS = { node: '3000' };
 
 /** The comparison of rules: picture and table show the same. */
-export function useRules(): UsedRules {
+export function useRulesExperiment(): RulesExperimentState {
   const { player, announce } = usePage();
-  const { settings, change } = useExperimentSettings('rules');
-  const { isAway, open } = useExcursion();
-  const [state, study] = useStudy(QUORUM_RULES_EXPERIMENT, (made) =>
-    whenOver(made, ({ done }) => {
-      if (done > FIRST_RUNS) announce('The experiment has finished.');
+  const { settings, update } = useExperimentSettings('rules');
+  const { isLabRunOpen, open } = useRunOpener();
+  const [state, study] = useExperimentRunner(QUORUM_RULES_EXPERIMENT, (created) =>
+    onExperimentEnd(created, ({ framesDone }) => {
+      if (framesDone > INITIAL_RUN_COUNT) announce('The experiment has finished.');
     }),
   );
   const params = parseRulesParams(settings);
   // Told anew when another run is opened.
-  useSummary((summary) => summary.view);
+  useRunSummary((summary) => summary.view);
   const { setup, result } = state;
-  const run = isAway && setup ? setup.run : player.run();
-  const rows = useMemo(() => rowsOf(setup, result), [setup, result]);
+  const run = isLabRunOpen && setup ? setup.run : player.run();
+  const rows = useMemo(() => buildRuleRows(setup, result), [setup, result]);
   return {
     params,
     state,
     rows,
     run,
-    change,
-    begin: (runs) => study.start({ run, asked: { ...params, runs } }),
+    update,
+    start: (runs) => study.start({ run, asked: { ...params, runs } }),
     stop: () => study.stop(),
     open: (rule, { seed, queuedUs }) => {
       if (setup === null) return;
@@ -93,21 +93,22 @@ export function useAutoStartExperiment({
   params,
   run,
   state: { setup },
-  change,
-  begin,
-}: UsedRules): void {
-  const isUnasked = useApp(({ labQuery }) => labQuery === '');
-  const isNew = setup === null || !isSameExceptRunCount(setup.asked, params);
-  const text = JSON.stringify({ ...params, runs: 0 });
+  update,
+  start,
+}: RulesExperimentState): void {
+  const hasNoSettings = useAppState(({ labQuery }) => labQuery === '');
+  const paramsChanged = setup === null || !isSameExceptRunCount(setup.asked, params);
+  const paramsKey = JSON.stringify({ ...params, runs: 0 });
   // biome-ignore lint/correctness/useExhaustiveDependencies: the others are new with every run.
   useEffect(() => {
-    const isBroken = run.interventions.some(({ act }) => isFault(act));
-    if (setup === null && isUnasked) change(isBroken ? { fails: 'by-hand' } : FIRST_QUESTION);
-    else if (isNew) begin(FIRST_RUNS);
-  }, [isNew, text]);
+    const hasFaults = run.interventions.some(({ act }) => isFault(act));
+    if (setup === null && hasNoSettings)
+      update(hasFaults ? { fails: 'by-hand' } : INITIAL_SETTINGS);
+    else if (paramsChanged) start(INITIAL_RUN_COUNT);
+  }, [paramsChanged, paramsKey]);
 }
 
-function rowsOf(
+function buildRuleRows(
   setup: RulesExperimentSetup | null,
   result: ResultsByRule | null,
 ): readonly RuleResultRow[] {

@@ -1,6 +1,6 @@
 import { defineConfig } from '@playwright/test';
 import { findTestBrowser } from './scripts/setup/browser.mjs';
-import { otherBrowsers } from './scripts/setup/other-browsers.mjs';
+import { installedOtherBrowsers } from './scripts/setup/other-browsers.mjs';
 
 const port = Number(process.env['E2E_PORT'] ?? 4174);
 const inCi = Boolean(process.env['CI']);
@@ -49,7 +49,11 @@ export default defineConfig({
   },
   projects: [
     // First, and each in one window: starting one takes seconds.
-    ...otherBrowsers().map((name) => ({ name, testDir: 'e2e/browsers', fullyParallel: false })),
+    ...installedOtherBrowsers().map((name) => ({
+      name,
+      testDir: 'e2e/browsers',
+      fullyParallel: false,
+    })),
     { name: 'Chromium', testIgnore: 'e2e/browsers/**' },
   ],
   webServer: {

@@ -1,17 +1,17 @@
 import react from '@vitejs/plugin-react';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
-import { browsers } from './scripts/build/browsers.ts';
-import { elementAlone } from './scripts/build/element-alone.ts';
+import { BROWSER_TARGETS } from './scripts/build/browsers.ts';
+import { elementIifePlugin } from './scripts/build/element-alone.ts';
 import { precacheManifestPlugin } from './scripts/build/kept-files.ts';
-import { linkPreview } from './scripts/build/link-preview.ts';
-import { ELEMENT, SERVICE_WORKER } from './scripts/build/names.ts';
-import { slowTests } from './scripts/build/slow-tests.ts';
-import { standalonePage } from './scripts/build/standalone-page.ts';
-import { staticPages } from './scripts/build/static-pages.ts';
+import { linkPreviewPlugin } from './scripts/build/link-preview.ts';
+import { ELEMENT_SCRIPT_FILE, SERVICE_WORKER_FILE } from './scripts/build/names.ts';
+import { listSlowTests } from './scripts/build/slow-tests.ts';
+import { standalonePagePlugin } from './scripts/build/standalone-page.ts';
+import { staticPagesPlugin } from './scripts/build/static-pages.ts';
 import { swcCompress } from './scripts/build/swc-compress.ts';
 import { trimXstate } from './scripts/build/trim-xstate.ts';
-import { withoutTransitions } from './scripts/build/without-transitions.ts';
+import { stubD3TransitionPlugin } from './scripts/build/without-transitions.ts';
 
 /**
  * The dev server injects inline scripts for hot reloading, which the policy rightly forbids, and has styles come by
@@ -63,7 +63,9 @@ const pagesAndScripts = {
   },
   output: {
     entryFileNames: ({ name }: { readonly name: string }) =>
-      [SERVICE_WORKER, ELEMENT].includes(`${name}.js`) ? '[name].js' : 'assets/[name]-[hash].js',
+      [SERVICE_WORKER_FILE, ELEMENT_SCRIPT_FILE].includes(`${name}.js`)
+        ? '[name].js'
+        : 'assets/[name]-[hash].js',
     codeSplitting: {
       groups: Object.entries(loadedByItself).map(([name, test]) => ({ name, test })),
     },
@@ -75,21 +77,21 @@ const pagesAndScripts = {
   },
 };
 
-const slowUnitTests = slowTests('src');
+const slowUnitTests = listSlowTests('src');
 
 export default defineConfig(({ isSsrBuild }) => ({
   // Relative, so that the build works from any folder of any host.
   base: './',
   plugins: [
     react(),
-    withoutTransitions,
+    stubD3TransitionPlugin,
     trimXstate,
     swcCompress,
     asDeveloped,
-    staticPages,
-    linkPreview,
-    standalonePage,
-    elementAlone,
+    staticPagesPlugin,
+    linkPreviewPlugin,
+    standalonePagePlugin,
+    elementIifePlugin,
     precacheManifestPlugin,
   ],
   // The policy allows no data: fonts, so nothing may be inlined.
@@ -104,7 +106,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     ...(isSsrBuild ? {} : { rolldownOptions: pagesAndScripts }),
     // What may be loaded is held by size-limit, compressed and all files of the first load together.
     chunkSizeWarningLimit: 1_000,
-    target: browsers,
+    target: BROWSER_TARGETS,
   },
   // An address rather than "localhost", which may mean only IPv6.
   preview: { host: '127.0.0.1', port: Number(process.env['PORT'] ?? 4173) },

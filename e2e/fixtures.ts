@@ -13,20 +13,24 @@ interface Fixtures {
   /** Everything the page did that it should not have: checked when the test ends. */
   readonly complaints: string[];
   /** Opens an address as somebody else would: in a browser that has never seen the page. */
-  readonly elsewhere: (address: string, options?: BrowserContextOptions) => Promise<Page>;
+  readonly elsewhere: (url: string, options?: BrowserContextOptions) => Promise<Page>;
 }
 
-function watch(context: BrowserContext, origins: readonly string[], complaints: string[]): void {
+function collectPageErrors(
+  context: BrowserContext,
+  origins: readonly string[],
+  pageErrors: string[],
+): void {
   context.on('console', (message) => {
-    if (message.type() === 'error') complaints.push(`console error: ${message.text()}`);
+    if (message.type() === 'error') pageErrors.push(`console error: ${message.text()}`);
   });
   context.on('weberror', (failure) => {
-    complaints.push(`uncaught: ${failure.error().message}`);
+    pageErrors.push(`uncaught: ${failure.error().message}`);
   });
   context.on('request', (request) => {
     const url = new URL(request.url());
     const local = ['data:', 'blob:', 'file:'].includes(url.protocol);
-    if (!local && !origins.includes(url.origin)) complaints.push(`request to ${url.origin}`);
+    if (!local && !origins.includes(url.origin)) pageErrors.push(`request to ${url.origin}`);
   });
 }
 
@@ -36,7 +40,7 @@ export const test = base.extend<Fixtures>({
   complaints: [
     async ({ context, baseURL, host }, use) => {
       const complaints: string[] = [];
-      watch(context, [new URL(baseURL ?? '').origin, host], complaints);
+      collectPageErrors(context, [new URL(baseURL ?? '').origin, host], complaints);
       await use(complaints);
       expect(complaints).toEqual([]);
     },
@@ -44,12 +48,12 @@ export const test = base.extend<Fixtures>({
   ],
   elsewhere: async ({ browser, baseURL, complaints }, use) => {
     const contexts: BrowserContext[] = [];
-    await use(async (address, options) => {
+    await use(async (url, options) => {
       const context = await browser.newContext(options);
       contexts.push(context);
-      watch(context, [new URL(baseURL ?? '').origin], complaints);
+      collectPageErrors(context, [new URL(baseURL ?? '').origin], complaints);
       const page = await context.newPage();
-      await page.goto(address);
+      await page.goto(url);
       await page.evaluate(() => window.redoscope?.ready);
       return page;
     });
@@ -71,10 +75,10 @@ export async function expectAccessible(page: Page, ...rules: readonly string[]):
   axe.exclude('figure [role=img] > svg');
   if (rules.length > 0) axe.withRules([...rules]);
   const { violations } = await axe.analyze();
-  const found = violations.flatMap(({ id, help, nodes }) =>
+  const messages = violations.flatMap(({ id, help, nodes }) =>
     nodes.map(({ target }) => `${id}: ${help} at ${target.join(' ')}`),
   );
-  expect(found).toEqual([]);
+  expect(messages).toEqual([]);
 }
 
 /** Expects none in both themes; what does not depend on colours is looked at once. */
@@ -91,4 +95,4 @@ export const FIRST_VISIT = { storageState: { cookies: [], origins: [] } };
 export { expect } from '@playwright/test';
 
 /** Expects what is computed first, or comes while a run plays: a busy machine takes its time for that. */
-export const soon = expect.configure({ timeout: 120_000 });
+export const expectEventually = expect.configure({ timeout: 120_000 });

@@ -3,7 +3,7 @@ import type { ClusterView } from '../src/sim/aurora/view/view.ts';
 import type { Position } from '../src/sim/engine/time.ts';
 
 /** The cluster as `window.redoscope.state()` gives it. */
-export type State = ClusterView & {
+export type PageState = ClusterView & {
   readonly state: string;
   readonly position: Position;
   readonly edge: Position;
@@ -11,7 +11,7 @@ export type State = ClusterView & {
 };
 
 /** Where a run stands, for comparing. */
-export interface Moment {
+export interface RunFingerprint {
   readonly hash: string;
   readonly position: Position;
 }
@@ -23,58 +23,61 @@ export async function openPage(page: Page, fragment = ''): Promise<void> {
 }
 
 /** Holds files back that the page asks for, by a pattern for their addresses; returns what lets them through. */
-export async function holdBack(page: Page, files: string): Promise<() => void> {
-  let letThrough = (): void => {};
+export async function holdRequests(page: Page, urlPattern: string): Promise<() => void> {
+  let release = (): void => {};
   const released = new Promise<void>((resolve) => {
-    letThrough = resolve;
+    release = resolve;
   });
-  await page.route(files, async (route) => {
+  await page.route(urlPattern, async (route) => {
     await released;
     await route.continue();
   });
-  return letThrough;
+  return release;
 }
 
 /**
  * Waits until the page has come to rest: time stands still, nothing is looked for, and what came of the last key or
  * click is on the screen. A run that plays on by itself never does.
  */
-export const rest = (page: Page): Promise<void> =>
+export const waitUntilSettled = (page: Page): Promise<void> =>
   page.evaluate(async () => {
     await window.redoscope!.ready;
-    const isMoving = () => (window.redoscope!.state() as State).state !== 'paused';
+    const isRunning = () => (window.redoscope!.state() as PageState).state !== 'paused';
     const nextFrame = () => new Promise((resolve) => requestAnimationFrame(resolve));
     do {
-      while (isMoving()) await nextFrame();
+      while (isRunning()) await nextFrame();
       // By then React has done what it had put off. An idle callback may wait for seconds where nothing is painted.
       await scheduler.postTask(() => {}, { priority: 'background' });
       await nextFrame();
-    } while (isMoving());
+    } while (isRunning());
   });
 
 /** What a question to the page is answered once it has come to rest: whatever a test asks after a key or a click. */
-export async function atRest<T>(page: Page, pageFunction: () => T): Promise<Awaited<T>> {
-  await rest(page);
+export async function evaluateWhenSettled<T>(
+  page: Page,
+  pageFunction: () => T,
+): Promise<Awaited<T>> {
+  await waitUntilSettled(page);
   return page.evaluate(pageFunction) as Promise<Awaited<T>>;
 }
 
 /** Presses keys one after another, each when the page has come to rest from the one before. */
-export async function pressInTurn(page: Page, ...keys: readonly string[]): Promise<void> {
+export async function pressKeys(page: Page, ...keys: readonly string[]): Promise<void> {
   for (const key of keys) {
     await page.keyboard.press(key);
-    await rest(page);
+    await waitUntilSettled(page);
   }
 }
 
-export const stateOf = (page: Page): Promise<State> =>
-  atRest(page, () => window.redoscope!.state() as State);
+export const readState = (page: Page): Promise<PageState> =>
+  evaluateWhenSettled(page, () => window.redoscope!.state() as PageState);
 
 /** The cluster at this very moment, in a run that plays on purpose. */
-export const stateWhilePlaying = (page: Page): Promise<State> =>
-  page.evaluate(() => window.redoscope!.state() as State);
+export const readStateWhilePlaying = (page: Page): Promise<PageState> =>
+  page.evaluate(() => window.redoscope!.state() as PageState);
 
-export const momentOf = (page: Page): Promise<Moment> =>
-  atRest(page, () => {
+export const readFingerprint = (page: Page): Promise<RunFingerprint> =>
+  evaluateWhenSettled(page, () => {
     const { hash, position } = window.redoscope!;
     return { hash: hash(), position: position() };
   });
@@ -86,7 +89,7 @@ export const seek = (page: Page, at: number | Position): Promise<void> =>
   page.evaluate((target) => window.redoscope!.seek(target), at);
 
 /** Lets the cluster run for some simulated microseconds, at once. */
-export async function letPass(page: Page, us: number): Promise<void> {
+export async function advanceUs(page: Page, us: number): Promise<void> {
   await page.evaluate(
     (durationUs) => window.redoscope!.seek(window.redoscope!.time() + durationUs),
     us,

@@ -1,13 +1,13 @@
 import type { Page } from '@playwright/test';
 
 /** Glossary terms are part of the text, so they do not count. */
-const CONTROLS =
+const CONTROL_SELECTOR =
   ':is(button, a[href], input, select, textarea, summary, [role=slider], [role=separator]):not([data-term])';
 
 /** Everything in sight that can be pressed, dragged or typed into. */
-export const controls = (page: Page): Promise<number> =>
+export const countVisibleControls = (page: Page): Promise<number> =>
   page
-    .locator(CONTROLS)
+    .locator(CONTROL_SELECTOR)
     .evaluateAll(
       (all) =>
         all.filter((each) => each.checkVisibility() && each.getBoundingClientRect().top >= 0)
@@ -15,7 +15,7 @@ export const controls = (page: Page): Promise<number> =>
     );
 
 /** The words of the page that eyes can read: of a list to choose from, what is chosen. */
-export const words = (page: Page): Promise<number> =>
+export const countVisibleWords = (page: Page): Promise<number> =>
   page.locator('#root').evaluate((root) => {
     const texts = [...root.querySelectorAll('*')].flatMap((each) => {
       const { width, height } = each.getBoundingClientRect();
@@ -27,7 +27,7 @@ export const words = (page: Page): Promise<number> =>
   });
 
 /** The words on the canvases of a view, counted while they are drawn anew. */
-export const drawnWords = (page: Page): Promise<number> =>
+export const countCanvasWords = (page: Page): Promise<number> =>
   page.evaluate(async () => {
     const drawn = new Set<string>();
     const { fillText } = CanvasRenderingContext2D.prototype;

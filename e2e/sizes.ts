@@ -1,5 +1,5 @@
 /** Widths and heights at which everything has to be in reach, from a desk to the smallest phone. */
-export const SIZES = [
+export const VIEWPORT_SIZES = [
   [1440, 900],
   [1024, 768],
   [720, 450],

@@ -1,9 +1,9 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect } from './fixtures.ts';
-import { letPass } from './in-page.ts';
+import { advanceUs } from './in-page.ts';
 import { openPanel } from './journey.ts';
 
-export const box = (page: Page): Locator => page.getByRole('textbox', { name: 'SQL' });
+export const sqlInput = (page: Page): Locator => page.getByRole('textbox', { name: 'SQL' });
 export const runButton = (page: Page): Locator =>
   page.getByRole('button', { name: 'Run', exact: true });
 /** What the console has to say of a statement. */
@@ -13,13 +13,13 @@ export const sqlResult = (page: Page, statement: string): Locator =>
 /** Types a statement, runs it, and gives the cluster time to answer. */
 export async function runSql(page: Page, statement: string): Promise<void> {
   await openPanel(page, 'SQL');
-  await box(page).fill(statement);
+  await sqlInput(page).fill(statement);
   await runButton(page).click();
   await expect(sqlResult(page, statement)).toBeVisible();
   // The statement enters the run once the parser is here; then the answer takes simulated time.
   await expect
     .poll(async () => {
-      await letPass(page, 5_000);
+      await advanceUs(page, 5_000);
       return sqlResult(page, statement).textContent();
     })
     .not.toContain('waiting');

@@ -10,13 +10,13 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import {
-  type Import,
+  globalsUsedBy,
+  identifierName,
   importOf,
   importsOf,
-  type Node,
-  nameOf,
-  parsed,
-  usesOf,
+  type ModuleImport,
+  parseSource,
+  type SyntaxNode,
 } from './syntax.testkit.ts';
 
 interface Layer {
@@ -234,7 +234,7 @@ const covers = (target: string) => (allowed: string) =>
     ? target.startsWith(allowed)
     : target === allowed || (!(target in layers) && target.startsWith(`${allowed}/`));
 
-function mayImport(layer: Layer, target: string, { typeOnly, lazy }: Import): boolean {
+function mayImport(layer: Layer, target: string, { typeOnly, lazy }: ModuleImport): boolean {
   const types = typeOnly ? [...(layer.types ?? []), 'xstate'] : [];
   const late = lazy ? (layer.lazy ?? []) : [];
   return [...layer.imports, ...types, ...late].some(covers(target));
@@ -243,17 +243,22 @@ function mayImport(layer: Layer, target: string, { typeOnly, lazy }: Import): bo
 /** The exports of `pureD3` that depend on the time zone, the calendar or randomness. */
 const impureD3 = /^(scaleTime|scaleUtc|shuffle)/;
 
-function impureOf(node: Node): readonly string[] {
-  const specifiers = Array.isArray(node['specifiers']) ? (node['specifiers'] as Node[]) : [];
+function impureOf(node: SyntaxNode): readonly string[] {
+  const specifiers = Array.isArray(node['specifiers']) ? (node['specifiers'] as SyntaxNode[]) : [];
   return specifiers
-    .map(({ imported }) => nameOf(imported) || '*')
+    .map(({ imported }) => identifierName(imported) || '*')
     .filter((imported) => imported === '*' || impureD3.test(imported))
     .map((imported) => `may not import ${imported} of D3`);
 }
 
 const isTest = (path: string): boolean => /\.(test|testkit)\.tsx?$/.test(path);
 
-function importOffences(path: string, name: string, layer: Layer, node: Node): readonly string[] {
+function importOffences(
+  path: string,
+  name: string,
+  layer: Layer,
+  node: SyntaxNode,
+): readonly string[] {
   const found = importOf(node);
   if (!found) return [];
   const { from } = found;
@@ -274,10 +279,10 @@ function offences(path: string, source: string): readonly string[] {
   const layer = name === 'verify' && /oracle|client-history/.test(path) ? oracle : layers[name];
   if (!layer) return [`src/${path}: "${name}" is not a layer this test knows`];
   const banned = bannedIn(name);
-  const { nodes, errors } = parsed(path, source);
+  const { nodes, errors } = parseSource(path, source);
   const found = [...errors];
   for (const node of nodes) {
-    const used = usesOf(node).filter((use) => banned.includes(use));
+    const used = globalsUsedBy(node).filter((use) => banned.includes(use));
     found.push(...importOffences(path, name, layer, node));
     found.push(...used.map((use) => `${name} may not use ${use}`));
   }

@@ -23,7 +23,7 @@ function leadsSomewhere(page: string, link: string): boolean {
 const COMMAND = /(?:npm run --silent sim --|npx redoscope) ([^`#>\n]+?)\s*[`#>\n]/g;
 
 const isUnderstood = (line: string): boolean =>
-  commandFrom(line.replace(/["']/g, '').replaceAll('{}', '3').split(' ')).ok;
+  parseCommandLine(line.replace(/["']/g, '').replaceAll('{}', '3').split(' ')).ok;
 
 /** Everything of a kind in the docs, each with its page. */
 const found = (kind: RegExp): readonly (readonly [page: string, text: string])[] =>

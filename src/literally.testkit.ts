@@ -1,2 +1,2 @@
 /** A text as part of a regular expression that finds it as it stands. Browsers in use lack `RegExp.escape`. */
-export const literally = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
+export const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');

@@ -17,9 +17,9 @@ import { createLandingPlayer, type LandingApp, mountLandingPage } from './web/la
 import { showLoadFailure } from './web/workbench/notices/incomplete.ts';
 import type { WorkbenchHandle } from './web/workbench/start.ts';
 
-const found = document.getElementById('root');
-if (!found) throw new Error('index.html has no element with the id "root"');
-const root = found;
+const rootElement = document.getElementById('root');
+if (!rootElement) throw new Error('index.html has no element with the id "root"');
+const root = rootElement;
 
 const { simple, motion } = readRawSettings(browserStorage);
 const reducedMotion = (): boolean =>
@@ -33,16 +33,16 @@ const ready = new Promise<void>((resolve) => {
 window.redoscope = { ready } as ConsoleApi;
 
 /** Brings everything that the first picture does without. */
-async function begin(first?: LandingApp): Promise<WorkbenchHandle> {
+async function loadWorkbench(landing?: LandingApp): Promise<WorkbenchHandle> {
   // Where the whole page comes at once, its parts travel together: whoever needs them says what is missing.
-  if (!first)
-    for (const part of [import('./web/workbench/mount.tsx'), import('./web/workbench/panels.tsx')])
-      part.catch(() => {});
+  if (!landing)
+    for (const chunk of [import('./web/workbench/mount.tsx'), import('./web/workbench/panels.tsx')])
+      chunk.catch(() => {});
   try {
     const { startWorkbench } = await import('./web/workbench/start.ts');
-    const around = startWorkbench(root, first);
+    const workbench = startWorkbench(root, landing);
     if (window.redoscope) resolveReady(window.redoscope.ready);
-    return around;
+    return workbench;
   } catch (error) {
     showLoadFailure(root);
     throw error;
@@ -50,56 +50,56 @@ async function begin(first?: LandingApp): Promise<WorkbenchHandle> {
 }
 
 /** A file may be dropped before what reads it is there. */
-const takeFiles = (rest: () => Promise<WorkbenchHandle>): void =>
-  onDroppedFile((file) => void rest().then(({ openFile }) => openFile(file)));
+const handleDroppedFiles = (getWorkbench: () => Promise<WorkbenchHandle>): void =>
+  onDroppedFile((file) => void getWorkbench().then(({ openFile }) => openFile(file)));
 
 function startWorkbench(): void {
-  const rest = begin();
-  takeFiles(() => rest);
+  const workbench = loadWorkbench();
+  handleDroppedFiles(() => workbench);
 }
 
 /** The simple stage stands first; what it can do without comes when it is asked for, or in a quiet moment. */
-function openSimply(playing: PlayerHandle): void {
+function mountLanding(playing: PlayerHandle): void {
   root.replaceChildren();
-  let rest: Promise<WorkbenchHandle> | null = null;
+  let workbench: Promise<WorkbenchHandle> | null = null;
   const ensureWorkbench = (): Promise<WorkbenchHandle> => {
-    rest ??= begin(first).finally(() => removeEventListener('keydown', pressed));
-    return rest;
+    workbench ??= loadWorkbench(landing).finally(() => removeEventListener('keydown', replayKey));
+    return workbench;
   };
   // Whoever is quicker than the rest of the page has pressed a key all the same.
-  const pressed = (event: KeyboardEvent): void =>
+  const replayKey = (event: KeyboardEvent): void =>
     void ensureWorkbench().then(() =>
       event.target?.dispatchEvent(new KeyboardEvent(event.type, event)),
     );
-  const around: HeaderActions = {
+  const workbenchActions: HeaderActions = {
     share: () => void ensureWorkbench().then(({ share }) => share()),
     openMenu: (subject) => void ensureWorkbench().then(({ openMenu }) => openMenu(subject)),
     openQuestions: () => void ensureWorkbench().then(({ openQuestions }) => openQuestions()),
     openTools: () => void ensureWorkbench().then(({ openTools }) => openTools()),
   };
-  const first = mountLandingPage(document.body, playing, around);
-  addEventListener('keydown', pressed);
-  takeFiles(ensureWorkbench);
+  const landing = mountLandingPage(document.body, playing, workbenchActions);
+  addEventListener('keydown', replayKey);
+  handleDroppedFiles(ensureWorkbench);
   whenIdle(() => void ensureWorkbench());
 }
 
 /** A task for each part: what is pressed meanwhile waits for no more than one of them. */
-function beginInParts(): void {
+function startLanding(): void {
   const playing = createLandingPlayer(reducedMotion);
-  setTimeout(openSimply, 0, playing);
+  setTimeout(mountLanding, 0, playing);
 }
 
 /** A run in somebody else's page needs the first picture's script and little more. */
-async function beginEmbedded(): Promise<void> {
+async function startEmbed(): Promise<void> {
   const { mountEmbed } = await import('./web/embed/embed.ts');
   mountEmbed(root, reducedMotion);
 }
 
 if (/([#&;]|%26)embed/i.test(location.hash)) {
-  beginEmbedded().catch((error) => {
+  startEmbed().catch((error) => {
     showLoadFailure(root);
     throw error;
   });
-} else if (simple === true && currentUrlFragment() === '') setTimeout(beginInParts);
+} else if (simple === true && currentUrlFragment() === '') setTimeout(startLanding);
 // In a task of its own: with developer tools open, the browser reads all of a script again that asks for another.
 else setTimeout(startWorkbench);

@@ -5,84 +5,84 @@ import type { EmbedEvents, EmbedRequests, EmbedResponse } from './web/embed/mess
  * docs/embedding.md describes it. The build makes one script of this that needs nothing else.
  */
 
-const VERSION = 1;
+const PROTOCOL_VERSION = 1;
 /** Parameters of the frame's address that the element has as attributes. */
-const PARAMETERS = ['show', 'theme', 't', 'until', 'autoplay'] as const;
+const URL_ATTRIBUTES = ['show', 'theme', 't', 'until', 'autoplay'] as const;
 /** A frame that is forbidden or out of reach says nothing, ever. */
 const READY_TIMEOUT_MS = 60_000;
 /** A frame is made when it is so near to the screen. */
-const NEAR = '400px';
+const LAZY_LOAD_MARGIN = '400px';
 
 const script =
   document.currentScript ?? document.querySelector('script[src*="redo-scope.js"]') ?? undefined;
 /** The folder of the page that this script came from: no other page is ever shown. */
-const home = script instanceof HTMLScriptElement && script.src ? new URL('.', script.src) : null;
+const baseUrl = script instanceof HTMLScriptElement && script.src ? new URL('.', script.src) : null;
 
 /** The address to show; throws a sentence where it would be another page. */
-function addressOf(element: Element): string {
-  if (!home) throw new Error('Load redo-scope.js with a <script src> element.');
-  const { origin, pathname, hash } = new URL(element.getAttribute('src') ?? '', home);
-  if (origin !== home.origin || pathname.replace(/index(\.html)?$/, '') !== home.pathname) {
-    throw new Error(`src must be a link to ${home.href}`);
+function frameUrlOf(element: Element): string {
+  if (!baseUrl) throw new Error('Load redo-scope.js with a <script src> element.');
+  const { origin, pathname, hash } = new URL(element.getAttribute('src') ?? '', baseUrl);
+  if (origin !== baseUrl.origin || pathname.replace(/index(\.html)?$/, '') !== baseUrl.pathname) {
+    throw new Error(`src must be a link to ${baseUrl.href}`);
   }
-  const params = PARAMETERS.flatMap((name) => {
+  const params = URL_ATTRIBUTES.flatMap((name) => {
     const value = element.getAttribute(name);
     return value === null ? [] : [`${name}=${encodeURIComponent(value || '1')}`];
   });
   // Of two with the same name the later counts.
-  return `${home.href}#${[hash.slice(1), 'embed=1', ...params].filter(Boolean).join('&')}`;
+  return `${baseUrl.href}#${[hash.slice(1), 'embed=1', ...params].filter(Boolean).join('&')}`;
 }
 
-const sheet = new CSSStyleSheet();
-sheet.replaceSync(`
+const styleSheet = new CSSStyleSheet();
+styleSheet.replaceSync(`
   :host { display: block; height: 480px }
   @media (max-width: 600px) { :host { height: 560px } }
   :host([hidden]) { display: none }
   iframe { display: block; width: 100%; height: 100%; border: 0 }
 `);
 
-interface Waiting {
+interface PendingRequest {
   resolve(says: string | undefined): void;
-  reject(why: Error): void;
+  reject(reason: Error): void;
 }
 
 class RedoScope extends HTMLElement {
-  static readonly observedAttributes = ['src', ...PARAMETERS];
+  static readonly observedAttributes = ['src', ...URL_ATTRIBUTES];
 
   readonly #root = this.attachShadow({ mode: 'open' });
-  readonly #near = new IntersectionObserver(
+  readonly #observer = new IntersectionObserver(
     (entries) => {
       if (entries.some(({ isIntersecting }) => isIntersecting)) this.#open();
     },
-    { rootMargin: NEAR },
+    { rootMargin: LAZY_LOAD_MARGIN },
   );
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #pending = new Map<number, PendingRequest>();
   #frame: HTMLIFrameElement | null = null;
   /** Commands that came before the run; null once it is there. */
-  #early: (() => void)[] | null = [];
+  #queued: (() => void)[] | null = [];
   /** Where the run is, as it says itself: the server may have sent the frame on. */
   #origin = '*';
   /** Why the frame is no longer waited for. */
-  #silence = '';
-  #count = 0;
+  #timeoutMessage = '';
+  #lastId = 0;
 
   connectedCallback(): void {
-    this.#root.adoptedStyleSheets = [sheet];
+    this.#root.adoptedStyleSheets = [styleSheet];
     addEventListener('message', this.#onMessage);
-    this.#near.observe(this);
+    this.#observer.observe(this);
   }
 
   disconnectedCallback(): void {
     removeEventListener('message', this.#onMessage);
-    this.#near.disconnect();
+    this.#observer.disconnect();
     this.#close('The element was removed from the page.');
   }
 
-  attributeChangedCallback(name: string, before: string | null, now: string | null): void {
-    if (before === now) return;
+  attributeChangedCallback(name: string, oldValue: string | null, newValue: string | null): void {
+    if (oldValue === newValue) return;
     if (name === 'theme' && this.#frame) {
       // The run goes on, and the page that it is in gets no step in its history.
-      this.#frame.contentWindow?.location.replace(addressOf(this));
+      this.#frame.contentWindow?.location.replace(frameUrlOf(this));
     } else if (this.#root.hasChildNodes()) {
       this.#close('Canceled: the element is loading another run.');
       this.#open();
@@ -109,38 +109,38 @@ class RedoScope extends HTMLElement {
 
   #open(): void {
     if (this.#frame) return;
-    this.#near.disconnect();
+    this.#observer.disconnect();
     try {
       const frame = document.createElement('iframe');
-      frame.src = addressOf(this);
+      frame.src = frameUrlOf(this);
       frame.title = this.title || 'Redoscope';
       this.#root.replaceChildren(frame);
       this.#frame = frame;
-      this.#wait(frame);
+      this.#startReadyTimeout(frame);
     } catch (error) {
       this.#root.textContent = `redo-scope: ${(error as Error).message}`;
     }
   }
 
-  #wait(frame: HTMLIFrameElement): void {
+  #startReadyTimeout(frame: HTMLIFrameElement): void {
     setTimeout(() => {
-      if (this.#frame !== frame || !this.#early) return;
+      if (this.#frame !== frame || !this.#queued) return;
       // Behind other tabs everything takes far longer.
-      if (document.hidden) return this.#wait(frame);
-      this.#silence = `${home?.href} is not responding.`;
-      this.#giveUp(this.#silence);
+      if (document.hidden) return this.#startReadyTimeout(frame);
+      this.#timeoutMessage = `${baseUrl?.href} is not responding.`;
+      this.#rejectPending(this.#timeoutMessage);
     }, READY_TIMEOUT_MS);
   }
 
-  #giveUp(why: string): void {
-    for (const { reject } of this.#waiting.values()) reject(new Error(why));
-    this.#waiting.clear();
-    this.#early = [];
+  #rejectPending(reason: string): void {
+    for (const { reject } of this.#pending.values()) reject(new Error(reason));
+    this.#pending.clear();
+    this.#queued = [];
   }
 
-  #close(why: string): void {
-    this.#giveUp(why);
-    this.#silence = '';
+  #close(reason: string): void {
+    this.#rejectPending(reason);
+    this.#timeoutMessage = '';
     this.#frame = null;
     this.#root.replaceChildren();
   }
@@ -148,14 +148,14 @@ class RedoScope extends HTMLElement {
   #request<T extends keyof EmbedRequests>(type: T, payload: EmbedRequests[T]): Promise<unknown> {
     if (this.isConnected) this.#open();
     const frame = this.#frame;
-    const why =
-      this.#silence ||
+    const reason =
+      this.#timeoutMessage ||
       (!frame && (this.#root.textContent || 'The element is not attached to a page.'));
-    if (why) return Promise.reject(new Error(why));
+    if (reason) return Promise.reject(new Error(reason));
     return new Promise((resolve, reject) => {
-      const id = ++this.#count;
-      this.#waiting.set(id, { resolve, reject });
-      const message = { redoscope: VERSION, type, id, ...payload };
+      const id = ++this.#lastId;
+      this.#pending.set(id, { resolve, reject });
+      const message = { redoscope: PROTOCOL_VERSION, type, id, ...payload };
       const post = (): void => {
         try {
           frame?.contentWindow?.postMessage(message, this.#origin);
@@ -164,13 +164,18 @@ class RedoScope extends HTMLElement {
           this.#onResponse({ id, problem: (error as Error).message });
         }
       };
-      if (this.#early) this.#early.push(post);
+      if (this.#queued) this.#queued.push(post);
       else post();
     });
   }
 
   readonly #onMessage = ({ source, origin, data }: MessageEvent): void => {
-    if (!this.#frame || source !== this.#frame.contentWindow || data?.redoscope !== VERSION) return;
+    if (
+      !this.#frame ||
+      source !== this.#frame.contentWindow ||
+      data?.redoscope !== PROTOCOL_VERSION
+    )
+      return;
     const { redoscope: _, type, ...detail } = data;
     if (type === 'answer') {
       this.#onResponse(detail);
@@ -178,9 +183,9 @@ class RedoScope extends HTMLElement {
     }
     if (type === ('ready' satisfies keyof EmbedEvents)) {
       this.#origin = origin === 'null' ? '*' : origin;
-      this.#silence = '';
-      for (const post of this.#early ?? []) post();
-      this.#early = null;
+      this.#timeoutMessage = '';
+      for (const post of this.#queued ?? []) post();
+      this.#queued = null;
     }
     // As if it were pressed here, which is where slide decks listen.
     if (type === ('key' satisfies keyof EmbedEvents))
@@ -191,10 +196,10 @@ class RedoScope extends HTMLElement {
   };
 
   #onResponse({ id, says, problem }: EmbedResponse & { readonly id: number }): void {
-    const waiting = this.#waiting.get(id);
-    this.#waiting.delete(id);
-    if (problem === undefined) waiting?.resolve(says);
-    else waiting?.reject(new Error(problem));
+    const pending = this.#pending.get(id);
+    this.#pending.delete(id);
+    if (problem === undefined) pending?.resolve(says);
+    else pending?.reject(new Error(problem));
   }
 }
 

@@ -6,16 +6,16 @@
  */
 
 /** A file of the build by its address, and whether its name tells its content. */
-type PrecacheEntry = readonly [address: string, hashed: boolean];
+type PrecacheEntry = readonly [href: string, hashed: boolean];
 
 /** Written by the build: what to keep, and a name for exactly that. */
 declare const __KEPT__: readonly PrecacheEntry[];
 declare const __VERSION__: string;
 
-interface LastingEvent extends Event {
+interface WorkerExtendableEvent extends Event {
   waitUntil(done: Promise<unknown>): void;
 }
-interface WorkerFetchEvent extends LastingEvent {
+interface WorkerFetchEvent extends WorkerExtendableEvent {
   readonly request: Request;
   respondWith(response: Promise<Response>): void;
 }
@@ -29,25 +29,29 @@ interface Worker {
     }): Promise<readonly unknown[]>;
   };
   skipWaiting(): Promise<void>;
-  addEventListener(type: 'install' | 'activate', listener: (event: LastingEvent) => void): void;
+  addEventListener(
+    type: 'install' | 'activate',
+    listener: (event: WorkerExtendableEvent) => void,
+  ): void;
   addEventListener(type: 'fetch', listener: (event: WorkerFetchEvent) => void): void;
   addEventListener(type: 'message', listener: (event: MessageEvent) => void): void;
 }
 
 /** All that is kept, by whole address. */
-const files = new Map<string, boolean>();
-for (const [address, hashed] of __KEPT__) files.set(new URL(address, location.href).href, hashed);
+const precachedFiles = new Map<string, boolean>();
+for (const [href, hashed] of __KEPT__)
+  precachedFiles.set(new URL(href, location.href).href, hashed);
 
 const worker = self as unknown as Worker;
 /** Pages under other paths of the same server have caches of their own. */
 const { scope } = worker.registration;
-const prefix = `redoscope ${scope} `;
-const cacheName = prefix + __VERSION__;
+const cachePrefix = `redoscope ${scope} `;
+const cacheName = cachePrefix + __VERSION__;
 /** A network that does not begin to answer within this time is as good as none. */
 const NETWORK_TIMEOUT_MS = 4_000;
 
-worker.addEventListener('install', (event) => event.waitUntil(keep()));
-worker.addEventListener('activate', (event) => event.waitUntil(takeOver()));
+worker.addEventListener('install', (event) => event.waitUntil(precache()));
+worker.addEventListener('activate', (event) => event.waitUntil(activate()));
 worker.addEventListener('message', ({ data, ports }) => {
   if (data === 'take over') void worker.skipWaiting();
   if (data === 'which version') ports[0]?.postMessage(__VERSION__);
@@ -55,9 +59,9 @@ worker.addEventListener('message', ({ data, ports }) => {
 worker.addEventListener('fetch', (event) => {
   const { request } = event;
   if (request.method !== 'GET' || !request.url.startsWith(scope)) return;
-  const page = pageOf(request);
-  if (page !== null) event.respondWith(newest(request, page));
-  else if (files.has(request.url) || request.url.startsWith(`${scope}assets/`))
+  const page = pageCacheKey(request);
+  if (page !== null) event.respondWith(networkFirst(request, page));
+  else if (precachedFiles.has(request.url) || request.url.startsWith(`${scope}assets/`))
     event.respondWith(cacheFirst(request));
 });
 
@@ -65,18 +69,18 @@ worker.addEventListener('fetch', (event) => {
  * Under which address a page is kept, whatever query or place in it was asked for; null for anything else. Some hosts
  * keep `.html` out of addresses.
  */
-function pageOf({ mode, url }: Request): string | null {
+function pageCacheKey({ mode, url }: Request): string | null {
   if (mode !== 'navigate') return null;
   const { origin, pathname } = new URL(url);
   const path = (origin + pathname).replace(/\/index(\.html)?$/, '/');
-  return [path, `${path}.html`].find((address) => files.get(address) === false) ?? null;
+  return [path, `${path}.html`].find((href) => precachedFiles.get(href) === false) ?? null;
 }
 
-async function keep(): Promise<void> {
+async function precache(): Promise<void> {
   const cache = await caches.open(cacheName);
   // What has no content in its name may be old in the browser's own cache.
-  const requests = [...files].map(
-    ([address, hashed]) => new Request(address, { cache: hashed ? 'default' : 'reload' }),
+  const requests = [...precachedFiles].map(
+    ([href, hashed]) => new Request(href, { cache: hashed ? 'default' : 'reload' }),
   );
   await cache.addAll(requests);
   // What came by a redirect may not answer for a page, but its content may.
@@ -86,18 +90,18 @@ async function keep(): Promise<void> {
   }
 }
 
-async function takeOver(): Promise<void> {
-  const open = await worker.clients.matchAll({ type: 'window', includeUncontrolled: true });
+async function activate(): Promise<void> {
+  const windows = await worker.clients.matchAll({ type: 'window', includeUncontrolled: true });
   // Another tab may still show an older version, whose pieces are nowhere else any more.
-  if (open.length < 2) {
+  if (windows.length < 2) {
     const names = await caches.keys();
-    const old = names.filter((name) => name.startsWith(prefix) && name !== cacheName);
-    await Promise.all(old.map((name) => caches.delete(name)));
+    const staleNames = names.filter((name) => name.startsWith(cachePrefix) && name !== cacheName);
+    await Promise.all(staleNames.map((name) => caches.delete(name)));
   }
   await worker.clients.claim();
 }
 
-async function newest(request: Request, page: string): Promise<Response> {
+async function networkFirst(request: Request, page: string): Promise<Response> {
   const controller = new AbortController();
   const timer = setTimeout(() => controller.abort(), NETWORK_TIMEOUT_MS);
   try {

@@ -1,12 +1,12 @@
 import { type ElementHandle, type Frame, launch } from 'puppeteer-core';
-import { onPath } from '../../scripts/setup/programs.mjs';
-import { BROWSER_TIMEOUT_MS, type InPage, type Tab } from './tab.ts';
+import { findOnPath } from '../../scripts/setup/programs.mjs';
+import { BROWSER_TIMEOUT_MS, type BrowserTab, type PageFunction } from './tab.ts';
 
 /** Firefox as people have it, over WebDriver BiDi. It writes into `home`, and so do downloads. */
-export async function openFirefox(home: string): Promise<Tab> {
+export async function openFirefox(home: string): Promise<BrowserTab> {
   const browser = await launch({
     browser: 'firefox',
-    executablePath: onPath(['firefox-esr']) ?? 'firefox-esr',
+    executablePath: findOnPath(['firefox-esr']) ?? 'firefox-esr',
     env: { ...process.env, HOME: home },
     timeout: BROWSER_TIMEOUT_MS,
     extraPrefsFirefox: {
@@ -19,28 +19,29 @@ export async function openFirefox(home: string): Promise<Tab> {
   const page = await browser.newPage();
   page.setDefaultTimeout(BROWSER_TIMEOUT_MS);
   let frame: Frame = page.mainFrame();
-  const call = <Arg>(pageFunction: InPage<Arg, unknown>, arg: Arg): string =>
+  const toCallExpression = <Arg>(pageFunction: PageFunction<Arg, unknown>, arg: Arg): string =>
     `(${pageFunction})(${JSON.stringify(arg)})`;
-  const element = async <Arg>(find: InPage<Arg, Element>, arg: Arg) =>
-    (await frame.evaluateHandle(call(find, arg))) as ElementHandle;
+  const findElement = async <Arg>(find: PageFunction<Arg, Element>, arg: Arg) =>
+    (await frame.evaluateHandle(toCallExpression(find, arg))) as ElementHandle;
   return {
-    goto: async (address) => {
+    goto: async (url) => {
       frame = page.mainFrame();
-      await page.goto(address);
+      await page.goto(url);
     },
     resize: (width, height) => page.setViewport({ width, height }),
-    evaluate: (pageFunction, arg) => frame.evaluate(call(pageFunction, arg)) as Promise<never>,
-    press: async (by, find, arg) => {
-      const found = await element(find, arg);
-      await (by === 'touch' ? found.tap() : found.click());
+    evaluate: (pageFunction, arg) =>
+      frame.evaluate(toCallExpression(pageFunction, arg)) as Promise<never>,
+    click: async (pointerType, find, arg) => {
+      const found = await findElement(find, arg);
+      await (pointerType === 'touch' ? found.tap() : found.click());
     },
     type: (text) => page.keyboard.type(text),
-    enter: async (find) => {
-      const inner = await (await element(find, null)).contentFrame();
+    switchToFrame: async (find) => {
+      const inner = await (await findElement(find, null)).contentFrame();
       if (!inner) throw new Error('That is no frame.');
       frame = inner;
     },
-    picture: async () => Buffer.from(await page.screenshot()),
+    screenshot: async () => Buffer.from(await page.screenshot()),
     close: () => browser.close(),
   };
 }

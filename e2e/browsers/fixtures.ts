@@ -4,27 +4,27 @@ import { join } from 'node:path';
 import { test as base } from '@playwright/test';
 import { preview } from 'vite';
 import { BROWSER_TIMEOUT_MS } from './tab.ts';
-import { Visitor } from './visitor.ts';
+import { BrowserUser } from './visitor.ts';
 
 /** The built page at an origin where the browser has never been: a first visit, with nothing kept. */
-interface Site {
-  readonly address: string;
+interface TestSite {
+  readonly url: string;
   /** From then on it cannot be reached. */
   close(): Promise<void>;
 }
 
-const visited = new Set<string>();
+const usedUrls = new Set<string>();
 
-async function newSite(): Promise<Site> {
+async function serveAtNewOrigin(): Promise<TestSite> {
   const server = await preview({ configFile: false, preview: { host: '127.0.0.1', port: 0 } });
-  const address = server.resolvedUrls?.local[0] ?? '';
+  const url = server.resolvedUrls?.local[0] ?? '';
   const close = () => server.close();
-  if (!visited.has(address)) {
-    visited.add(address);
-    return { address, close };
+  if (!usedUrls.has(url)) {
+    usedUrls.add(url);
+    return { url, close };
   }
   await close();
-  return newSite();
+  return serveAtNewOrigin();
 }
 
 /** Each only where it is used: Chromium's tests need neither library. */
@@ -34,30 +34,33 @@ const openTab = async (browser: string, home: string) =>
     : (await import('./webkit.ts')).openWebKit(home);
 
 /** A test in the browser that its project is named after. It fails on errors in the page, and leaves a picture. */
-export const test = base.extend<{ site: Site; visitor: Visitor }, { regular: Visitor }>({
-  regular: [
-    // biome-ignore lint/correctness/noEmptyPattern: Playwright reads from it that no other fixture is needed
-    async ({}, use, { project }) => {
-      const home = mkdtempSync(join(tmpdir(), 'redoscope-'));
-      const tab = await openTab(project.name, home);
-      await use(new Visitor(tab, home));
-      await tab.close();
-      rmSync(home, { recursive: true, maxRetries: 10 });
+export const test = base.extend<{ site: TestSite; visitor: BrowserUser }, { regular: BrowserUser }>(
+  {
+    regular: [
+      // biome-ignore lint/correctness/noEmptyPattern: Playwright reads from it that no other fixture is needed
+      async ({}, use, { project }) => {
+        const home = mkdtempSync(join(tmpdir(), 'redoscope-'));
+        const tab = await openTab(project.name, home);
+        await use(new BrowserUser(tab, home));
+        await tab.close();
+        rmSync(home, { recursive: true, maxRetries: 10 });
+      },
+      { scope: 'worker', timeout: 2 * BROWSER_TIMEOUT_MS },
+    ],
+    // biome-ignore lint/correctness/noEmptyPattern: as above
+    site: async ({}, use) => {
+      const site = await serveAtNewOrigin();
+      await use(site);
+      await site.close();
     },
-    { scope: 'worker', timeout: 2 * BROWSER_TIMEOUT_MS },
-  ],
-  // biome-ignore lint/correctness/noEmptyPattern: as above
-  site: async ({}, use) => {
-    const site = await newSite();
-    await use(site);
-    await site.close();
+    // It needs the site only so that it leaves before that is closed.
+    visitor: async ({ regular, site: _ }, use, info) => {
+      const { tab } = regular;
+      await tab.resize(1440, 900);
+      await use(regular);
+      if (info.status !== 'passed')
+        writeFileSync(info.outputPath('end.png'), await tab.screenshot());
+      await regular.leave();
+    },
   },
-  // It needs the site only so that it leaves before that is closed.
-  visitor: async ({ regular, site: _ }, use, info) => {
-    const { tab } = regular;
-    await tab.resize(1440, 900);
-    await use(regular);
-    if (info.status !== 'passed') writeFileSync(info.outputPath('end.png'), await tab.picture());
-    await regular.leave();
-  },
-});
+);

@@ -8,8 +8,8 @@ import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import { expect } from '../fixtures.ts';
 import { test } from './fixtures.ts';
-import { ENTER } from './tab.ts';
-import { soon, type Visitor } from './visitor.ts';
+import { ENTER_KEY } from './tab.ts';
+import { type BrowserUser, expectPoll } from './visitor.ts';
 
 const ALL_LIVE = 'Aurora sends each redo record to six storage nodes.';
 const FIVE_LEFT = 'Five nodes left: writes continue.';
@@ -25,7 +25,7 @@ const linkTo = (view: ViewTab): string =>
   });
 
 /** How many colours the largest canvas has: one where nothing is drawn. */
-const colors = (visitor: Visitor): Promise<number> =>
+const colors = (visitor: BrowserUser): Promise<number> =>
   visitor.evaluate(() => {
     const pen = new OffscreenCanvas(320, 200).getContext('2d')!;
     for (const layer of document.querySelectorAll('main canvas'))
@@ -38,8 +38,8 @@ test('the first minute: five write on, three wait, and one that comes back is en
   visitor,
   site,
 }) => {
-  await visitor.open(site.address);
-  await visitor.reads('#says', ALL_LIVE);
+  await visitor.open(site.url);
+  await visitor.expectText('#says', ALL_LIVE);
   expect(await colors(visitor)).toBeGreaterThan(50);
   for (const [action, says] of [
     ['Kill A1', FIVE_LEFT],
@@ -48,42 +48,42 @@ test('the first minute: five write on, three wait, and one that comes back is en
     ['Restart B1', 'B1 is back: writes continue.'],
   ] as const) {
     await visitor.click(action);
-    await visitor.reads('#says', says);
+    await visitor.expectText('#says', says);
   }
   await visitor.click('All tools');
-  await visitor.reads('[aria-label=Views] [aria-selected=true]', 'Cluster');
+  await visitor.expectText('[aria-label=Views] [aria-selected=true]', 'Cluster');
 });
 
 test('on a narrow screen a tap kills', async ({ visitor, site }) => {
   await visitor.tab.resize(500, 844);
-  await visitor.open(site.address);
+  await visitor.open(site.url);
   await visitor.tap('Kill A1');
-  await soon(() => visitor.textOf('#says, [role=menu]')).toBe(FIVE_LEFT);
+  await expectPoll(() => visitor.textOf('#says, [role=menu]')).toBe(FIVE_LEFT);
 });
 
 test('a question is answered, and leads to the next', async ({ visitor, site }) => {
-  await visitor.open(`${site.address}#q=write`);
-  await visitor.reads('#stage [aria-haspopup=dialog]', 'What does a write send?');
+  await visitor.open(`${site.url}#q=write`);
+  await visitor.expectText('#stage [aria-haspopup=dialog]', 'What does a write send?');
   const [action, answered] = ['[data-is=deed]', '[data-answered=true]'];
   for (let actions = 0; ; actions++) {
-    await visitor.rest();
-    await visitor.reads(`${action}, ${answered}`, /\w/);
+    await visitor.waitUntilSettled();
+    await visitor.expectText(`${action}, ${answered}`, /\w/);
     if ((await visitor.count(answered)) > 0) break;
     expect(actions).toBeLessThan(8);
     const before = await visitor.textOf('#says');
     await visitor.click(await visitor.textOf(action));
-    await soon(() => visitor.textOf('#says')).not.toBe(before);
+    await expectPoll(() => visitor.textOf('#says')).not.toBe(before);
   }
   await visitor.click('Where do pages come from?');
-  await visitor.reads('#stage [aria-haspopup=dialog]', 'Where do pages come from?');
+  await visitor.expectText('#stage [aria-haspopup=dialog]', 'Where do pages come from?');
 });
 
 test('a link that is shared opens the same moment, here and in Node', async ({ visitor, site }) => {
-  await visitor.open(site.address);
+  await visitor.open(site.url);
   await visitor.click('Kill B1');
-  await visitor.reads('#says', FIVE_LEFT);
+  await visitor.expectText('#says', FIVE_LEFT);
   await visitor.click('Share');
-  await visitor.reads('[role=dialog] h2', /./);
+  await visitor.expectText('[role=dialog] h2', /./);
   expect(await visitor.textOf('[role=dialog] h2')).toBe('Link copied');
   const code = await visitor.evaluate(() => {
     const { width, height } = document.querySelector('[role=dialog] svg')!.getBoundingClientRect();
@@ -97,41 +97,41 @@ test('a link that is shared opens the same moment, here and in Node', async ({ v
     visitor.evaluate(() => [window.redoscope!.hash(), window.redoscope!.position()]);
   const shared = await moment();
   await visitor.click('Share');
-  await soon(() => visitor.count('[role=dialog][hidden] input')).toBe(1);
+  await expectPoll(() => visitor.count('[role=dialog][hidden] input')).toBe(1);
   await visitor.open(link);
-  await visitor.reads('#says', FIVE_LEFT);
+  await visitor.expectText('#says', FIVE_LEFT);
   expect(await moment()).toEqual(shared);
   const inNode = open(link);
   expect([inNode.hash(), inNode.position()]).toEqual(shared);
 });
 
 test('the workbench draws every view, and answers SQL', async ({ visitor, site }) => {
-  await visitor.open(site.address + linkTo('lab'));
+  await visitor.open(site.url + linkTo('lab'));
   for (const { title } of VIEW_TABS.toReversed()) {
     await visitor.click(title);
-    await visitor.reads('[aria-label=Views] [aria-selected=true]', title);
-    await soon(() => visitor.count('main [aria-busy=true]')).toBe(0);
-    await soon(() => colors(visitor)).toBeGreaterThan(50);
+    await visitor.expectText('[aria-label=Views] [aria-selected=true]', title);
+    await expectPoll(() => visitor.count('main [aria-busy=true]')).toBe(0);
+    await expectPoll(() => colors(visitor)).toBeGreaterThan(50);
   }
   await visitor.click('Play');
   await visitor.click('SQL');
-  await soon(() => visitor.count('#sql')).toBe(1);
-  await visitor.tab.press('mouse', () => document.querySelector('#sql')!, null);
-  await visitor.tab.type(`select id from orders where id = 1010${ENTER}`);
-  await visitor.reads('[role=log] td', '1010');
+  await expectPoll(() => visitor.count('#sql')).toBe(1);
+  await visitor.tab.click('mouse', () => document.querySelector('#sql')!, null);
+  await visitor.tab.type(`select id from orders where id = 1010${ENTER_KEY}`);
+  await visitor.expectText('[role=log] td', '1010');
 });
 
 test('Share saves a picture, and a video that has all its frames', async ({ visitor, site }) => {
-  await visitor.open(site.address + linkTo('cluster'));
+  await visitor.open(site.url + linkTo('cluster'));
   await visitor.click('Share');
   await visitor.click('Picture');
-  const picture = await visitor.saved('PNG', /\.png$/);
+  const picture = await visitor.download('PNG', /\.png$/);
   expect(picture.toString('latin1', 1, 4)).toBe('PNG');
-  expect(picture.toString('latin1')).toContain(site.address);
+  expect(picture.toString('latin1')).toContain(site.url);
   await visitor.click('Video');
   await visitor.fill('From', '3 ms');
   await visitor.fill('To', '3.25 ms');
-  const video = await visitor.saved(/^Create video/, /\.(mp4|webm)$/);
+  const video = await visitor.download(/^Create video/, /\.(mp4|webm)$/);
   const file = new Input({ source: new BufferSource(video), formats: ALL_FORMATS });
   const track = await file.getPrimaryVideoTrack();
   expect(await track?.computePacketStats()).toMatchObject({ packetCount: 15 });
@@ -141,24 +141,26 @@ test('without its server the page opens again, its workers count runs, and the s
   visitor,
   site,
 }) => {
-  await visitor.open(site.address);
-  await soon(() => visitor.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
+  await visitor.open(site.url);
+  await expectPoll(() => visitor.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(
+    true,
+  );
   await site.close();
-  await visitor.open(site.address + linkTo('lab'));
-  await visitor.reads('main', 'Simulated: 20 runs of 100 ms');
-  await visitor.goto(`${site.address}transcript.html`);
+  await visitor.open(site.url + linkTo('lab'));
+  await visitor.expectText('main', 'Simulated: 20 runs of 100 ms');
+  await visitor.goto(`${site.url}transcript.html`);
   const underline = () => {
     const word = document.querySelector('.word');
     return word && getComputedStyle(word).textDecorationStyle;
   };
-  await soon(() => visitor.evaluate(underline)).toBe('dotted');
+  await expectPoll(() => visitor.evaluate(underline)).toBe('dotted');
 });
 
 test('in an article of another origin a run obeys the article and the reader', async ({
   visitor,
   site,
 }) => {
-  const article = `<!doctype html><title>Article</title><script src="${site.address}redo-scope.js"></script>
+  const article = `<!doctype html><title>Article</title><script src="${site.url}redo-scope.js"></script>
     <redo-scope></redo-scope>`;
   const host = createServer((_, response) =>
     response.setHeader('Content-Type', 'text/html').end(article),
@@ -166,18 +168,18 @@ test('in an article of another origin a run obeys the article and the reader', a
   await once(host.listen(0, '127.0.0.1'), 'listening');
   try {
     await visitor.goto(`http://localhost:${(host.address() as AddressInfo).port}/`);
-    await soon(() => visitor.count('redo-scope:defined')).toBe(1);
+    await expectPoll(() => visitor.count('redo-scope:defined')).toBe(1);
     const says = await visitor.evaluate(() => {
       type Scope = Element & { intervene(act: object): Promise<string> };
       return document.querySelector<Scope>('redo-scope')!.intervene({ op: 'crash', target: 'B1' });
     });
     expect(says).toMatch(/^B1 killed at/);
-    await visitor.tab.enter(
+    await visitor.tab.switchToFrame(
       () => document.querySelector('redo-scope')!.shadowRoot!.querySelector('iframe')!,
     );
-    await visitor.reads('#says', FIVE_LEFT);
+    await visitor.expectText('#says', FIVE_LEFT);
     await visitor.click('Kill A1');
-    await visitor.reads('#says', 'Four nodes left: just enough for a write quorum.');
+    await visitor.expectText('#says', 'Four nodes left: just enough for a write quorum.');
   } finally {
     host.close();
   }

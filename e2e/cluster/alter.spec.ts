@@ -1,15 +1,15 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { openPage, openRun } from '../in-page.ts';
-import { expectRulesHold, find } from '../journey.ts';
-import { box, runSql, sqlResult } from '../sql.ts';
+import { expectInvariantsHold, selectBySearch } from '../journey.ts';
+import { runSql, sqlInput, sqlResult } from '../sql.ts';
 
 test('a column is added at once, and a page follows when it is written to', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
   await openRun(page, 'quiet');
-  await find(page, 'Add a column to a table');
-  await expect(box(page)).toHaveValue(/^ALTER TABLE/);
-  const alter = await box(page).inputValue();
+  await selectBySearch(page, 'Add a column to a table');
+  await expect(sqlInput(page)).toHaveValue(/^ALTER TABLE/);
+  const alter = await sqlInput(page).inputValue();
   await runSql(page, alter);
   await expect(sqlResult(page, alter)).toContainText('altered to schema version 2');
   await runSql(page, 'UPDATE orders SET quantity = quantity + 4 WHERE id = 1000');
@@ -21,5 +21,5 @@ test('a column is added at once, and a page follows when it is written to', asyn
   await expect(page.getByText('stored without quantity')).toBeVisible();
   await expect(page.getByText('1 of 20', { exact: true })).toBeVisible();
   await expectAccessible(page);
-  await expectRulesHold(page);
+  await expectInvariantsHold(page);
 });

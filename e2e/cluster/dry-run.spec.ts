@@ -1,14 +1,15 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { atRest } from '../in-page.ts';
-import { begin, captionRegion, go, onStage } from '../journey.ts';
+import { evaluateWhenSettled } from '../in-page.ts';
+import { advanceMs, captionRegion, clusterButton, openWarmedUpRun } from '../journey.ts';
 
 const tell = /would have 5 of 6 segments: writes would continue\./;
 
 test('a power button says what it would do, before, and nothing is done by that', async ({
   page,
 }) => {
-  await begin(page);
-  const moment = () => atRest(page, () => [window.redoscope!.hash(), window.redoscope!.url()]);
+  await openWarmedUpRun(page);
+  const moment = () =>
+    evaluateWhenSettled(page, () => [window.redoscope!.hash(), window.redoscope!.url()]);
   const before = await moment();
   const power = page.getByRole('button', { name: 'Kill B2', exact: true }).first();
   await power.hover();
@@ -21,25 +22,25 @@ test('a power button says what it would do, before, and nothing is done by that'
 });
 
 test('in kill mode the sentence says it of whatever is pointed at', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await page.keyboard.press('x');
   await expect(captionRegion(page)).toContainText('Click a node, instance, or AZ to kill it.');
-  await onStage(page, /^Availability Zone B/).hover({ position: { x: 8, y: 8 } });
+  await clusterButton(page, /^Availability Zone B/).hover({ position: { x: 8, y: 8 } });
   await expect(
     page.getByText('Every protection group would have 4 of 6 segments: writes would continue.'),
   ).toBeVisible();
-  await onStage(page, /^Writer/).hover({ position: { x: 8, y: 8 } });
+  await clusterButton(page, /^Writer/).hover({ position: { x: 8, y: 8 } });
   await expect(page.getByText(/^R1 would become the writer after [\d.]+ s/)).toBeVisible();
 });
 
 test('in the inspector it is said beside the button, and Escape sends it away', async ({
   page,
 }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'A1' }));
   await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'B1' }));
-  await go(page, 20);
-  await onStage(page, /^Storage node B2/).focus();
+  await advanceMs(page, 20);
+  await clusterButton(page, /^Storage node B2/).focus();
   await page.keyboard.press('Enter');
   const crash = page
     .getByRole('group', { name: 'Actions' })
@@ -62,8 +63,8 @@ test('in the inspector it is said beside the button, and Escape sends it away', 
 });
 
 test('the menu says it at its foot', async ({ page }) => {
-  await begin(page);
-  await onStage(page, /^Storage node B2/).focus();
+  await openWarmedUpRun(page);
+  await clusterButton(page, /^Storage node B2/).focus();
   await page.keyboard.press('m');
   const menu = page.getByRole('menu');
   await expect(menu).toContainText(tell);

@@ -1,21 +1,21 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { letPass, openPage, openRun, rest } from '../in-page.ts';
-import { begin, expectRulesHold, find } from '../journey.ts';
-import { box, runButton, runSql, sqlResult } from '../sql.ts';
+import { advanceUs, openPage, openRun, waitUntilSettled } from '../in-page.ts';
+import { expectInvariantsHold, openWarmedUpRun, selectBySearch } from '../journey.ts';
+import { runButton, runSql, sqlInput, sqlResult } from '../sql.ts';
 
 test('a fault injection query holds writes up for as long as it says', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
   await openRun(page, 'one-group');
-  await find(page, 'Inject a fault with a query');
-  await expect(box(page)).toHaveValue(/^ALTER SYSTEM SIMULATE/);
-  const query = await box(page).inputValue();
+  await selectBySearch(page, 'Inject a fault with a query');
+  await expect(sqlInput(page)).toHaveValue(/^ALTER SYSTEM SIMULATE/);
+  const query = await sqlInput(page).inputValue();
   await runSql(page, query);
   await expect(sqlResult(page, query)).toContainText('3 of 6 segments');
   const waits = page.getByText('Writes are blocked. A query injected a disk failure.').first();
   await expect(waits).toBeVisible();
   await expectAccessible(page);
-  await letPass(page, 2_500_000);
+  await advanceUs(page, 2_500_000);
   await expect(waits).toBeHidden();
   const lag = 'SELECT * FROM information_schema.replica_host_status';
   await runSql(page, lag);
@@ -25,24 +25,24 @@ test('a fault injection query holds writes up for as long as it says', async ({ 
     /^R1\d/,
     /^R2\d/,
   ]);
-  await expectRulesHold(page);
+  await expectInvariantsHold(page);
 });
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-  test.beforeEach(({ page }) => begin(page, { id: 'one-group' }));
+  test.beforeEach(({ page }) => openWarmedUpRun(page, { id: 'one-group' }));
 
   test('an answer that has to wait can be skipped to', async ({ page }) => {
     await runSql(page, 'ALTER SYSTEM SIMULATE 100 PERCENT DISK FAILURE FOR INTERVAL 1 SECOND');
     const insert = "INSERT INTO orders VALUES (7, 'tea')";
-    await box(page).fill(insert);
+    await sqlInput(page).fill(insert);
     await runButton(page).tap();
     const skip = sqlResult(page, insert).getByRole('button', { name: 'Skip ahead' });
     await expect(skip).toBeVisible();
     await expect(async () => {
-      await rest(page);
+      await waitUntilSettled(page);
       if (await skip.isVisible()) await skip.tap();
-      await rest(page);
+      await waitUntilSettled(page);
       expect(await sqlResult(page, insert).textContent()).toContain('1 row inserted');
     }).toPass({ timeout: 120_000 });
   });

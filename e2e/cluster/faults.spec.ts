@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
-import { letPass, momentOf, openPage, openRun, pressInTurn, stateOf } from '../in-page.ts';
+import { advanceUs, openPage, openRun, pressKeys, readFingerprint, readState } from '../in-page.ts';
 import { captionRegion } from '../journey.ts';
 
 const node = (page: Page, name: string) =>
@@ -13,7 +13,7 @@ async function pressUntil(page: Page, key: string, name: RegExp): Promise<void> 
   const focused = page.locator(':focus');
   await expect(async () => {
     const label = (await focused.count()) > 0 ? await focused.getAttribute('aria-label') : null;
-    if (!name.test(label ?? '')) await pressInTurn(page, key);
+    if (!name.test(label ?? '')) await pressKeys(page, key);
     expect(label).toMatch(name);
   }).toPass({ intervals: [0] });
 }
@@ -75,15 +75,15 @@ test.describe('killing a node', () => {
     test(`is undone by ${way}: the same moment, the same address`, async ({ page }) => {
       await openPage(page);
       await page.evaluate(() => window.redoscope!.seek(6_000));
-      const before = await momentOf(page);
+      const before = await readFingerprint(page);
       const link = await page.evaluate(() => window.redoscope!.url());
       await page.getByRole('button', { name: 'Kill B2', exact: true }).click();
       await expect(captionRegion(page).getByText('B2 killed at 6.000 ms')).toBeVisible();
-      expect((await momentOf(page)).hash).not.toBe(before.hash);
+      expect((await readFingerprint(page)).hash).not.toBe(before.hash);
       if (way === 'Ctrl+Z') await page.keyboard.press('Control+z');
       else await captionRegion(page).getByRole('button', { name: 'Undo' }).click();
       await expect(page.getByRole('button', { name: /^Storage node B2, healthy/ })).toBeVisible();
-      expect(await momentOf(page)).toEqual(before);
+      expect(await readFingerprint(page)).toEqual(before);
       await expect(page).toHaveURL(link);
       // An offer to undo what is undone would be a trap.
       await expect(page.getByRole('button', { name: 'Undo' })).toHaveCount(0);
@@ -94,8 +94,8 @@ test.describe('killing a node', () => {
     await openPage(page);
     await page.getByRole('button', { name: 'Kill B2', exact: true }).click();
     await expect(downNode(page, 'B2')).toBeVisible();
-    await letPass(page, 20_000);
-    expect((await stateOf(page)).counters.commits).toBeGreaterThan(4);
+    await advanceUs(page, 20_000);
+    expect((await readState(page)).counters.commits).toBeGreaterThan(4);
   });
 });
 
@@ -105,13 +105,13 @@ test('an Availability Zone down: writes continue; one node more: they wait; rest
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
   await openRun(page, 'one-group');
-  await letPass(page, 10_000);
+  await advanceUs(page, 10_000);
   await page.getByRole('button', { name: 'Kill Availability Zone C' }).click();
-  await letPass(page, 10_000);
-  const withoutZone = await stateOf(page);
+  await advanceUs(page, 10_000);
+  const withoutZone = await readState(page);
   expect(withoutZone.groups[0]).toMatchObject({ healthy: 4, health: 'writes continue' });
-  await letPass(page, 10_000);
-  expect((await stateOf(page)).counters.commits).toBeGreaterThan(withoutZone.counters.commits);
+  await advanceUs(page, 10_000);
+  expect((await readState(page)).counters.commits).toBeGreaterThan(withoutZone.counters.commits);
 
   await page.getByRole('button', { name: 'Kill B2', exact: true }).click();
   const waits = captionRegion(page).getByText(
@@ -119,20 +119,20 @@ test('an Availability Zone down: writes continue; one node more: they wait; rest
   );
   await expect(waits).toBeVisible();
   // What was acknowledged already may still return.
-  await letPass(page, 10_000);
-  const blocked = await stateOf(page);
+  await advanceUs(page, 10_000);
+  const blocked = await readState(page);
   expect(blocked.groups[0]).toMatchObject({ healthy: 3, health: 'writes wait' });
-  await letPass(page, 20_000);
-  const waiting = await stateOf(page);
+  await advanceUs(page, 20_000);
+  const waiting = await readState(page);
   expect(waiting.counters.commits).toBe(blocked.counters.commits);
   const held = waiting.transactions.map(({ txn }) => txn);
   expect(held.length).toBeGreaterThan(0);
 
   await captionRegion(page).getByRole('button', { name: 'Restart B2' }).click();
   // A node takes 50 ms to come back.
-  await letPass(page, 80_000);
+  await advanceUs(page, 80_000);
   await expect(waits).toHaveCount(0);
-  const restored = await stateOf(page);
+  const restored = await readState(page);
   expect(restored.counters.commits).toBeGreaterThan(waiting.counters.commits);
   const still = restored.transactions.map(({ txn }) => txn);
   expect(held.filter((txn) => still.includes(txn))).toEqual([]);

@@ -1,7 +1,7 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { openPage } from '../in-page.ts';
-import { expectRulesHold, find } from '../journey.ts';
-import { box, runSql, sqlResult } from '../sql.ts';
+import { expectInvariantsHold, selectBySearch } from '../journey.ts';
+import { runSql, sqlInput, sqlResult } from '../sql.ts';
 
 test('a replica lacks one’s own write at eventual consistency, and waits for it at session', async ({
   page,
@@ -9,14 +9,14 @@ test('a replica lacks one’s own write at eventual consistency, and waits for i
   test.slow();
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
-  await find(page, 'write forwarding');
-  await expect(box(page)).toBeFocused();
-  await runSql(page, await box(page).inputValue());
+  await selectBySearch(page, 'write forwarding');
+  await expect(sqlInput(page)).toBeFocused();
+  await runSql(page, await sqlInput(page).inputValue());
   await expect(sqlResult(page, 'eventual')).toContainText('0 rows');
   await expect(sqlResult(page, 'eventual')).toContainText('before R1 had your write');
 
   await page.getByRole('button', { name: 'Try session' }).click();
-  await runSql(page, await box(page).inputValue());
+  await runSql(page, await sqlInput(page).inputValue());
   await expect(sqlResult(page, 'session').getByRole('row', { name: '902 ink' })).toBeVisible();
   await expect(sqlResult(page, 'session')).toContainText(
     /SELECT \(session consistency\) waited \d/,
@@ -26,9 +26,9 @@ test('a replica lacks one’s own write at eventual consistency, and waits for i
   await runSql(page, "SET aurora_replica_read_consistency = ''");
   await runSql(page, 'DELETE FROM orders WHERE id = 1010');
   await page.getByRole('button', { name: 'Forward it to the writer' }).click();
-  await runSql(page, await box(page).inputValue());
+  await runSql(page, await sqlInput(page).inputValue());
   await expect(sqlResult(page, 'DELETE')).toContainText('1 row deleted.');
-  await expectRulesHold(page);
+  await expectInvariantsHold(page);
 
   // Whoever gets the link goes on at the same replica.
   const url = await page.evaluate(() => window.redoscope!.url());

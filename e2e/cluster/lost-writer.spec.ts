@@ -3,7 +3,7 @@ import { encodeLink } from '../../src/scenario/links/link.ts';
 import { findPreset } from '../../src/scenario/presets.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { openPage } from '../in-page.ts';
-import { begin, captionRegion, go } from '../journey.ts';
+import { advanceMs, captionRegion, openWarmedUpRun } from '../journey.ts';
 import { runSql, sqlResult } from '../sql.ts';
 
 const intervene = (page: Page, act: object) =>
@@ -12,10 +12,10 @@ const intervene = (page: Page, act: object) =>
 const violations = (page: Page) => page.evaluate(() => window.redoscope!.violations());
 
 test('COMMIT after a failover reports the lost connection', async ({ page }) => {
-  await begin(page, { id: 'quiet' });
+  await openWarmedUpRun(page, { id: 'quiet' });
   await runSql(page, "BEGIN; INSERT INTO orders VALUES (7,'tea')");
   await intervene(page, { op: 'promote', target: null });
-  await go(page, 3_000);
+  await advanceMs(page, 3_000);
   await runSql(page, 'COMMIT');
   await expect(sqlResult(page, 'COMMIT')).toContainText('the open transaction was rolled back');
   await runSql(page, 'SELECT * FROM orders WHERE id = 7');
@@ -24,13 +24,13 @@ test('COMMIT after a failover reports the lost connection', async ({ page }) => 
 });
 
 test('a cluster whose only AZ is down offers to create an instance elsewhere', async ({ page }) => {
-  await begin(page, { id: 'quiet', config: { replicas: 0 } });
+  await openWarmedUpRun(page, { id: 'quiet', config: { replicas: 0 } });
   await intervene(page, { op: 'crash-zone', az: 'A' });
-  await go(page, 10_000);
+  await advanceMs(page, 10_000);
   await expect(captionRegion(page)).toContainText('No writer: Availability Zone A is down.');
   await captionRegion(page).getByRole('button', { name: 'Create an instance in AZ B' }).click();
   await expect(captionRegion(page)).toContainText('R1 is starting.');
-  await go(page, 130_000);
+  await advanceMs(page, 130_000);
   await runSql(page, "INSERT INTO orders VALUES (7,'tea')");
   await expect(sqlResult(page, 'INSERT')).toContainText('1 row inserted');
 });

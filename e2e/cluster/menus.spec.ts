@@ -1,6 +1,6 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { atRest, openPage } from '../in-page.ts';
-import { find, moreOfVolume } from '../journey.ts';
+import { evaluateWhenSettled, openPage } from '../in-page.ts';
+import { expandVolumeDetails, selectBySearch } from '../journey.ts';
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -10,7 +10,7 @@ test.beforeEach(async ({ page }) => {
 test('the control plane is taken down and brought back; what it decides waits for it', async ({
   page,
 }) => {
-  await find(page, 'Control plane');
+  await selectBySearch(page, 'Control plane');
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   const actions = inspector.getByRole('group', { name: 'Actions' });
   await actions.getByRole('button', { name: 'Kill' }).click();
@@ -59,7 +59,7 @@ test('a replica is promoted, a zone given up: each by its own menu', async ({ pa
 test('rules hold quietly; one that is broken on purpose is named, shown and expected', async ({
   page,
 }) => {
-  const more = await moreOfVolume(page);
+  const more = await expandVolumeDetails(page);
   await expect(more.getByText(/^All \d+ invariants hold$/)).toBeVisible();
   await page.evaluate(async () => {
     await window.redoscope?.open({ id: 'busy', config: { mutations: ['three-writes'] } });
@@ -73,7 +73,7 @@ test('rules hold quietly; one that is broken on purpose is named, shown and expe
     .getByRole('button', { name: /^Go to / })
     .first()
     .click();
-  const timeUs = await atRest(page, () => window.redoscope!.time());
+  const timeUs = await evaluateWhenSettled(page, () => window.redoscope!.time());
   expect(timeUs).toBeLessThan(20_000);
   await card.getByRole('button', { name: 'segment 0/a' }).click();
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
@@ -88,7 +88,7 @@ test('a run in which nothing was broken on purpose says whose fault it would be'
   page,
 }) => {
   await page.evaluate(() => window.redoscope?.open('busy'));
-  const more = await moreOfVolume(page);
+  const more = await expandVolumeDetails(page);
   await expect(more.getByText(/^All \d+ invariants hold$/)).toBeVisible();
   await expect(page.getByRole('alert', { name: 'Invariant violations' })).toHaveCount(0);
 });

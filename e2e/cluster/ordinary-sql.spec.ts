@@ -1,6 +1,6 @@
 import { expect, test } from '../fixtures.ts';
 import { openPage, openRun } from '../in-page.ts';
-import { box, runButton, runSql, sqlResult } from '../sql.ts';
+import { runButton, runSql, sqlInput, sqlResult } from '../sql.ts';
 
 const PEOPLE = `CREATE TABLE people (id INT AUTO_INCREMENT PRIMARY KEY, name TEXT, born DATE, height DECIMAL(4,2),
   seen TIMESTAMP, nice BOOLEAN, code CHAR(2)) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4`;
@@ -59,7 +59,7 @@ test('ordinary SQL is answered, and what is missing is called by its name', asyn
     await expect(sqlResult(page, sql)).toHaveText(expected);
   }
   for (const [sql, name] of REFUSED) {
-    await box(page).fill(sql);
+    await sqlInput(page).fill(sql);
     await runButton(page).click();
     const last = page.getByRole('log', { name: 'Results' }).getByRole('article').last();
     await expect(last).toContainText(new RegExp(`${name}.* not supported in Redoscope`, 'i'));

@@ -1,6 +1,12 @@
 import { expect, test } from '../fixtures.ts';
 import { openPage, openRun, seek } from '../in-page.ts';
-import { begin, columnOf, expectEventsListed, expectViewBuilt, go } from '../journey.ts';
+import {
+  advanceMs,
+  expectEventsListed,
+  openWarmedUpRun,
+  readTableColumn,
+  waitForViewReady,
+} from '../journey.ts';
 
 const median = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)]!;
@@ -20,16 +26,16 @@ test('with one copy ten times slower half of the commits take as long as before,
       );
     await seek(page, 1_500_000);
     await page.getByRole('tab', { name: 'Metrics', exact: true }).click();
-    await expectViewBuilt(page);
+    await waitForViewReady(page);
     if ((await page.getByRole('main').getByRole('table').count()) === 0)
       await page.keyboard.press('Shift+T');
     await expect(page.getByRole('main').getByRole('table')).toBeVisible();
-    return median((await columnOf(page, 'Latency')).map(Number));
+    return median((await readTableColumn(page, 'Latency')).map(Number));
   };
   const before = await waits(false);
   const after = await waits(true);
   expect(Math.abs(after - before) / before).toBeLessThan(0.15);
-  const sixth = (await columnOf(page, 'Ack 6')).filter((cell) => cell !== '–');
+  const sixth = (await readTableColumn(page, 'Ack 6')).filter((cell) => cell !== '–');
   expect(sixth.length).toBeGreaterThan(20);
   // C1 holds the slot e.
   expect(sixth.filter((cell) => cell.endsWith('e')).length / sixth.length).toBeGreaterThan(0.9);
@@ -38,9 +44,9 @@ test('with one copy ten times slower half of the commits take as long as before,
 test('a page that is not in memory is asked of one copy, which rebuilds it up to the read view', async ({
   page,
 }) => {
-  await begin(page, { id: 'tiny-cache', config: { workload: { perSecond: 100 } } });
+  await openWarmedUpRun(page, { id: 'tiny-cache', config: { workload: { perSecond: 100 } } });
   await page.keyboard.press('r');
-  await go(page, 200);
+  await advanceMs(page, 200);
   const reads = await page.evaluate(() => window.redoscope!.events({ type: 'READ_PAGE' }));
   expect(reads.length).toBeGreaterThan(0);
   await expectEventsListed(page, 'reconstructs', [

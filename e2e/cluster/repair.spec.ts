@@ -1,11 +1,17 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
-import { stateOf } from '../in-page.ts';
-import { begin, choose, commitsOf, expectRulesHold, go } from '../journey.ts';
+import { readState } from '../in-page.ts';
+import {
+  advanceMs,
+  chooseMenuItem,
+  expectInvariantsHold,
+  openWarmedUpRun,
+  readCommitCount,
+} from '../journey.ts';
 
 /** Who keeps the first group now, by name, and how often its membership has changed. */
 async function firstGroup(page: Page) {
-  const { groups } = await stateOf(page);
+  const { groups } = await readState(page);
   const { segments, membershipEpoch } = groups[0]!;
   return { members: segments.map(({ id }) => id), epoch: membershipEpoch };
 }
@@ -13,26 +19,26 @@ async function firstGroup(page: Page) {
 test('a lost node is replaced while commits go on, and so is a second one lost in the middle', async ({
   page,
 }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   const kept = (await firstGroup(page)).members;
-  await choose(page, /^Storage node B2, healthy/, /^Destroy B2/);
-  await go(page, 2_000);
+  await chooseMenuItem(page, /^Storage node B2, healthy/, /^Destroy B2/);
+  await advanceMs(page, 2_000);
   // The new member stands beside the lost one until it is filled.
   const one = await firstGroup(page);
   expect(one.epoch).toBe(2);
   expect(one.members.slice(0, 6)).toEqual(kept);
   expect(one.members).toHaveLength(7);
 
-  await choose(page, /^Storage node C2, healthy/, /^Destroy C2/);
-  await go(page, 2_000);
+  await chooseMenuItem(page, /^Storage node C2, healthy/, /^Destroy C2/);
+  await advanceMs(page, 2_000);
   const two = await firstGroup(page);
   expect(two.members).toHaveLength(8);
   expect(two.members).toEqual(expect.arrayContaining([...one.members]));
-  const during = await commitsOf(page);
-  await go(page, 500);
-  expect(await commitsOf(page)).toBeGreaterThan(during);
+  const during = await readCommitCount(page);
+  await advanceMs(page, 500);
+  expect(await readCommitCount(page)).toBeGreaterThan(during);
 
-  await go(page, 16_000);
+  await advanceMs(page, 16_000);
   const { members, epoch } = await firstGroup(page);
   expect(members).toHaveLength(6);
   expect(epoch).toBe(5);
@@ -40,8 +46,8 @@ test('a lost node is replaced while commits go on, and so is a second one lost i
   expect(members.filter((id) => kept.includes(id))).toHaveLength(4);
   expect(members).not.toContain('0/d');
   expect(members).not.toContain('0/f');
-  const repaired = await commitsOf(page);
-  await go(page, 500);
-  expect(await commitsOf(page)).toBeGreaterThan(repaired);
-  await expectRulesHold(page);
+  const repaired = await readCommitCount(page);
+  await advanceMs(page, 500);
+  expect(await readCommitCount(page)).toBeGreaterThan(repaired);
+  await expectInvariantsHold(page);
 });

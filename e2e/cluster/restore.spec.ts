@@ -1,33 +1,41 @@
 import { expect, test } from '../fixtures.ts';
-import { stateOf } from '../in-page.ts';
-import { begin, choose, commitsOf, expectRulesHold, find, go, onStage } from '../journey.ts';
+import { readState } from '../in-page.ts';
+import {
+  advanceMs,
+  chooseMenuItem,
+  clusterButton,
+  expectInvariantsHold,
+  openWarmedUpRun,
+  readCommitCount,
+  selectBySearch,
+} from '../journey.ts';
 
 test('a volume is restored from the backup into one of its own, which answers, while this one goes on', async ({
   page,
 }) => {
-  await begin(page);
-  await go(page, 3_000);
-  await find(page, 'Object store');
-  await choose(page, /^Object store/, /^Restore to the latest restorable time/);
-  const { store } = await stateOf(page);
-  await go(page, 100);
-  await expect(onStage(page, /^Restored volume, restoring/)).toBeVisible();
-  const { restored } = await stateOf(page);
+  await openWarmedUpRun(page);
+  await advanceMs(page, 3_000);
+  await selectBySearch(page, 'Object store');
+  await chooseMenuItem(page, /^Object store/, /^Restore to the latest restorable time/);
+  const { store } = await readState(page);
+  await advanceMs(page, 100);
+  await expect(clusterButton(page, /^Restored volume, restoring/)).toBeVisible();
+  const { restored } = await readState(page);
   // The latest moment the backup covers, and no later one.
   expect(restored!.asOfUs).toBeLessThanOrEqual(store!.restorableToUs);
-  const before = await commitsOf(page);
-  await go(page, 11_000);
-  await expect(onStage(page, /^Restored volume, available/)).toBeVisible();
-  expect(await commitsOf(page)).toBeGreaterThan(before);
-  const now = await stateOf(page);
+  const before = await readCommitCount(page);
+  await advanceMs(page, 11_000);
+  await expect(clusterButton(page, /^Restored volume, available/)).toBeVisible();
+  expect(await readCommitCount(page)).toBeGreaterThan(before);
+  const now = await readState(page);
   expect(now.restored!.vdl).toBeLessThan(now.volume.vdl);
-  await expectRulesHold(page);
+  await expectInvariantsHold(page);
 });
 
 test('a volume is restored to a time that somebody chooses', async ({ page }) => {
-  await begin(page);
-  await go(page, 3_000);
-  await find(page, 'Object store');
+  await openWarmedUpRun(page);
+  await advanceMs(page, 3_000);
+  await selectBySearch(page, 'Object store');
   const form = page.getByRole('form', { name: 'Restore to a point in time' });
   const time = form.getByRole('textbox', { name: 'Restore point (ms)' });
   await time.fill('99999');
@@ -40,8 +48,8 @@ test('a volume is restored to a time that somebody chooses', async ({ page }) =>
   await expect(form).toContainText('with the data as of 1.234 s');
   await time.press('Enter');
   await expect(page.getByText(/^Restore to 1\.234 s started at/)).toBeVisible();
-  await go(page, 100);
-  const { restored } = await stateOf(page);
+  await advanceMs(page, 100);
+  const { restored } = await readState(page);
   expect(restored!.asOfUs).toBeLessThanOrEqual(1_234_500);
   // The last commit before it is not long ago.
   expect(restored!.asOfUs).toBeGreaterThan(1_000_000);

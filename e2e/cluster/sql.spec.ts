@@ -1,17 +1,17 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import {
-  atRest,
-  momentOf,
+  evaluateWhenSettled,
   openPage,
   openRun,
-  pressInTurn,
-  rest,
+  pressKeys,
+  readFingerprint,
+  readState,
+  readStateWhilePlaying,
   seek,
-  stateOf,
-  stateWhilePlaying,
+  waitUntilSettled,
 } from '../in-page.ts';
 import { openPanel } from '../journey.ts';
-import { box, runButton, runSql, sqlResult } from '../sql.ts';
+import { runButton, runSql, sqlInput, sqlResult } from '../sql.ts';
 
 const INSERT = "INSERT INTO orders VALUES (123, 'book')";
 const SELECT = 'SELECT * FROM orders WHERE id = 123';
@@ -23,24 +23,24 @@ test('a row typed as SQL is inserted, read at the writer, and later at a replica
   await openPage(page);
   await openPanel(page, 'SQL');
   await page.evaluate(() => window.redoscope!.play(5_000));
-  await box(page).fill(INSERT);
+  await sqlInput(page).fill(INSERT);
   await runButton(page).click();
   await expect(sqlResult(page, INSERT)).toContainText('1 row inserted.');
-  await expect(box(page)).toHaveValue('');
+  await expect(sqlInput(page)).toHaveValue('');
 
-  await box(page).fill(SELECT);
-  await box(page).press('Control+Enter');
+  await sqlInput(page).fill(SELECT);
+  await sqlInput(page).press('Control+Enter');
   const row = sqlResult(page, SELECT).getByRole('row', { name: '123 book' });
   await expect(row).toBeVisible();
   await expect(sqlResult(page, SELECT)).toContainText('from the writer’s buffer cache');
   await expect(sqlResult(page, SELECT)).toContainText('1 row');
 
   await page.getByRole('combobox', { name: 'Send to', exact: true }).selectOption('R1');
-  await box(page).fill(SELECT);
-  await box(page).press('Enter');
+  await sqlInput(page).fill(SELECT);
+  await sqlInput(page).press('Enter');
   await expect(sqlResult(page, SELECT)).toContainText('from R1’s buffer cache');
   await expect(row).toBeVisible();
-  const { instances } = await stateWhilePlaying(page);
+  const { instances } = await readStateWhilePlaying(page);
   expect(instances.find(({ id }) => id === 'R1')!.lagUs).toBeGreaterThan(0);
 });
 
@@ -74,12 +74,12 @@ test('a statement is part of the run: its link gives the same answer to others',
   await openPage(page);
   await openRun(page, 'quiet');
   await runSql(page, INSERT);
-  const { link, hash } = await atRest(page, () => {
+  const { link, hash } = await evaluateWhenSettled(page, () => {
     const { url, hash } = window.redoscope!;
     return { link: url(), hash: hash() };
   });
   const other = await elsewhere(link, { reducedMotion: 'reduce' });
-  expect(await atRest(other, () => window.redoscope!.hash())).toBe(hash);
+  expect(await evaluateWhenSettled(other, () => window.redoscope!.hash())).toBe(hash);
   await runSql(other, SELECT);
   await expect(sqlResult(other, SELECT).getByRole('row', { name: '123 book' })).toBeVisible();
 });
@@ -95,7 +95,7 @@ test('what is typed while paused runs when time goes on, and is taken back by un
     await window.redoscope!.play(100);
     await window.redoscope!.pause();
   });
-  await box(page).fill(INSERT);
+  await sqlInput(page).fill(INSERT);
   await runButton(page).click();
   await expect(sqlResult(page, INSERT)).toContainText('waiting for a response');
   // It enters the run once what reads SQL is there.
@@ -103,10 +103,10 @@ test('what is typed while paused runs when time goes on, and is taken back by un
   await expect.poll(sent).toBe(1);
   await page.keyboard.press('Control+z');
   await expect(sqlResult(page, INSERT)).toContainText('This statement was undone');
-  const after = await momentOf(page);
+  const after = await readFingerprint(page);
   await openRun(page, 'quiet');
   await seek(page, after.position);
-  expect(await momentOf(page)).toEqual(after);
+  expect(await readFingerprint(page)).toEqual(after);
 });
 
 const REFUSED: readonly (readonly [what: string, sql: string, sentence: RegExp])[] = [
@@ -127,11 +127,11 @@ test('SQL that cannot be read gets a sentence, and stays in the box to be mended
   await openPanel(page, 'SQL');
   for (const [what, sql, sentence] of REFUSED) {
     await test.step(what, async () => {
-      await box(page).fill(sql);
+      await sqlInput(page).fill(sql);
       await runButton(page).click();
       const last = page.getByRole('log', { name: 'Results' }).getByRole('article').last();
       await expect(last).toContainText(sentence);
-      await expect(box(page)).toHaveValue(sql);
+      await expect(sqlInput(page)).toHaveValue(sql);
     });
   }
   await runSql(page, INSERT);
@@ -150,8 +150,8 @@ test('SQL that cannot be done gets a sentence, and the arrow brings its text bac
   await runSql(page, INSERT);
   await runSql(page, INSERT);
   await expect(sqlResult(page, INSERT)).toContainText(/already has a row with id 123/);
-  await box(page).press('ArrowUp');
-  await expect(box(page)).toHaveValue(INSERT);
+  await sqlInput(page).press('ArrowUp');
+  await expect(sqlInput(page)).toHaveValue(INSERT);
   // The session goes on.
   await runSql(page, SELECT);
   await expect(sqlResult(page, SELECT)).toContainText('1 row');
@@ -167,16 +167,16 @@ test('one write to one group is six redo batches: one to each of its copies, non
   // A key for it would let time run until it is answered.
   await page.evaluate(() => window.redoscope!.intervene({ op: 'write', count: 1 }));
   await page.getByRole('tab', { name: 'Network' }).click();
-  await rest(page);
+  await waitUntilSettled(page);
   const redo = page
     .getByRole('tabpanel', { name: 'Network' })
     .getByRole('row', { name: /^redo (?!stream)/ });
   for (let step = 0; step < 30 && (await redo.count()) === 0; step++) {
-    await pressInTurn(page, '.');
+    await pressKeys(page, '.');
   }
   await expect(redo).toHaveCount(6);
 
-  const { flights, groups, hosts } = await stateOf(page);
+  const { flights, groups, hosts } = await readState(page);
   const batches = flights.filter(({ kind }) => kind === 'redo');
   const [group] = new Set(batches.map((batch) => batch.group));
   const copies = groups.find(({ id }) => id === group)!.segments.map(({ host }) => host);
@@ -186,7 +186,7 @@ test('one write to one group is six redo batches: one to each of its copies, non
 
   // Until the commit has returned nobody else hears of it.
   await page.keyboard.press('}');
-  const { counters } = await stateOf(page);
+  const { counters } = await readState(page);
   expect(counters.commits).toBe(1);
   const written = await page.evaluate(() => window.redoscope!.events({ type: 'WRITE' }));
   expect(written.map(({ to }) => to).filter((to) => !to.startsWith(`${group}/`))).toEqual([]);
@@ -209,7 +209,7 @@ test('one press leads from a row to its page, its copies, and the transaction th
   await where.click();
   const leaf = way.getByRole('button', { name: /^Page \d+$/ }).last();
   const no = Number((await leaf.textContent())!.replace('Page ', ''));
-  const { groups } = await stateOf(page);
+  const { groups } = await readState(page);
   const group = groups.find(({ firstPage, lastPage }) => firstPage <= no && no <= lastPage)!;
   for (const { host } of group.segments)
     await expect(way.getByRole('button', { name: host, exact: true })).toBeVisible();

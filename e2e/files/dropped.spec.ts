@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
 import { expect, FIRST_VISIT, test } from '../fixtures.ts';
-import { holdBack, openPage } from '../in-page.ts';
-import { begin, go } from '../journey.ts';
+import { holdRequests, openPage } from '../in-page.ts';
+import { advanceMs, openWarmedUpRun } from '../journey.ts';
 
 test('a sheet that is dropped on the workbench becomes a table', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   const dataTransfer = await page.evaluateHandle(() => {
     const carried = new DataTransfer();
     carried.items.add(new File(['\ufeffid;name\r\n1;Åsa\r\n2;<b>Jo</b>\r\n'], 'guests.csv'));
@@ -17,7 +17,7 @@ test('a sheet that is dropped on the workbench becomes a table', async ({ page }
   await box.press('Enter');
   const cells = page.getByRole('article', { name: 'SELECT name FROM guests' }).getByRole('cell');
   await expect(async () => {
-    await go(page, 20);
+    await advanceMs(page, 20);
     expect(await cells.allTextContents()).toEqual(['Åsa', '<b>Jo</b>']);
   }).toPass();
 });
@@ -38,7 +38,7 @@ test.describe('on a first visit', () => {
   test.use(FIRST_VISIT);
 
   test('a sheet becomes a table, even before the rest of the page is there', async ({ page }) => {
-    const letThrough = await holdBack(page, '**/workbench-*.js');
+    const letThrough = await holdRequests(page, '**/workbench-*.js');
     await page.goto('/');
     expect(await dropped(page, 'guests.csv', 'id,name\n1,Jo\n')).toBe(true);
     letThrough();

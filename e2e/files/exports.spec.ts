@@ -7,15 +7,22 @@ import { decodeLink } from '../../src/scenario/links/link.ts';
 import { decodePerfettoTrace } from '../../src/scenario/tools/trace.testkit.ts';
 import { expect, expectAccessible, expectAccessibleInBothThemes, test } from '../fixtures.ts';
 import { withTimersHeld } from '../hold-timers.ts';
-import { atRest, momentOf, openPage, openRun, rest, seek } from '../in-page.ts';
-import { begin, expectViewBuilt, onStage } from '../journey.ts';
+import {
+  evaluateWhenSettled,
+  openPage,
+  openRun,
+  readFingerprint,
+  seek,
+  waitUntilSettled,
+} from '../in-page.ts';
+import { clusterButton, openWarmedUpRun, waitForViewReady } from '../journey.ts';
 
 const viewTab = (page: Page, name: string) =>
   page.getByRole('tablist', { name: 'Views' }).getByRole('tab', { name, exact: true });
 const dialogOf = (page: Page) => page.getByRole('dialog', { name: 'Share' });
 
 async function openTab(page: Page, name: 'Link' | 'Picture' | 'Data' | 'Web page'): Promise<void> {
-  await rest(page);
+  await waitUntilSettled(page);
   if (!(await dialogOf(page).isVisible()))
     await page.getByRole('button', { name: 'Share', exact: true }).click();
   await dialogOf(page).getByRole('tab', { name, exact: true }).click();
@@ -38,7 +45,8 @@ async function saved(page: Page, button: string | RegExp): Promise<Buffer> {
   return readFile(await download.path());
 }
 
-const linkHere = (page: Page): Promise<string> => atRest(page, () => window.redoscope!.url());
+const linkHere = (page: Page): Promise<string> =>
+  evaluateWhenSettled(page, () => window.redoscope!.url());
 
 /** Pixels, texts about itself and whether anything is drawn, as any other program would read them. */
 function readPng(bytes: Buffer) {
@@ -97,11 +105,11 @@ const readSvg = (page: Page, text: string): Promise<ReadSvg> =>
 
 test('every view is saved as PNG and as SVG, with time, link and legend', async ({ page }) => {
   test.slow();
-  await begin(page);
+  await openWarmedUpRun(page);
   for (const { id, title, description } of VIEW_TABS) {
     await test.step(title, async () => {
       await viewTab(page, title).click();
-      await expectViewBuilt(page);
+      await waitForViewReady(page);
       await openTab(page, 'Picture');
       const link = await linkHere(page);
       await unfold(page, /^Preview/);
@@ -131,7 +139,7 @@ test('a picture comes twice and three times as large, light, and without a backg
   page,
 }) => {
   await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
-  await begin(page);
+  await openWarmedUpRun(page);
   // No title keeps the picture from being XML.
   const title = 'A\u0001\u001b]]><b>&amp;\ud800"\uffff';
   await openRun(page, { id: 'busy', title });
@@ -166,9 +174,9 @@ test('all views are saved in one file, and what was on screen is on screen again
   page,
 }) => {
   test.slow();
-  await begin(page);
+  await openWarmedUpRun(page);
   await viewTab(page, 'Fleet').click();
-  await rest(page);
+  await waitUntilSettled(page);
   const address = page.url();
   const entries = await page.evaluate(() => history.length);
   await openTab(page, 'Picture');
@@ -197,7 +205,7 @@ test('all views are saved in one file, and what was on screen is on screen again
 
 test('a view with nothing to show is left out of all of them, which is said', async ({ page }) => {
   test.slow();
-  await begin(page);
+  await openWarmedUpRun(page);
   await openRun(page, 'quiet');
   await openTab(page, 'Picture');
   await choose(page, 'Export', `all ${VIEW_TABS.length} views`);
@@ -207,7 +215,7 @@ test('a view with nothing to show is left out of all of them, which is said', as
 });
 
 test('a view shown as a table has no picture, and says where its data are', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await page.keyboard.press('Escape');
   await page.keyboard.press('Shift+T');
   await openTab(page, 'Picture');
@@ -218,7 +226,7 @@ test('a view shown as a table has no picture, and says where its data are', asyn
 test('events and metrics are saved as CSV and JSON, with units, range and link', async ({
   page,
 }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await openTab(page, 'Data');
   const link = await linkHere(page);
   for (const [what, rowsOf, heads] of [
@@ -245,7 +253,7 @@ test('events and metrics are saved as CSV and JSON, with units, range and link',
     expect(Object.keys(data.columns)).toEqual(Object.keys(data[rowsOf][0]));
   }
   const opened = decodeLink(link);
-  expect(opened.ok && opened.value.link.at).toEqual((await momentOf(page)).position);
+  expect(opened.ok && opened.value.link.at).toEqual((await readFingerprint(page)).position);
 });
 
 test('a sequence diagram is saved and copied, of what was selected, with its link', async ({
@@ -253,7 +261,7 @@ test('a sequence diagram is saved and copied, of what was selected, with its lin
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await begin(page);
+  await openWarmedUpRun(page);
   await openTab(page, 'Data');
   const link = await linkHere(page);
   const diagram = (await saved(page, 'Sequence diagram for Mermaid')).toString('utf8');
@@ -265,7 +273,7 @@ test('a sequence diagram is saved and copied, of what was selected, with its lin
 });
 
 test('a run is saved for Perfetto and for ShiViz', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await openTab(page, 'Data');
   const trace = await saved(page, 'Trace for Perfetto');
   expect(decodePerfettoTrace(trace).tracks.map(({ name }) => name)).toContain(
@@ -280,7 +288,7 @@ test('a run is saved for Perfetto and for ShiViz', async ({ page }) => {
 });
 
 test('a scenario file saved from the dialog opens the same run', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'B2' }));
   await openTab(page, 'Data');
   const buffer = await saved(page, 'Save this run as a file');
@@ -299,8 +307,8 @@ test('the link of this moment opens elsewhere at the same time, view and state, 
   elsewhere,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await begin(page);
-  await onStage(page, /^Storage node C1/).focus();
+  await openWarmedUpRun(page);
+  await clusterButton(page, /^Storage node C1/).focus();
   await page.keyboard.press('Enter');
   await viewTab(page, 'Log').click();
   await openTab(page, 'Link');
@@ -311,7 +319,7 @@ test('the link of this moment opens elsewhere at the same time, view and state, 
   });
   const link = await dialogOf(page).getByRole('textbox', { name: 'Link' }).inputValue();
   const other = await elsewhere(link);
-  expect(await momentOf(other)).toEqual(await momentOf(page));
+  expect(await readFingerprint(other)).toEqual(await readFingerprint(page));
   await expect(viewTab(other, 'Log')).toHaveAttribute('aria-selected', 'true');
   await expect(other.getByRole('heading', { name: 'C1' })).toBeVisible();
   await expect(other.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
@@ -320,7 +328,7 @@ test('the link of this moment opens elsewhere at the same time, view and state, 
 });
 
 test('a link becomes a code by the key that opens the card, and back', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await page.keyboard.press('s');
   const code = dialogOf(page).getByRole('img', { name: 'QR code of the link' });
   await expect(dialogOf(page).getByRole('button', { name: 'Copy link' })).toBeFocused();
@@ -335,7 +343,7 @@ test('a link becomes a code by the key that opens the card, and back', async ({ 
 
 test('a picture is copied as it is saved', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await begin(page);
+  await openWarmedUpRun(page);
   await openTab(page, 'Picture');
   await dialogOf(page).getByRole('button', { name: 'Copy picture' }).click();
   await expect(page.getByText('Picture copied').first()).toBeVisible();
@@ -346,14 +354,14 @@ test('a picture is copied as it is saved', async ({ page, context }) => {
 });
 
 test('a link holds what it is told to hold, and says what that is', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await page.keyboard.press('Escape');
   await viewTab(page, 'Log').click();
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   const dialog = dialogOf(page);
   await expect(dialog.getByRole('button', { name: 'Copy link' })).toBeFocused();
   const ui = async () => {
-    await rest(page);
+    await waitUntilSettled(page);
     const opened = decodeLink(await dialog.getByRole('textbox', { name: 'Link' }).inputValue());
     return opened.ok ? opened.value.link : null;
   };
@@ -402,14 +410,14 @@ test('playing writes no address more than once a second, and Back moves between 
   const tab = (name: string) => viewTab(page, name);
   await tab('Log').click();
   await tab('Fleet').click();
-  const { position } = await momentOf(page);
+  const { position } = await readFingerprint(page);
   await page.goBack();
   await expect(tab('Log')).toHaveAttribute('aria-selected', 'true');
   await page.goBack();
   await expect(tab('Cluster')).toHaveAttribute('aria-selected', 'true');
   await page.goForward();
   await expect(tab('Log')).toHaveAttribute('aria-selected', 'true');
-  expect((await momentOf(page)).position).toEqual(position);
+  expect((await readFingerprint(page)).position).toEqual(position);
 });
 
 test('the dialog is accessible in every tab and theme, and fits the smallest phone', async ({
@@ -417,21 +425,24 @@ test('the dialog is accessible in every tab and theme, and fits the smallest pho
 }) => {
   test.slow();
   await page.setViewportSize({ width: 320, height: 568 });
-  await begin(page);
+  await openWarmedUpRun(page);
   for (const name of ['Link', 'Picture', 'Data', 'Web page'] as const) {
     await openTab(page, name);
     if (name === 'Picture') {
       await unfold(page, /^Preview/);
       await expect(dialogOf(page).getByRole('img')).toBeVisible();
     }
-    const wide = await atRest(page, () => document.documentElement.scrollWidth - innerWidth);
+    const wide = await evaluateWhenSettled(
+      page,
+      () => document.documentElement.scrollWidth - innerWidth,
+    );
     expect(wide).toBeLessThanOrEqual(0);
     await expectAccessibleInBothThemes(page);
   }
 });
 
 test('a preview is replaced without a fault while it still comes', async ({ page }) => {
-  await begin(page, { id: 'first-write' });
+  await openWarmedUpRun(page, { id: 'first-write' });
   await openTab(page, 'Picture');
   await unfold(page, /^Background/);
   await unfold(page, /^Preview/);

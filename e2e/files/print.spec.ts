@@ -1,6 +1,11 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { begin, expectViewBuilt, find, wasIdle } from '../journey.ts';
+import {
+  openWarmedUpRun,
+  selectBySearch,
+  waitForIdleModules,
+  waitForViewReady,
+} from '../journey.ts';
 
 /** Pages of a PDF: its page tree says how many there are. */
 const pagesOf = (pdf: Buffer): number =>
@@ -23,10 +28,10 @@ for (const [name, groups] of [
   ['Metrics', 4],
 ] as const) {
   test(`${name} prints as one to three pages with its quorum table`, async ({ page }) => {
-    await begin(page);
+    await openWarmedUpRun(page);
     await page.getByRole('tab', { name, exact: true }).click();
-    await expectViewBuilt(page);
-    await wasIdle(page);
+    await waitForViewReady(page);
+    await waitForIdleModules(page);
     // What is there when the browser begins to lay the paper out.
     await page.evaluate(() =>
       addEventListener('beforeprint', () => {
@@ -62,8 +67,8 @@ for (const [name, groups] of [
 test('paper is white with dark letters of nine points or more, and without controls', async ({
   page,
 }) => {
-  await begin(page);
-  await wasIdle(page);
+  await openWarmedUpRun(page);
+  await waitForIdleModules(page);
   const sheet = await sheetOf(page);
   await expect(page.getByRole('button')).toHaveCount(0);
   await expectAccessible(page, 'color-contrast');
@@ -94,8 +99,8 @@ test('where the sheet cannot be loaded the page goes on, and printing says so', 
   await page.addInitScript(() => {
     window.print = () => Object.assign(window, { printed: true });
   });
-  await begin(page);
-  await find(page, 'Print this moment');
+  await openWarmedUpRun(page);
+  await selectBySearch(page, 'Print this moment');
   const notices = page.getByRole('region', { name: 'Notices' });
   await expect(notices).toContainText('Printing could not be loaded. Reload the page to print.');
   await expect(page.getByRole('main', { name: 'Main view' })).toBeVisible();
@@ -113,9 +118,9 @@ test('the command prints, from the menu as well, and pauses what plays', async (
       dispatchEvent(new Event('afterprint'));
     };
   });
-  await begin(page);
+  await openWarmedUpRun(page);
   await page.evaluate(() => window.redoscope!.play(1_000));
-  await find(page, 'Print this moment');
+  await selectBySearch(page, 'Print this moment');
   const printed = () => page.evaluate(() => (window as unknown as { printed?: string }).printed);
   await expect.poll(printed).toContain('Write quorums');
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { expect, expectAccessibleInBothThemes, test } from '../fixtures.ts';
-import { momentOf, seek } from '../in-page.ts';
-import { begin } from '../journey.ts';
+import { readFingerprint, seek } from '../in-page.ts';
+import { openWarmedUpRun } from '../journey.ts';
 
 const dialogOf = (page: Page) => page.getByRole('dialog', { name: 'Share' });
 const maker = (page: Page) => dialogOf(page).getByRole('button', { name: /^Create video/ });
@@ -90,8 +90,8 @@ for (const [kind, ending] of [
             : isConfigSupported.call(VideoEncoder, config);
       });
     }
-    await begin(page, { id: 'first-write' });
-    const before = await momentOf(page);
+    await openWarmedUpRun(page, { id: 'first-write' });
+    const before = await readFingerprint(page);
     await openVideo(page);
     for (const row of [/^Include/, /^Preview/])
       await dialogOf(page).locator('summary').filter({ hasText: row, visible: true }).click();
@@ -104,7 +104,7 @@ for (const [kind, ending] of [
     const { name, bytes } = await saved(page, /^Create video/);
     expect(name).toBe(`redoscope-first-write-3.700-ms.${ending}`);
     // Nothing of it was felt by the run on the page.
-    expect(await momentOf(page)).toEqual(before);
+    expect(await readFingerprint(page)).toEqual(before);
     const video = await played(page, `video/${ending}`, bytes, 0.51);
     expect(video).toMatchObject({ videoWidth: 1280, videoHeight: 720 });
     expect(video.duration).toBeCloseTo(1, 1);
@@ -114,7 +114,7 @@ for (const [kind, ending] of [
 }
 
 test('subtitles say what has happened, once it has', async ({ page }) => {
-  await begin(page, { id: 'first-write' });
+  await openWarmedUpRun(page, { id: 'first-write' });
   await seek(page, 9_000);
   await openVideo(page);
   await ask(page, '3 ms', '8 ms');
@@ -138,7 +138,7 @@ test('subtitles say what has happened, once it has', async ({ page }) => {
 });
 
 test('a video can be stopped, and goes on when the dialog is closed', async ({ page }) => {
-  await begin(page, { id: 'first-write' });
+  await openWarmedUpRun(page, { id: 'first-write' });
   await page.getByRole('button', { name: 'Simple view', exact: true }).click();
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await page.getByRole('button', { name: 'Picture' }).click();
@@ -159,7 +159,7 @@ test('a video can be stopped, and goes on when the dialog is closed', async ({ p
 
 test('what cannot be filmed is said, and what can be done instead', async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(window, 'VideoEncoder'));
-  await begin(page);
+  await openWarmedUpRun(page);
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await dialogOf(page).getByRole('tab', { name: 'Video' }).click();
   await expect(dialogOf(page)).toContainText('This browser cannot create videos');
@@ -178,7 +178,7 @@ test('a codec of which the browser will not even speak is passed over', async ({
       return isConfigSupported.call(VideoEncoder, config);
     };
   });
-  await begin(page);
+  await openWarmedUpRun(page);
   await openVideo(page);
   await ask(page, '2 ms', '2.1 ms');
   expect((await saved(page, /^Create video/)).name).toMatch(/\.webm$/);
@@ -195,7 +195,7 @@ test('Safari is asked for the kind of H.264 on which it does not stall', async (
       configure.call(this, config);
     };
   });
-  await begin(page);
+  await openWarmedUpRun(page);
   await openVideo(page);
   await ask(page, '2 ms', '2.1 ms');
   await saved(page, /^Create video/);
@@ -216,7 +216,7 @@ const silence = (page: Page, fault: string): Promise<void> =>
 for (const fault of ['takes no frames', 'never ends', 'gives nothing back'])
   test(`a video whose encoder ${fault} is given up, and that is said`, async ({ page }) => {
     await page.clock.install();
-    await begin(page);
+    await openWarmedUpRun(page);
     await openVideo(page);
     await silence(page, fault);
     await ask(page, '2 ms', '2.1 ms');
@@ -235,7 +235,7 @@ for (const fault of ['takes no frames', 'never ends', 'gives nothing back'])
   });
 
 test('a video whose encoder stalls can be stopped without a complaint', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await openVideo(page);
   await page.evaluate(() => {
     VideoEncoder.prototype.flush = () =>
@@ -251,7 +251,7 @@ test('a video whose encoder stalls can be stopped without a complaint', async ({
 
 test('when what makes videos cannot be loaded, that is said', async ({ page, complaints }) => {
   await page.route('**/assets/src-*.js', (route) => route.abort());
-  await begin(page);
+  await openWarmedUpRun(page);
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await dialogOf(page).getByRole('tab', { name: 'Video' }).click();
   await expect(page.getByText('The dialog could not be opened. Reload').first()).toBeVisible();

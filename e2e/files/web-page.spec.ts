@@ -5,8 +5,8 @@ import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 import { DEFAULT_LINK, encodeLink } from '../../src/scenario/links/link.ts';
 import { findPreset } from '../../src/scenario/presets.ts';
 import { expect, expectAccessibleInBothThemes, test } from '../fixtures.ts';
-import { atRest, momentOf, openPage, openRun, seek } from '../in-page.ts';
-import { find } from '../journey.ts';
+import { evaluateWhenSettled, openPage, openRun, readFingerprint, seek } from '../in-page.ts';
+import { selectBySearch } from '../journey.ts';
 
 const AT_US = 12_850;
 /** No text may leave its place. */
@@ -73,7 +73,7 @@ test('a run saved as a web page plays from the disk, and opens here again', asyn
   const alone = await openAlone(browser, path);
   await expect(alone.page.locator('#says')).toHaveText('Five nodes left: writes continue.');
   await expect(alone.page).toHaveTitle(`${TITLE}: Redoscope`);
-  expect(await momentOf(alone.page)).toEqual(await momentOf(page));
+  expect(await readFingerprint(alone.page)).toEqual(await readFingerprint(page));
   // There is nobody to ask for more.
   await expect(alone.page.getByRole('link')).toHaveCount(0);
   await expect(alone.page.getByRole('button', { name: /Share|tools/ })).toHaveCount(0);
@@ -85,17 +85,17 @@ test('a run saved as a web page plays from the disk, and opens here again', asyn
   );
   await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'C1' }));
   for (const each of [page, alone.page]) await seek(each, 60_000);
-  expect(await momentOf(alone.page)).toEqual(await momentOf(page));
+  expect(await readFingerprint(alone.page)).toEqual(await readFingerprint(page));
   await expectAccessibleInBothThemes(alone.page);
   expect(alone.complaints).toEqual([]);
   await alone.page.context().close();
 
   await openRun(page, 'quiet');
   const choosing = page.waitForEvent('filechooser');
-  await find(page, 'Open a scenario file');
+  await selectBySearch(page, 'Open a scenario file');
   await (await choosing).setFiles(path);
   await expect(page.getByText('Opened run.html')).toBeVisible();
-  const { run, position } = await atRest(page, () => {
+  const { run, position } = await evaluateWhenSettled(page, () => {
     const { run, position } = window.redoscope!;
     return { run: run(), position: position() };
   });

@@ -20,8 +20,8 @@ const container = document.createElement('main');
 container.style.cssText = 'position:relative;width:400px;height:300px';
 document.body.style.margin = '0';
 document.body.append(container);
-const reportInTitle = (what: string): void => {
-  document.title = what;
+const reportInTitle = (text: string): void => {
+  document.title = text;
 };
 const host = new PictureHost(container, {
   onInvalidate: () => host.show(picture),
@@ -29,5 +29,5 @@ const host = new PictureHost(container, {
   openMenu: ({ kind, id }) => reportInTitle(`menu of ${kind} ${id}`),
 });
 host.show(picture);
-const camera = createCamera(container, (through) => host.setCamera(through));
+const camera = createCamera(container, (transform) => host.setCamera(transform));
 addEventListener('dblclick', () => camera.zoomIn());

@@ -1,13 +1,13 @@
 import type { Locator } from '@playwright/test';
 import type { CaptionTerm } from '../../src/text/terms.ts';
 import { expect, FIRST_VISIT, test } from '../fixtures.ts';
-import { rest } from '../in-page.ts';
+import { waitUntilSettled } from '../in-page.ts';
 import {
   actionButton,
-  BUDGET,
   countControls,
   countWords,
-  onward,
+  nextButton,
+  QUESTION_BUDGET,
   questionCaption,
 } from './question-page.ts';
 
@@ -57,7 +57,7 @@ test('the main path teaches all 16 terms and the nine exam answers within its bu
 
   /** Reads the screen on which playback has stopped, and returns the key terms that are new on it. */
   const read = async (): Promise<readonly string[]> => {
-    await rest(page);
+    await waitUntilSettled(page);
     const caption = questionCaption(page).locator('..');
     captions.push((await caption.locator('> *').allTextContents()).join(' '));
     const marked = await caption
@@ -77,8 +77,10 @@ test('the main path teaches all 16 terms and the nine exam answers within its bu
   };
   const readQuestion = async (): Promise<void> => {
     await readStep();
-    expect.soft(await countControls(page), captions.at(-1)).toBeLessThanOrEqual(BUDGET.controls);
-    expect.soft(await countWords(page), captions.at(-1)).toBeLessThanOrEqual(BUDGET.words);
+    expect
+      .soft(await countControls(page), captions.at(-1))
+      .toBeLessThanOrEqual(QUESTION_BUDGET.controls);
+    expect.soft(await countWords(page), captions.at(-1)).toBeLessThanOrEqual(QUESTION_BUDGET.words);
   };
   const named = (name: string): Locator => page.getByRole('button', { name, exact: true });
 
@@ -98,10 +100,10 @@ test('the main path teaches all 16 terms and the nine exam answers within its bu
   await click(named('12 questions'));
   const title = page.locator('#stage button[aria-haspopup=dialog] b');
   for (let number = 2; number <= 12; number++) {
-    await click(number === 2 ? named('What does a write send?') : onward(page));
+    await click(number === 2 ? named('What does a write send?') : nextButton(page));
     await expect(title).toHaveText(String(number));
     await readQuestion();
-    while ((await onward(page).getAttribute('data-answered')) !== 'true') {
+    while ((await nextButton(page).getAttribute('data-answered')) !== 'true') {
       await click(actionButton(page));
       await readQuestion();
     }

@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
 
 /** The most that one question may show. Glossary terms are not counted as controls. */
-export const BUDGET = { controls: 14, words: 70 } as const;
+export const QUESTION_BUDGET = { controls: 14, words: 70 } as const;
 
 export const questionCaption = (page: Page) => page.locator('#says');
 export const actionButton = (page: Page) => page.locator('[data-is=deed]');
-export const onward = (page: Page) => page.locator('#playback button').last();
+export const nextButton = (page: Page) => page.locator('#playback button').last();
 
 export const countControls = (page: Page): Promise<number> =>
   page.locator(':is(button, input, select, a, summary):visible').count();
@@ -15,6 +15,6 @@ export const countWords = (page: Page): Promise<number> =>
   page.evaluate(() => {
     const items = window.redoscope!.displayList() as readonly { readonly text?: string }[];
     // biome-ignore lint/performance/useDomNodeTextContent: only what can be seen counts
-    const written = [document.body.innerText, ...items.flatMap(({ text }) => text ?? [])];
-    return written.join(' ').match(/\p{L}{2,}/gu)?.length ?? 0;
+    const texts = [document.body.innerText, ...items.flatMap(({ text }) => text ?? [])];
+    return texts.join(' ').match(/\p{L}{2,}/gu)?.length ?? 0;
   });

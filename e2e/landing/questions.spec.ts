@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessibleInBothThemes, FIRST_VISIT, test } from '../fixtures.ts';
-import { openPage, rest } from '../in-page.ts';
+import { openPage, waitUntilSettled } from '../in-page.ts';
 import {
   actionButton,
-  BUDGET,
   countControls,
   countWords,
-  onward,
+  nextButton,
+  QUESTION_BUDGET,
   questionCaption,
 } from './question-page.ts';
 
@@ -36,9 +36,9 @@ const list = (page: Page) => page.locator('#stage button[aria-haspopup=dialog]')
 async function answer(page: Page, press: () => Promise<void>): Promise<readonly string[]> {
   const told: string[] = [];
   for (let i = 0; i < MAX_ACTIONS; i++) {
-    await rest(page);
+    await waitUntilSettled(page);
     told.push((await questionCaption(page).textContent()) ?? '');
-    if ((await onward(page).getAttribute('data-answered')) === 'true') return told;
+    if ((await nextButton(page).getAttribute('data-answered')) === 'true') return told;
     await press();
   }
   throw new Error(`not answered after ${MAX_ACTIONS} deeds: ${told.join(' ')}`);
@@ -50,9 +50,9 @@ for (const [name, asks] of ASKED) {
   }) => {
     await openPage(page, `#q=${name}`);
     await expect(list(page)).toContainText(asks);
-    await rest(page);
-    expect(await countControls(page)).toBeLessThanOrEqual(BUDGET.controls);
-    expect(await countWords(page)).toBeLessThanOrEqual(BUDGET.words);
+    await waitUntilSettled(page);
+    expect(await countControls(page)).toBeLessThanOrEqual(QUESTION_BUDGET.controls);
+    expect(await countWords(page)).toBeLessThanOrEqual(QUESTION_BUDGET.words);
     await expect(page.getByRole('img')).not.toHaveAccessibleName('');
     await expectAccessibleInBothThemes(page);
   });
@@ -62,12 +62,12 @@ test('a cluster of one’s own takes 20 controls at most, also while something w
   page,
 }) => {
   await openPage(page, '#q=own');
-  await rest(page);
+  await waitUntilSettled(page);
   const controls = page.locator('button:visible, input:visible, select:visible, a:visible');
   expect(await controls.count()).toBeLessThanOrEqual(20);
   for (const name of ['Availability Zone C', 'B1']) {
     await page.getByRole('button', { name: `Kill ${name}` }).click();
-    await rest(page);
+    await waitUntilSettled(page);
   }
   await expect(questionCaption(page)).toHaveText(
     'Writes are blocked: the write quorum needs one more segment.',
@@ -98,17 +98,17 @@ test('by mouse through all twelve questions, and back', async ({ page }) => {
   }
   await page.getByRole('button', { name: '12 questions' }).click();
   for (const [name, asks] of ASKED) {
-    const next = name === 'write' ? page.getByRole('button', { name: asks }) : onward(page);
+    const next = name === 'write' ? page.getByRole('button', { name: asks }) : nextButton(page);
     await expect(next).toHaveText(asks);
     await next.click();
     await expect(list(page)).toContainText(asks);
     await answer(page, () => actionButton(page).click());
   }
-  await expect(onward(page)).toHaveText('All 12 answers');
+  await expect(nextButton(page)).toHaveText('All 12 answers');
   for (const [, asks] of ASKED.toReversed()) {
     await expect(list(page)).toContainText(asks);
     // What was done there is still done.
-    await expect(onward(page)).toHaveAttribute('data-answered', 'true');
+    await expect(nextButton(page)).toHaveAttribute('data-answered', 'true');
     await page.getByRole('button', { name: /^Back: / }).click();
   }
   await expect(page.getByRole('button', { name: 'Restart A1' })).toBeVisible();
@@ -123,7 +123,7 @@ test('by keyboard alone through all twelve questions, without motion', async ({ 
       await actionButton(page).focus();
       await page.keyboard.press('Enter');
     });
-    await onward(page).focus();
+    await nextButton(page).focus();
     await page.keyboard.press('Enter');
   }
 });
@@ -136,7 +136,7 @@ test.describe('on a phone', () => {
     for (const [, asks] of ASKED) {
       await expect(list(page)).toContainText(asks);
       await answer(page, () => actionButton(page).tap());
-      await onward(page).tap();
+      await nextButton(page).tap();
     }
   });
 });

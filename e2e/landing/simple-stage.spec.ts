@@ -4,11 +4,11 @@ import {
   expect,
   expectAccessible,
   expectAccessibleInBothThemes,
+  expectEventually,
   FIRST_VISIT,
-  soon,
   test,
 } from '../fixtures.ts';
-import { rest, stateWhilePlaying } from '../in-page.ts';
+import { readStateWhilePlaying, waitUntilSettled } from '../in-page.ts';
 
 test.use(FIRST_VISIT);
 
@@ -64,7 +64,7 @@ test('a click on the first picture counts, however early it comes', async ({ pag
   letCome();
   await page.evaluate(() => window.redoscope!.ready);
   await expect(machine(page, 'A1')).toHaveAccessibleName('Restart A1');
-  const { hosts } = await stateWhilePlaying(page);
+  const { hosts } = await readStateWhilePlaying(page);
   expect(hosts.find(({ id }) => id === 'A1')?.state).toBe('down');
 });
 
@@ -117,7 +117,7 @@ test('a zone and the writer can be killed by their names', async ({ page }) => {
   await expect(says(page)).toHaveText('Availability Zone C is down: writes continue.');
   await page.getByRole('button', { name: 'Kill the writer' }).click();
   await expect(says(page)).toHaveText('The writer is down. Storage still has the data.');
-  await soon(says(page)).toHaveText(/R1 is now the writer|Zone C is down/);
+  await expectEventually(says(page)).toHaveText(/R1 is now the writer|Zone C is down/);
 });
 
 const STATIONS = [
@@ -225,7 +225,7 @@ test('all tools and back, at the same moment, remembered', async ({ page }) => {
   await page.goto('/');
   await machine(page, 'C1').click();
   await page.getByRole('button', { name: 'Pause' }).click();
-  await rest(page);
+  await waitUntilSettled(page);
   const clock = await page.locator('footer output').textContent();
   await page.getByRole('button', { name: 'All tools' }).click();
   await expect(page.getByRole('button', { name: /^Storage node C1, down/ })).toBeVisible();

@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, readFileSync, realpathSync, writeFileSync } from 'no
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
-import { run } from './run.ts';
+import { runProgram } from './run.ts';
 
 const read = (path: string) => JSON.parse(readFileSync(path, 'utf8'));
 const { name, version, bin, files, scripts, allowScripts } = read('package.json');
@@ -27,10 +27,12 @@ async function miniature(cwd: string): Promise<string> {
   }
   for (const path of ['scripts/setup/install.mjs', 'scripts/setup/prepare.mjs'])
     cpSync(path, join(cwd, path));
-  await run('npm', ['install', '--package-lock-only', '--ignore-scripts', ...QUIETLY], { cwd });
+  await runProgram('npm', ['install', '--package-lock-only', '--ignore-scripts', ...QUIETLY], {
+    cwd,
+  });
   const author = ['-c', 'user.name=Test', '-c', 'user.email=test@example.org'];
   for (const words of [['init'], ['add', '.'], [...author, 'commit', '--no-gpg-sign', '-m', name]])
-    await run('git', words, { cwd });
+    await runProgram('git', words, { cwd });
   return cwd;
 }
 
@@ -38,14 +40,14 @@ async function miniature(cwd: string): Promise<string> {
 async function installGlobally(address: string, allowed: string): Promise<string> {
   const prefix = test.info().outputPath('global');
   const where = ['--global', '--prefix', prefix, allowed];
-  await run('npm', ['install', ...where, ...QUIETLY, address]);
-  return run(join(prefix, process.platform === 'win32' ? '' : 'bin', name), []);
+  await runProgram('npm', ['install', ...where, ...QUIETLY, address]);
+  return runProgram(join(prefix, process.platform === 'win32' ? '' : 'bin', name), []);
 }
 
 test('installed globally from a repository it builds itself, also over an earlier one', async () => {
   const address = `git+${pathToFileURL(await miniature(test.info().outputPath('repository')))}`;
   // Over an earlier one npm 10 fails by itself, before any script runs.
-  const times = (await run('npm', ['--version'])).startsWith('10.') ? 1 : 2;
+  const times = (await runProgram('npm', ['--version'])).startsWith('10.') ? 1 : 2;
   for (let i = 0; i < times; i++)
     expect(await installGlobally(address, '--allow-git=all')).toBe('built\n');
 });
@@ -53,7 +55,12 @@ test('installed globally from a repository it builds itself, also over an earlie
 test('installed globally from a folder it builds itself, and stays that folder', async () => {
   const folder = await miniature(test.info().outputPath('folder'));
   expect(await installGlobally(folder, `--allow-scripts=${folder}`)).toBe('built\n');
-  const modules = await run('npm', ['root', '-g', '--prefix', test.info().outputPath('global')]);
+  const modules = await runProgram('npm', [
+    'root',
+    '-g',
+    '--prefix',
+    test.info().outputPath('global'),
+  ]);
   expect(realpathSync(join(modules.trim(), name))).toBe(realpathSync(folder));
 });
 

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { env, run } from './run.ts';
+import { childEnv, runProgram } from './run.ts';
 
 /** The package as somebody else installs it: packed here, and unpacked in a folder that has nothing else. */
 test.describe.configure({ mode: 'serial' });
@@ -13,7 +13,7 @@ let cwd = '';
 test.beforeAll(async () => {
   test.slow();
   cwd = mkdtempSync(join(tmpdir(), 'redoscope-'));
-  await run('npx', [
+  await runProgram('npx', [
     'vite',
     'build',
     '--config',
@@ -22,14 +22,15 @@ test.beforeAll(async () => {
     'warn',
   ]);
   // The page has been built for the other tests.
-  const packed = await run('npm', ['pack', '--ignore-scripts', '--pack-destination', cwd]);
+  const packed = await runProgram('npm', ['pack', '--ignore-scripts', '--pack-destination', cwd]);
   writeFileSync(join(cwd, 'package.json'), '{ "type": "module" }');
   const quietly = ['--offline', '--no-audit', '--no-fund'];
-  await run('npm', ['install', ...quietly, `./${packed.trim()}`], { cwd });
+  await runProgram('npm', ['install', ...quietly, `./${packed.trim()}`], { cwd });
 });
 test.afterAll(() => rmSync(cwd, { recursive: true }));
 
-const redoscope = (...words: readonly string[]) => run('npx', ['redoscope', ...words], { cwd });
+const redoscope = (...words: readonly string[]) =>
+  runProgram('npx', ['redoscope', ...words], { cwd });
 
 test('the command carries runs out, with processes of its own where there is much to do', async () => {
   const report = JSON.parse(await redoscope('run', 'first-write', '--until', '20ms'));
@@ -41,7 +42,7 @@ test('the command carries runs out, with processes of its own where there is muc
 test('the command serves the page, which has the version of the package', async ({ page }) => {
   const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
   const command = join(cwd, 'node_modules/redoscope/lib/command.js');
-  const server = spawn(process.execPath, [command, 'open', '--port', '0'], { env });
+  const server = spawn(process.execPath, [command, 'open', '--port', '0'], { env: childEnv });
   try {
     const [address] = await once(server.stdout, 'data');
     await page.goto(String(address).trim());
@@ -57,7 +58,7 @@ test('the command serves the page, which has the version of the package', async 
 
 test('the script that npm runs for the package is in it, and leaves what is built alone', async () => {
   const words = ['run', '--silent', 'prepare', '--prefix', 'node_modules/redoscope'];
-  expect(await run('npm', words, { cwd })).toBe('');
+  expect(await runProgram('npm', words, { cwd })).toBe('');
 });
 
 const examples = [...readFileSync('docs/package.md', 'utf8').matchAll(/```js\n(.*?)```/gs)].map(
@@ -67,7 +68,7 @@ const examples = [...readFileSync('docs/package.md', 'utf8').matchAll(/```js\n(.
 for (const [i, code] of examples.entries())
   test(`example ${i + 1} of the documentation prints what it says`, async () => {
     writeFileSync(join(cwd, `example-${i}.js`), code);
-    const printed = await run(process.execPath, [`example-${i}.js`], { cwd });
+    const printed = await runProgram(process.execPath, [`example-${i}.js`], { cwd });
     const said = [...code.matchAll(/\/\/ (.*)/g)].map(([, line]) => line);
     expect(said.length).toBeGreaterThan(0);
     expect(printed.trimEnd().split('\n')).toEqual(said);
@@ -80,5 +81,5 @@ test('a strict compiler accepts the examples, and the declaration itself', async
   });
   const types = ['--types', 'node', '--typeRoots', resolve('node_modules/@types')];
   const strict = ['--noEmit', '--strict', '--module', 'nodenext', '--target', 'es2023'];
-  await run(resolve('node_modules/.bin/tsc'), [...strict, ...types, ...files], { cwd });
+  await runProgram(resolve('node_modules/.bin/tsc'), [...strict, ...types, ...files], { cwd });
 });

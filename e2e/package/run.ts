@@ -2,18 +2,18 @@ import { type ExecFileOptions, execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 
 // In a hook, git's variables would lead to the checkout's own repository.
-const inherited = Object.entries(process.env).filter(
+const inheritedEnv = Object.entries(process.env).filter(
   ([name]) => !/^GIT_(DIR|WORK|INDEX)/.test(name),
 );
 // The test runner asks all that it starts for colours.
-export const env = { ...Object.fromEntries(inherited), FORCE_COLOR: '0' };
+export const childEnv = { ...Object.fromEntries(inheritedEnv), FORCE_COLOR: '0' };
 
 /** What a program prints; it has to succeed. */
-export async function run(
+export async function runProgram(
   program: string,
   args: readonly string[],
   options: ExecFileOptions = {},
 ): Promise<string> {
-  const settings = { env, shell: process.platform === 'win32', ...options };
+  const settings = { env: childEnv, shell: process.platform === 'win32', ...options };
   return String((await promisify(execFile)(program, args, settings)).stdout);
 }

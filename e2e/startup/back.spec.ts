@@ -3,7 +3,7 @@ import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import { expect, test } from '../fixtures.ts';
 import { openPage, openRun } from '../in-page.ts';
-import { wasIdle } from '../journey.ts';
+import { waitForIdleModules } from '../journey.ts';
 
 const linkOf = (seed: number): string =>
   encodeLink({ run: { ...DEFAULT_RUN, seed }, at: null, play: false, title: '', ui: {} });
@@ -51,7 +51,7 @@ test('a view whose code went with a new build says so, and a reload keeps the ru
   complaints,
 }) => {
   await openPage(page, linkOf(11));
-  await wasIdle(page);
+  await waitForIdleModules(page);
   await page.route(/assets\/log-view-/, (route) => route.fulfill({ status: 404 }));
   await page.route(
     ({ pathname }) => pathname === '/',

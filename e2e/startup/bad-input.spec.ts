@@ -5,15 +5,22 @@ import { DEFAULT_RUN, findPreset } from '../../src/scenario/presets.ts';
 import type { Run } from '../../src/scenario/run.ts';
 import { ENGINE_VERSION } from '../../src/sim/aurora/settings/engine-version.ts';
 import { expect, test } from '../fixtures.ts';
-import { atRest, momentOf, openPage, openRun, rest, seek } from '../in-page.ts';
-import { find } from '../journey.ts';
+import {
+  evaluateWhenSettled,
+  openPage,
+  openRun,
+  readFingerprint,
+  seek,
+  waitUntilSettled,
+} from '../in-page.ts';
+import { selectBySearch } from '../journey.ts';
 
 /** The page is there and does what it is asked to. */
 async function expectAlive(page: Page): Promise<void> {
   await expect(page.getByRole('main', { name: 'Main view' })).toBeVisible();
-  const before = await momentOf(page);
+  const before = await readFingerprint(page);
   await page.keyboard.press('.');
-  expect(await momentOf(page)).not.toEqual(before);
+  expect(await readFingerprint(page)).not.toEqual(before);
 }
 
 const BUSY: Run = {
@@ -88,13 +95,13 @@ test('a link opens as it was sent, whatever became of it, and another page’s f
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page, `${link.replaceAll('_', '%5F')}%26t%3D5.000ms%26simple%3D1).`);
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
-  expect(await momentOf(page)).toMatchObject({ position: { timeUs: 5_000 } });
+  expect(await readFingerprint(page)).toMatchObject({ position: { timeUs: 5_000 } });
   expect(await page.evaluate(() => window.redoscope!.run().scenario.id)).toBe('busy');
   await page.evaluate(() => {
     location.hash = '#top';
   });
   await expect(page.getByRole('main', { name: 'Link problem' })).toHaveCount(0);
-  expect(await momentOf(page)).toMatchObject({ position: { timeUs: 5_000 } });
+  expect(await readFingerprint(page)).toMatchObject({ position: { timeUs: 5_000 } });
   const other = await elsewhere('/#top');
   expect(await other.evaluate(() => window.redoscope!.run().scenario.id)).toBe('one-group');
   await expect(other.getByRole('main', { name: 'Link problem' })).toHaveCount(0);
@@ -119,7 +126,7 @@ test('the way on from a bad link is the default scenario, whatever ran before', 
   });
   await page.getByRole('button', { name: 'Open the default scenario' }).click();
   await expect(page.getByRole('main', { name: 'Main view' })).toBeVisible();
-  const { scenario, seed } = await atRest(page, () => window.redoscope!.run());
+  const { scenario, seed } = await evaluateWhenSettled(page, () => window.redoscope!.run());
   expect([scenario.id, seed]).toEqual([DEFAULT_RUN.scenario.id, DEFAULT_RUN.seed]);
 });
 
@@ -166,10 +173,10 @@ test('a scenario file that cannot be opened gets a sentence, and the run goes on
   await openPage(page);
   await openRun(page, 'busy');
   await seek(page, 5_000);
-  const before = await momentOf(page);
+  const before = await readFingerprint(page);
   for (const [name, text, sentence] of BAD_FILES) {
     const chooser = page.waitForEvent('filechooser');
-    await find(page, 'Open a scenario file');
+    await selectBySearch(page, 'Open a scenario file');
     const buffer = Buffer.from(text);
     await (await chooser).setFiles({ name, mimeType: 'application/json', buffer });
     const notice = page.getByRole('alert').filter({ hasText: sentence });
@@ -177,7 +184,7 @@ test('a scenario file that cannot be opened gets a sentence, and the run goes on
     // Pressed, or gone by itself before that: the next file gets a notice of its own.
     await notice.getByRole('button', { name: 'Dismiss' }).dispatchEvent('click');
     await expect(notice).toHaveCount(0);
-    expect(await momentOf(page)).toEqual(before);
+    expect(await readFingerprint(page)).toEqual(before);
   }
   await expectAlive(page);
 });
@@ -196,7 +203,7 @@ for (const way of ['cannot be had', 'cannot be written'] as const) {
     await openPage(page);
     // Nothing tells such a browser from one that has never been here.
     if (way === 'cannot be had') await page.getByRole('button', { name: 'All tools' }).click();
-    await find(page, 'Settings');
+    await selectBySearch(page, 'Settings');
     await page.getByLabel('Dark').check();
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
     await expect(page.getByText('Browser storage is unavailable')).toBeVisible();
@@ -236,7 +243,7 @@ test('a drawing that the browser took away is made again when it comes back', as
       ),
     );
   await page.evaluate(() => document.fonts.ready);
-  await rest(page);
+  await waitUntilSettled(page);
   const before = await pictures();
   await page.evaluate(() => {
     for (const canvas of document.querySelectorAll<HTMLCanvasElement>('canvas[data-surface]')) {

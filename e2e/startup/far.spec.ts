@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { openPage, stateOf, stateWhilePlaying } from '../in-page.ts';
+import { openPage, readState, readStateWhilePlaying } from '../in-page.ts';
 
 /** Ten simulated minutes: millions of events, more than any machine computes before somebody stops it. */
 const FAR = 't=600s';
@@ -34,7 +34,7 @@ test('a link far into a run shows how far it has come, and can be stopped', asyn
   await expect.poll(() => there.evaluate(() => window.redoscope!.time())).toBeGreaterThan(before);
   await stop(there).click();
   await expect(way(there)).toBeHidden();
-  const { state, position } = await stateOf(there);
+  const { state, position } = await readState(there);
   expect(state).toBe('paused');
   expect(position.timeUs).toBeLessThan(600_000_000);
   expect(await there.evaluate(() => window.redoscope!.ready.then(() => 'ready'))).toBe('ready');
@@ -46,9 +46,9 @@ test('a key ends a long way, too, and the run can be played on from there', asyn
   await expect(way(page)).toBeVisible();
   await page.keyboard.press('k');
   await expect(way(page)).toBeHidden();
-  expect((await stateOf(page)).state).toBe('paused');
+  expect((await readState(page)).state).toBe('paused');
   await page.keyboard.press('k');
-  expect((await stateWhilePlaying(page)).state).toBe('playing');
+  expect((await readStateWhilePlaying(page)).state).toBe('playing');
 });
 
 test('what is asked for meanwhile ends it', async ({ page }) => {
@@ -73,7 +73,7 @@ test('the simple stage shows and says a long way, and keys stop it', async ({ pa
   await page.keyboard.press('Enter');
   await expect(way(page)).toBeHidden();
   await expect(page.locator('#playback')).toBeFocused();
-  expect((await stateOf(page)).position.timeUs).toBeLessThan(600_000_000);
+  expect((await readState(page)).position.timeUs).toBeLessThan(600_000_000);
 });
 
 test('a long way goes on in all tools, and an embedded run shows it, too', async ({ page }) => {

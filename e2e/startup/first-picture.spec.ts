@@ -1,5 +1,5 @@
 import { expect, test } from '../fixtures.ts';
-import { holdBack } from '../in-page.ts';
+import { holdRequests } from '../in-page.ts';
 
 const SIZES = [
   [1920, 1080],
@@ -20,7 +20,7 @@ function staysInPlace([width, height]: readonly [number, number]): void {
     page,
   }) => {
     await page.setViewportSize({ width, height });
-    const release = await holdBack(page, '**/assets/mount-*.js');
+    const release = await holdRequests(page, '**/assets/mount-*.js');
     await page.goto('./');
     const drawing = page.locator('canvas[data-surface]');
     await expect(drawing).toBeVisible();

@@ -1,5 +1,5 @@
-import { expect, soon, test } from '../fixtures.ts';
-import { openPage, stateWhilePlaying } from '../in-page.ts';
+import { expect, expectEventually, test } from '../fixtures.ts';
+import { openPage, readStateWhilePlaying } from '../in-page.ts';
 import { captionRegion } from '../journey.ts';
 
 test('the workbench opens with six copies that take commits at once, and nothing in the way', async ({
@@ -9,9 +9,11 @@ test('the workbench opens with six copies that take commits at once, and nothing
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
   await expect(captionRegion(page)).toContainText(/six (storage nodes|segments)/);
-  const { groups } = await stateWhilePlaying(page);
+  const { groups } = await readStateWhilePlaying(page);
   expect(groups).toHaveLength(1);
-  await soon.poll(async () => (await stateWhilePlaying(page)).counters.commits).toBeGreaterThan(0);
+  await expectEventually
+    .poll(async () => (await readStateWhilePlaying(page)).counters.commits)
+    .toBeGreaterThan(0);
 });
 
 test('one press kills a node, writes go on, and it can be taken back', async ({ page }) => {

@@ -5,7 +5,7 @@ import { extname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
-import { openPage, seek, stateOf } from '../in-page.ts';
+import { openPage, readState, seek } from '../in-page.ts';
 
 // What one of them has kept must not answer in the next.
 test.use({ serviceWorkers: 'allow', reuseContext: false });
@@ -37,7 +37,7 @@ test('the second load works without a network, every view and dialog of it', asy
   await context.setOffline(false);
   await context.setOffline(true);
   await seek(page, 20_000);
-  expect((await stateOf(page)).counters.commits).toBeGreaterThan(3);
+  expect((await readState(page)).counters.commits).toBeGreaterThan(3);
   for (const name of ['Log', 'Space-time', 'Fleet', 'Metrics', 'Cluster']) {
     await page.getByRole('tab', { name, exact: true }).click();
     await expect(page.getByRole('tabpanel').first()).toBeVisible();

@@ -1,6 +1,6 @@
 import { expect, test } from '../fixtures.ts';
-import { openPage, stateWhilePlaying } from '../in-page.ts';
-import { find, openPanel } from '../journey.ts';
+import { openPage, readStateWhilePlaying } from '../in-page.ts';
+import { openPanel, selectBySearch } from '../journey.ts';
 
 test('on a slow machine what is asked for appears while the run plays', async ({ page }) => {
   test.slow();
@@ -11,9 +11,9 @@ test('on a slow machine what is asked for appears while the run plays', async ({
   await expect(page.getByRole('heading', { name: 'Cluster volume' })).toBeVisible();
   await openPanel(page, 'SQL');
   await expect(page.getByRole('textbox', { name: 'SQL' })).toBeVisible();
-  await find(page, 'Show the legend');
+  await selectBySearch(page, 'Show the legend');
   await expect(page.getByText('Redo record', { exact: true }).first()).toBeVisible();
   await page.keyboard.press('?');
   await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible();
-  expect((await stateWhilePlaying(page)).state).toBe('playing');
+  expect((await readStateWhilePlaying(page)).state).toBe('playing');
 });

@@ -3,7 +3,7 @@ import { readingTimeMs } from '../../src/app/story/watching.ts';
 import { CHAPTERS } from '../../src/lessons/chapters/chapters.ts';
 import { parseProse } from '../../src/lessons/glossary/prose.ts';
 import type { Chapter, StoryStep } from '../../src/lessons/steps/step.ts';
-import { literally } from '../../src/literally.testkit.ts';
+import { escapeRegExp } from '../../src/literally.testkit.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { openPage } from '../in-page.ts';
 
@@ -15,7 +15,7 @@ const article = (page: Page, chapter: Chapter, step: StoryStep) =>
 const filled = (text: string): RegExp =>
   new RegExp(
     `^${parseProse(text)
-      .map((piece) => (piece.kind === 'figure' ? '[^…{}]+' : literally(piece.text)))
+      .map((piece) => (piece.kind === 'figure' ? '[^…{}]+' : escapeRegExp(piece.text)))
       .join('')}$`,
   );
 

@@ -1,7 +1,15 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
-import { openRun, stateOf } from '../in-page.ts';
-import { begin, columnOf, expectViewBuilt, go, onStage, openPanel, unfold } from '../journey.ts';
+import { openRun, readState } from '../in-page.ts';
+import {
+  advanceMs,
+  clusterButton,
+  expandSection,
+  openPanel,
+  openWarmedUpRun,
+  readTableColumn,
+  waitForViewReady,
+} from '../journey.ts';
 import { runSql } from '../sql.ts';
 
 const inspector = (page: Page) => page.getByRole('complementary', { name: 'Inspector' });
@@ -19,7 +27,7 @@ async function select(page: Page, typed: string, heading: RegExp): Promise<void>
 
 async function lookAt(page: Page, view: string): Promise<void> {
   await page.getByRole('tab', { name: view, exact: true }).click();
-  await expectViewBuilt(page);
+  await waitForViewReady(page);
 }
 
 /** The value beside a label among the facts of what is selected. */
@@ -40,7 +48,7 @@ const COUNTERPARTS: readonly (readonly [
     'six segments of a group, two in each zone, and one durable point',
     async (page) => {
       for (const name of ['a on A1', 'b on A2', 'c on B1', 'd on B2', 'e on C1', 'f on C2'])
-        await expect(onStage(page, new RegExp(`^Segment PG 0 slot ${name}`))).toHaveCount(1);
+        await expect(clusterButton(page, new RegExp(`^Segment PG 0 slot ${name}`))).toHaveCount(1);
       await lookAt(page, 'Log');
       await page.keyboard.press('Shift+T');
       await expect(page.getByRole('main').getByRole('table')).toHaveAccessibleName(/VDL is \d+/);
@@ -64,7 +72,7 @@ const COUNTERPARTS: readonly (readonly [
     async (page) => {
       await lookAt(page, 'Fleet');
       await page.keyboard.press('Escape');
-      await unfold(page, 'What if');
+      await expandSection(page, 'What if');
       await expect(
         page.getByRole('button', { name: /^Losing A1 takes away 2 segments/ }),
       ).toBeVisible();
@@ -75,7 +83,7 @@ const COUNTERPARTS: readonly (readonly [
     '6, 18',
     'a copy stores before it acknowledges, and builds versions of pages later',
     async (page) => {
-      await onStage(page, /^Segment PG 0 slot a/).click({ position: { x: 6, y: 6 } });
+      await clusterButton(page, /^Segment PG 0 slot a/).click({ position: { x: 6, y: 6 } });
       await inspector(page).getByRole('tab', { name: 'Details' }).click();
       await expect(fact(page, 'Persist and acknowledge')).toContainText(/\d+ times/);
       await expect(
@@ -117,7 +125,7 @@ const COUNTERPARTS: readonly (readonly [
     'copies that differ at one moment',
     async (page) => {
       const ragged = async () => {
-        const { groups } = await stateOf(page);
+        const { groups } = await readState(page);
         return groups.some(({ segments }) => new Set(segments.map(({ scl }) => scl)).size > 1);
       };
       for (let i = 0; i < 60 && !(await ragged()); i++) await page.keyboard.press(']');
@@ -137,7 +145,7 @@ const COUNTERPARTS: readonly (readonly [
     'a failover by its phases',
     async (page) => {
       await openRun(page, 'failover');
-      await go(page, 800);
+      await advanceMs(page, 800);
       await openPanel(page, 'Events');
       await page.getByRole('searchbox', { name: 'Filter events' }).fill('Control plane');
       await expect(page.getByRole('group', { name: 'Event list' })).toContainText(
@@ -151,7 +159,7 @@ const COUNTERPARTS: readonly (readonly [
     'that a commit is answered, and later that a replica shows it: two events',
     async (page) => {
       await openRun(page, { id: 'first-write', config: { workload: { perSecond: 20 } } });
-      await go(page, 500);
+      await advanceMs(page, 500);
       await openPanel(page, 'Events');
       const filter = page.getByRole('searchbox', { name: 'Filter events' });
       const told = page.getByRole('group', { name: 'Event list' });
@@ -171,7 +179,7 @@ const COUNTERPARTS: readonly (readonly [
       await lookAt(page, 'Fleet');
       await openPanel(page, 'Inspect');
       await page.keyboard.press('Escape');
-      await unfold(page, 'More');
+      await expandSection(page, 'More');
       await expect(page.getByText(/published size limit is 256 TiB/)).toBeVisible();
       await lookAt(page, 'Cluster');
     },
@@ -182,7 +190,7 @@ const COUNTERPARTS: readonly (readonly [
     async (page) => {
       await lookAt(page, 'Metrics');
       await page.keyboard.press('Shift+T');
-      const bytes = await columnOf(page, 'Redo per commit');
+      const bytes = await readTableColumn(page, 'Redo per commit');
       expect(bytes.length).toBeGreaterThan(2);
       for (const each of bytes) expect(each).toMatch(/\d.*B$/);
       await page.keyboard.press('Shift+T');
@@ -203,7 +211,7 @@ const COUNTERPARTS: readonly (readonly [
       await expect(owners.getByRole('row', { name: /^crm table people \d+/ })).toBeVisible();
       await lookAt(page, 'Fleet');
       await page.keyboard.press('Shift+T');
-      const pages = await columnOf(page, 'Pages by database');
+      const pages = await readTableColumn(page, 'Pages by database');
       for (const told of pages.slice(0, 4))
         expect(told).toMatch(/^\d+ shop, \d+ crm, \d+ system, \d+ free$/);
       await page.keyboard.press('Shift+T');
@@ -215,7 +223,7 @@ const COUNTERPARTS: readonly (readonly [
     'a page that travels to who reads it, after being asked for',
     async (page) => {
       await openRun(page, { id: 'tiny-cache', config: { workload: { perSecond: 100 } } });
-      await go(page, 300);
+      await advanceMs(page, 300);
       const of = (type: string) =>
         page.evaluate((kind) => window.redoscope!.events({ type: kind }).length, type);
       expect(await of('READ_PAGE')).toBeGreaterThan(0);
@@ -226,7 +234,7 @@ const COUNTERPARTS: readonly (readonly [
 
 test('everything that articles have wrong can be seen as it is', async ({ page }) => {
   test.slow();
-  await begin(page);
+  await openWarmedUpRun(page);
   for (const [numbers, shown, see] of COUNTERPARTS)
     await test.step(`${numbers}: ${shown}`, () => see(page));
 });

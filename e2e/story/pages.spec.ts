@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessibleInBothThemes, test } from '../fixtures.ts';
-import { atRest, seek } from '../in-page.ts';
-import { begin, openPanel } from '../journey.ts';
+import { evaluateWhenSettled, seek } from '../in-page.ts';
+import { openPanel, openWarmedUpRun } from '../journey.ts';
 
 const panel = (page: Page) => page.getByRole('complementary', { name: 'Story' });
 const list = (page: Page, name: string) => panel(page).getByRole('region', { name, exact: true });
@@ -20,7 +20,7 @@ test('a puzzle is solved by acts of one’s own, kept, and can be shared', async
   page,
   elsewhere,
 }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await openPuzzle(page, /Catch up without a writer/);
   const puzzle = list(page, 'Catch up without a writer');
   await expect(puzzle.getByRole('heading', { level: 2 })).toBeFocused();
@@ -36,7 +36,7 @@ test('a puzzle is solved by acts of one’s own, kept, and can be shared', async
   await expect(puzzle.getByRole('status')).toContainText('Solved at');
   await expect(puzzle.getByRole('button', { name: 'Copy link to my solution' })).toBeVisible();
 
-  const there = await elsewhere(await atRest(page, () => window.redoscope!.url()));
+  const there = await elsewhere(await evaluateWhenSettled(page, () => window.redoscope!.url()));
   await openPuzzle(there, /Catch up without a writer/);
   const shared = list(there, 'Catch up without a writer');
   await expect(shared.getByRole('status')).toContainText('Solved at');
@@ -53,7 +53,7 @@ test('a puzzle is solved by acts of one’s own, kept, and can be shared', async
 test('a puzzle names the rule that is broken, without being asked, and gives one hint at a time', async ({
   page,
 }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await openPuzzle(page, /Stop all commits/);
   const puzzle = list(page, 'Stop all commits');
   for (const left of [3, 2, 1]) {
@@ -72,7 +72,7 @@ test('a puzzle names the rule that is broken, without being asked, and gives one
 test('the Story links to the guide to the papers and the glossary, which links back to a step', async ({
   page,
 }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await openPanel(page, 'Story');
   const guide = panel(page).getByRole('link', { name: 'Guide to the papers' });
   await expect(guide).toHaveAttribute('href', './papers.html');
@@ -89,7 +89,7 @@ test('the Story links to the guide to the papers and the glossary, which links b
 test('everything that one may have read stands on one page, with the run that shows how it is', async ({
   page,
 }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await openList(page, /^Misconceptions/);
   const read = list(page, 'Common misconceptions');
   await expect(read.getByRole('article')).toHaveCount(22);

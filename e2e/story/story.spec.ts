@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { GLOSSARY } from '../../src/lessons/glossary/glossary.ts';
 import { expect, expectAccessible, FIRST_VISIT, test } from '../fixtures.ts';
-import { atRest, openPage } from '../in-page.ts';
-import { begin, openPanel } from '../journey.ts';
+import { evaluateWhenSettled, openPage } from '../in-page.ts';
+import { openPanel, openWarmedUpRun } from '../journey.ts';
 
 const panel = (page: Page) => page.getByRole('complementary', { name: 'Story' });
 const step = (page: Page, name: string) => panel(page).getByRole('article', { name });
@@ -16,7 +16,7 @@ async function openChapter(page: Page, title: RegExp): Promise<void> {
 }
 
 test('a chapter is read by keyboard: guess, show me, what came of it, next', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await openChapter(page, /^5\b.*Four of six/);
   await expect(step(page, 'Four of six: Count the acks')).toBeVisible();
   await panel(page).getByRole('button', { name: 'Four of six', exact: true }).press('Enter');
@@ -58,20 +58,20 @@ test('what a step waits for may be brought about by anybody, and wandering off i
 });
 
 test('a link made at a step opens that step on the same run', async ({ page, elsewhere }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await openChapter(page, /^5\b.*Four of six/);
   await panel(page).getByRole('button', { name: 'Show me' }).click();
   await expect(panel(page).getByText(/^The fourth ack/)).toBeVisible();
-  const there = await elsewhere(await atRest(page, () => window.redoscope!.url()));
+  const there = await elsewhere(await evaluateWhenSettled(page, () => window.redoscope!.url()));
   await expect(panel(there).getByText(/^The fourth ack/)).toBeVisible();
   const hashes = await Promise.all(
-    [page, there].map((each) => atRest(each, () => window.redoscope!.hash())),
+    [page, there].map((each) => evaluateWhenSettled(each, () => window.redoscope!.hash())),
   );
   expect(hashes[0]).toBe(hashes[1]);
 });
 
 test('progress stays with this browser', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await openChapter(page, /^5\b.*Four of six/);
   await page.goto('/');
   await page.evaluate(() => window.redoscope!.ready);
@@ -85,7 +85,7 @@ test('chapters that do not come are told of where they would be, and tried again
   complaints,
 }) => {
   await page.route('**/assets/chapters-*.js', (route) => route.abort());
-  await begin(page);
+  await openWarmedUpRun(page);
   await openPanel(page, 'Story');
   await panel(page).getByRole('button', { name: 'Chapters' }).click();
   await expect(panel(page).getByText(/could not be loaded/)).toBeVisible();
@@ -101,7 +101,7 @@ test('chapters that do not come are told of where they would be, and tried again
 test('a question is asked on its own stage, and all tools lead back to the story', async ({
   page,
 }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   // Whoever has read a step goes to the question that they press, not to the one that they came from.
   await openChapter(page, /^5\b.*Four of six/);
   await panel(page).getByRole('button', { name: 'All chapters' }).click();

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
-import { momentOf, openPage, openRun, pressInTurn, seek, stateOf } from '../in-page.ts';
+import { openPage, openRun, pressKeys, readFingerprint, readState, seek } from '../in-page.ts';
 
 declare global {
   interface Window {
@@ -91,20 +91,20 @@ test('with motion reduced nothing travels: a beat is a still picture, and a step
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
-  expect((await stateOf(page)).state).toBe('paused');
+  expect((await readState(page)).state).toBe('paused');
   await openRun(page, 'quiet');
   // A key for it would let time run until the write is answered.
   await page.evaluate(() => window.redoscope!.intervene({ op: 'write', count: 1 }));
   // The first two beats happen within the writer: only their sentences differ.
-  await pressInTurn(page, ']');
+  await pressKeys(page, ']');
   const seen = new Set<string>();
   for (let beat = 0; beat < 4; beat++) {
-    await pressInTurn(page, ']');
-    const moment = await momentOf(page);
+    await pressKeys(page, ']');
+    const moment = await readFingerprint(page);
     const picture = await pixels(page);
     // The span is what is measured here.
     await page.waitForTimeout(200);
-    expect(await momentOf(page)).toEqual(moment);
+    expect(await readFingerprint(page)).toEqual(moment);
     expect(await pixels(page)).toBe(picture);
     seen.add(picture);
   }

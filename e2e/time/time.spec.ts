@@ -2,7 +2,15 @@ import type { Page } from '@playwright/test';
 import type { Position } from '../../src/sim/engine/time.ts';
 import { timelineEndUs } from '../../src/web/workbench/playback/timeline-scale.ts';
 import { expect, test } from '../fixtures.ts';
-import { letPass, momentOf, openPage, openRun, pressInTurn, seek, stateOf } from '../in-page.ts';
+import {
+  advanceUs,
+  openPage,
+  openRun,
+  pressKeys,
+  readFingerprint,
+  readState,
+  seek,
+} from '../in-page.ts';
 
 /** A run in which a lot happens, much of it in the same microsecond. */
 const EVENTFUL = {
@@ -116,7 +124,7 @@ test('links of single events open at them in a browser that knows nothing', asyn
   for (const { link, hash, position } of sample) {
     const other = await elsewhere(link, { viewport: SMALL });
     await expect(button(other, 'Play')).toBeVisible();
-    expect(await momentOf(other)).toEqual({ hash, position });
+    expect(await readFingerprint(other)).toEqual({ hash, position });
     await other.close();
   }
 });
@@ -137,16 +145,16 @@ test('dragging the timeline pauses and lands exactly where it says', async ({ pa
   await page.mouse.move(box.x + box.width * 0.3, y, { steps: 5 });
   await page.mouse.up();
 
-  const { state, edge, position } = await stateOf(page);
+  const { state, edge, position } = await readState(page);
   expect(state).toBe('paused');
   const usPerPx = timelineEndUs(edge.timeUs) / box.width;
   const aimedUs = timelineEndUs(edge.timeUs) * 0.3;
   expect(Math.abs(position.timeUs - aimedUs)).toBeLessThanOrEqual(2 * usPerPx);
   await expect(slider(page)).toHaveAttribute('aria-valuenow', `${position.timeUs}`);
-  const landed = await momentOf(page);
+  const landed = await readFingerprint(page);
   await openRun(page, EVENTFUL);
   await seek(page, position);
-  expect(await momentOf(page)).toEqual(landed);
+  expect(await readFingerprint(page)).toEqual(landed);
 });
 
 test('the keys of the timeline pause it and go where the steps go', async ({ page }) => {
@@ -179,13 +187,13 @@ test('the keys of the timeline pause it and go where the steps go', async ({ pag
     'PageDown',
     'Home',
   ]) {
-    await pressInTurn(page, key);
-    pressed.push((await momentOf(page)).hash);
+    await pressKeys(page, key);
+    pressed.push((await readFingerprint(page)).hash);
   }
   expect(pressed).toEqual(visited);
 
   await page.keyboard.press('End');
-  const { position, edge } = await stateOf(page);
+  const { position, edge } = await readState(page);
   expect(position).toEqual(edge);
   await page.keyboard.press('Space');
   await expect(button(page, 'Pause')).toBeVisible();
@@ -210,7 +218,7 @@ test('the link of a moment shows others the same time, selection and state, paus
   await page.getByRole('button', { name: /^Storage node B2/ }).click({ position: { x: 20, y: 8 } });
   await expect(page.getByRole('heading', { name: 'B2' })).toBeVisible();
   const clock = () => page.getByText(/^\d+\.\d{3} ms$/).first();
-  const moment = await momentOf(page);
+  const moment = await readFingerprint(page);
   const shown = await clock().textContent();
   await page.keyboard.press('c');
   await expect(page.getByText('Link copied')).toBeVisible();
@@ -220,7 +228,7 @@ test('the link of a moment shows others the same time, selection and state, paus
   await expect(button(other, 'Play')).toBeVisible();
   await expect(other.getByRole('heading', { name: 'B2' })).toBeVisible();
   await expect(other.getByText(shown!).first()).toBeVisible();
-  expect(await momentOf(other)).toEqual(moment);
+  expect(await readFingerprint(other)).toEqual(moment);
 });
 
 test('the address follows the run when it rests, and Back is not filled with it', async ({
@@ -232,7 +240,7 @@ test('the address follows the run when it rests, and Back is not filled with it'
   // The run that was left keeps its place.
   await expect(page).toHaveURL(await link());
   const entries = await page.evaluate(() => history.length);
-  await letPass(page, 5_000);
+  await advanceUs(page, 5_000);
   await expect(page).toHaveURL(await link());
   expect(await page.evaluate(() => history.length)).toBe(entries);
 });

@@ -1,15 +1,15 @@
 import type { Page } from '@playwright/test';
-import { expect, expectAccessible, soon, test } from '../fixtures.ts';
+import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts';
 import { withTimersHeld } from '../hold-timers.ts';
 import {
-  momentOf,
   openPage,
   openRun,
-  pressInTurn,
-  rest,
+  pressKeys,
+  readFingerprint,
+  readState,
+  readStateWhilePlaying,
   seek,
-  stateOf,
-  stateWhilePlaying,
+  waitUntilSettled,
 } from '../in-page.ts';
 import { captionRegion, openPanel } from '../journey.ts';
 
@@ -22,7 +22,7 @@ const slider = (page: Page) => page.getByRole('slider', { name: 'Time', exact: t
 const button = (page: Page, name: string | RegExp) =>
   page.getByRole('button', { name, exact: true });
 const words = async (page: Page): Promise<string> => {
-  await rest(page);
+  await waitUntilSettled(page);
   return (await slider(page).getAttribute('aria-valuetext')) ?? '';
 };
 
@@ -52,11 +52,11 @@ test('beats lead from a fresh write through its acknowledgements to the commit',
 }) => {
   await openRun(page, QUIET);
   await seek(page, 5_000);
-  const began = (await stateOf(page)).counters.commits;
+  const began = (await readState(page)).counters.commits;
   await page.keyboard.press('w');
   for (let beats = 0; beats < 30; beats++) {
     await page.keyboard.press(']');
-    if ((await stateOf(page)).counters.commits > began) break;
+    if ((await readState(page)).counters.commits > began) break;
   }
   await openPanel(page, 'Events');
   const rows = page.getByRole('group', { name: 'Event list' }).getByRole('listitem');
@@ -77,14 +77,14 @@ test('the next commit is exactly when one is returned, with four acknowledgement
 }) => {
   await openRun(page, QUIET);
   await seek(page, 5_000);
-  const { counters } = await stateOf(page);
+  const { counters } = await readState(page);
   await page.keyboard.press('w');
   await page.keyboard.press('}');
-  expect((await stateOf(page)).counters.commits).toBe(counters.commits + 1);
+  expect((await readState(page)).counters.commits).toBe(counters.commits + 1);
   expect(await words(page)).toMatch(/acknowledges the commit/);
   await expect(captionRegion(page)).toContainText('acknowledges the commit');
   await page.keyboard.press(',');
-  expect((await stateOf(page)).counters.commits).toBe(counters.commits);
+  expect((await readState(page)).counters.commits).toBe(counters.commits);
 });
 
 test('a step back says what it undid, and leads to the same state, time and narration', async ({
@@ -93,13 +93,13 @@ test('a step back says what it undid, and leads to the same state, time and narr
   await openRun(page, WRITING);
   await seek(page, 5_000);
   await page.keyboard.press(']');
-  const before = { ...(await momentOf(page)), said: await words(page) };
-  await pressInTurn(page, '.');
+  const before = { ...(await readFingerprint(page)), said: await words(page) };
+  await pressKeys(page, '.');
   await withTimersHeld(page, async () => {
     await page.keyboard.press(',');
     await expect(page.getByText(/^Stepped back over: /)).toBeVisible();
   });
-  expect({ ...(await momentOf(page)), said: await words(page) }).toEqual(before);
+  expect({ ...(await readFingerprint(page)), said: await words(page) }).toEqual(before);
   await expect(page.getByText(/^Stepped back over: /)).toBeHidden();
 });
 
@@ -161,10 +161,10 @@ test('guided pace skips what is idle of a failover, says so, and shows the true 
   await expect(page.getByText(/^» skipped [\d.]+ m?s$/)).toBeVisible();
   // How long that takes on the wall is held by a clock moved by hand, in the store's own test.
   const role = async () =>
-    (await stateWhilePlaying(page)).instances.find(({ id }) => id === 'R1')?.role;
-  await soon.poll(role).toBe('writer');
+    (await readStateWhilePlaying(page)).instances.find(({ id }) => id === 'R1')?.role;
+  await expectEventually.poll(role).toBe('writer');
   await page.keyboard.press('k');
-  const { position } = await stateOf(page);
+  const { position } = await readState(page);
   expect(position.timeUs).toBeGreaterThan(25_000_000);
   await expect(page.getByText(/^2\d\.\d{3} s$/).first()).toBeVisible();
 });
@@ -172,7 +172,7 @@ test('guided pace skips what is idle of a failover, says so, and shows the true 
 test('a changed past is kept as a ghost branch, and can be switched back to', async ({ page }) => {
   await openRun(page, WRITING);
   await seek(page, 16_000);
-  const former = await momentOf(page);
+  const former = await readFingerprint(page);
   await seek(page, 6_000);
   await page.getByRole('button', { name: /^Storage node B2/ }).focus();
   await page.keyboard.press('Enter');
@@ -186,10 +186,10 @@ test('a changed past is kept as a ghost branch, and can be switched back to', as
 
   await button(page, 'Switch back').click();
   await expect
-    .poll(async () => (await stateOf(page)).hosts.every(({ state }) => state === 'up'))
+    .poll(async () => (await readState(page)).hosts.every(({ state }) => state === 'up'))
     .toBe(true);
   await seek(page, former.position);
-  expect(await momentOf(page)).toEqual(former);
+  expect(await readFingerprint(page)).toEqual(former);
 
   await openHistory(page);
   const dialog = page.getByRole('dialog', { name: 'Run history' });
@@ -200,7 +200,7 @@ test('a changed past is kept as a ghost branch, and can be switched back to', as
   await expect(page.getByRole('button', { name: /^Storage node B2.*down/ })).toBeVisible();
   await openHistory(page);
   await dialog.getByRole('button', { name: /^B2 down/ }).click();
-  await expect.poll(async () => (await stateOf(page)).position.timeUs).toBeLessThan(7_000);
+  await expect.poll(async () => (await readState(page)).position.timeUs).toBeLessThan(7_000);
 });
 
 test('the track says what could be written, what was down and what is no longer known', async ({
@@ -230,7 +230,7 @@ test('the track says what could be written, what was down and what is no longer 
   await page.keyboard.press('Escape');
   const box = (await slider(page).boundingBox())!;
   await slider(page).click({ position: { x: box.width * 0.2, y: box.height / 2 } });
-  const { timeUs } = (await stateOf(page)).position;
+  const { timeUs } = (await readState(page)).position;
   expect(timeUs).toBeGreaterThan(0);
   expect(timeUs).toBeLessThan(18_000);
   await page.reload();
@@ -260,9 +260,9 @@ test('a stretch is repeated between two handles that keys move', async ({ page }
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.keyboard.press('k');
   await expect
-    .poll(async () => (await stateWhilePlaying(page)).position.timeUs, { intervals: [50] })
+    .poll(async () => (await readStateWhilePlaying(page)).position.timeUs, { intervals: [50] })
     .toBeLessThan(9_000);
-  const { position } = await stateWhilePlaying(page);
+  const { position } = await readStateWhilePlaying(page);
   expect(position.timeUs).toBeGreaterThanOrEqual(await fromUs!);
   expect(position.timeUs).toBeLessThanOrEqual(await toUs!);
   await page.keyboard.press('k');
@@ -279,12 +279,12 @@ test('at the end of a script the play button replays it', async ({ page }) => {
   });
   await seek(page, 997_000);
   await page.keyboard.press('k');
-  await soon(button(page, 'Replay')).toBeVisible();
-  expect((await stateOf(page)).position.timeUs).toBe(1_000_000);
+  await expectEventually(button(page, 'Replay')).toBeVisible();
+  expect((await readState(page)).position.timeUs).toBe(1_000_000);
   await button(page, 'Replay').click();
   await expect(button(page, 'Pause')).toBeVisible();
   await expect
-    .poll(async () => (await stateWhilePlaying(page)).position.timeUs)
+    .poll(async () => (await readStateWhilePlaying(page)).position.timeUs)
     .toBeLessThan(900_000);
 });
 

@@ -1,5 +1,5 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { openPage, seek, stateOf } from '../in-page.ts';
+import { openPage, readState, seek } from '../in-page.ts';
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -34,7 +34,7 @@ for (const [room, size] of [
     await seek(page, 1_250);
     await page.getByRole('button', { name: 'Play', exact: true }).click();
     await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-    expect((await stateOf(page)).groups[0]!.meter!.acked).toBe(4);
+    expect((await readState(page)).groups[0]!.meter!.acked).toBe(4);
   });
 }
 

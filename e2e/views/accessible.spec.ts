@@ -1,9 +1,15 @@
 import type { Page } from '@playwright/test';
 import { VIEW_TABS, type ViewTab } from '../../src/app/store/views.ts';
-import { expect, expectAccessible, expectAccessibleInBothThemes, soon, test } from '../fixtures.ts';
-import { openPage, openRun, rest, seek } from '../in-page.ts';
-import { controls, drawnWords, words } from '../in-sight.ts';
-import { expectViewBuilt } from '../journey.ts';
+import {
+  expect,
+  expectAccessible,
+  expectAccessibleInBothThemes,
+  expectEventually,
+  test,
+} from '../fixtures.ts';
+import { openPage, openRun, seek, waitUntilSettled } from '../in-page.ts';
+import { countCanvasWords, countVisibleControls, countVisibleWords } from '../in-sight.ts';
+import { waitForViewReady } from '../journey.ts';
 
 const SIZES = [
   [1440, 900],
@@ -16,7 +22,7 @@ async function lookAt(page: Page, id: ViewTab): Promise<void> {
   await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
   await page.keyboard.press(String(1 + VIEW_TABS.findIndex((view) => view.id === id)));
   await expect(page.locator(`#views-${id}-panel`)).toBeVisible();
-  await expectViewBuilt(page);
+  await waitForViewReady(page);
 }
 
 for (const [width, height] of SIZES) {
@@ -46,12 +52,12 @@ test('every view has few controls and few words, those in its picture counted', 
   await seek(page, 300_000);
   for (const { id } of VIEW_TABS.filter((view) => view.id !== 'cluster')) {
     await lookAt(page, id);
-    if (id === 'lab') await soon(page.getByText(/^Simulated: 20 runs/)).toBeVisible();
-    await rest(page);
+    if (id === 'lab') await expectEventually(page.getByText(/^Simulated: 20 runs/)).toBeVisible();
+    await waitUntilSettled(page);
     const [pressed, written, drawn] = [
-      await controls(page),
-      await words(page),
-      await drawnWords(page),
+      await countVisibleControls(page),
+      await countVisibleWords(page),
+      await countCanvasWords(page),
     ];
     test.info().annotations.push({
       type: id,
@@ -77,7 +83,7 @@ test('every view can be a table with a caption, headed columns and rows, and a p
     const beside = await tables.count();
     await page.keyboard.press('Shift+T');
     await expect(table).toHaveAccessibleName(/simulated/);
-    await rest(page);
+    await waitUntilSettled(page);
     expect(await table.getByRole('columnheader').count()).toBeGreaterThan(1);
     expect(await table.getByRole('row').count()).toBeGreaterThan(1);
     await expectAccessible(page);

@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { openRun, rest, stateOf } from '../in-page.ts';
-import { begin, expectViewBuilt, go, unfold } from '../journey.ts';
+import { openRun, readState, waitUntilSettled } from '../in-page.ts';
+import { advanceMs, expandSection, openWarmedUpRun, waitForViewReady } from '../journey.ts';
 
 async function open(page: Page): Promise<void> {
   await page.keyboard.press('6');
   await expect(picture(page)).toBeVisible();
-  await expectViewBuilt(page);
+  await waitForViewReady(page);
 }
 const picture = (page: Page) => page.getByRole('group', { name: /^Compare/ });
 const board = (page: Page) => page.getByRole('table', { name: 'Both systems over the run so far' });
@@ -16,7 +16,7 @@ const reading = (page: Page) => page.locator('#view-reading');
 
 /** A figure of the board: Aurora's and MySQL's. */
 async function figures(page: Page, name: RegExp): Promise<readonly string[]> {
-  await rest(page);
+  await waitUntilSettled(page);
   const row = board(page)
     .getByRole('row')
     .filter({ has: page.getByRole('rowheader', { name }) });
@@ -26,7 +26,7 @@ async function figures(page: Page, name: RegExp): Promise<readonly string[]> {
 test('the same transaction on both sides, more hops in a row on MySQL, every number with its origin', async ({
   page,
 }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await open(page);
   await expect(says(page, CHAIN)).toBeVisible();
   const [aurora, mysql] = (await figures(page, /^Sequential hops/)).map(Number);
@@ -43,7 +43,7 @@ test('the same transaction on both sides, more hops in a row on MySQL, every num
   await expect(reading(page)).toHaveText(
     /^Aurora, redo records sent to A\d and written to disk: .* \(simulated\)\.$/,
   );
-  await unfold(page, 'Published results');
+  await expandSection(page, 'Published results');
   const row = (name: string) => page.getByRole('row', { name }).getByRole('cell');
   await expect(row('I/Os per commit, published')).toHaveText(['0.95', '7.4']);
   // Why the figures here are the other way round, and where they are not.
@@ -56,14 +56,14 @@ test('the same transaction on both sides, more hops in a row on MySQL, every num
 });
 
 test('a fault is done to both, and taken back from both', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await open(page);
   const before = await figures(page, /^p99 latency/);
-  await unfold(page, 'Faults');
+  await expandSection(page, 'Faults');
   const slow = page.getByRole('button', { name: 'Slow down one disk 10×' });
   await slow.click();
   await expect(slow).toHaveAttribute('aria-pressed', 'true');
-  await go(page, 400);
+  await advanceMs(page, 400);
   await expect(
     page.getByText(/^B1 slowed down 10× at .* Median commit latency before and after/),
   ).toBeVisible();
@@ -73,20 +73,20 @@ test('a fault is done to both, and taken back from both', async ({ page }) => {
   expect(mysql).toBeGreaterThan(30);
   await slow.click();
   await expect(slow).toHaveAttribute('aria-pressed', 'false');
-  const { hosts } = await stateOf(page);
+  const { hosts } = await readState(page);
   expect(hosts.every((host) => !host.slow)).toBe(true);
 });
 
 test('what has no counterpart is said', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await open(page);
-  await unfold(page, 'Faults');
+  await expandSection(page, 'Faults');
   await page.getByRole('button', { name: 'Kill AZ C' }).click();
   await expect(page.getByText(/Aurora only: Availability Zone C killed/)).toHaveText(
     /MySQL has no equivalent: it has nothing in AZ C\.$/,
   );
   await page.getByRole('button', { name: 'Kill the writer' }).click();
-  await go(page, 40);
+  await advanceMs(page, 40);
   await expect(page.getByText(/^[^.]*killed at .* Median commit/)).toBeVisible();
   await expect(page.getByText(/Aurora only: Availability Zone C/)).toBeVisible();
 });
@@ -94,25 +94,25 @@ test('what has no counterpart is said', async ({ page }) => {
 test('with its standby’s zone gone, MySQL has stopped, and goes on when it is back', async ({
   page,
 }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await open(page);
-  await unfold(page, 'Faults');
+  await expandSection(page, 'Faults');
   await page.getByRole('button', { name: 'Kill AZ B' }).click();
-  await go(page, 40);
+  await advanceMs(page, 40);
   await expect(says(page, 'Writes have stopped on MySQL, but continue on Aurora.')).toBeVisible();
   await page.getByRole('button', { name: /^Restart (AZ|Availability Zone) B/ }).click();
-  await go(page, 40);
+  await advanceMs(page, 40);
   await expect(says(page, 'have stopped')).toHaveCount(0);
 });
 
 test('a transaction is chosen here as anywhere, and going back shows it as it was', async ({
   page,
 }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await open(page);
   await picture(page).focus();
   const txnNow = async () => {
-    await rest(page);
+    await waitUntilSettled(page);
     return Number(/^Transaction (\d+)/.exec((await reading(page).textContent()) ?? '')?.[1]);
   };
   const latest = await txnNow();
@@ -123,12 +123,12 @@ test('a transaction is chosen here as anywhere, and going back shows it as it wa
   await expect(inspector.getByRole('heading', { name: /^Transaction/ })).toContainText(`${chosen}`);
   await page.evaluate(() => window.redoscope!.seek(1_000));
   await expect(says(page, 'No transaction has committed on both systems yet.')).toBeVisible();
-  await go(page, 499);
+  await advanceMs(page, 499);
   await expect.poll(txnNow).toBe(chosen);
 });
 
 test('the table has the same numbers', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await open(page);
   await expect(says(page, CHAIN)).toBeVisible();
   const hops = await figures(page, /^Sequential hops/);
@@ -151,7 +151,7 @@ test('the table has the same numbers', async ({ page }) => {
 test('is accessible in both themes, and says what to wait for in a run without work', async ({
   page,
 }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await open(page);
   await expect(says(page, CHAIN)).toBeVisible();
   for (const colorScheme of ['dark', 'light'] as const) {
@@ -164,10 +164,10 @@ test('is accessible in both themes, and says what to wait for in a run without w
 
 test('on a phone the picture fits, and the figures are one press away', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await begin(page);
+  await openWarmedUpRun(page);
   await open(page);
   await expect(picture(page)).toBeVisible();
-  await rest(page);
+  await waitUntilSettled(page);
   const { width, height } = (await picture(page).boundingBox())!;
   expect(width).toBeLessThanOrEqual(390);
   expect(height).toBeGreaterThan(380);

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { atRest } from '../in-page.ts';
-import { begin, go, unfold } from '../journey.ts';
+import { evaluateWhenSettled } from '../in-page.ts';
+import { advanceMs, expandSection, openWarmedUpRun } from '../journey.ts';
 
 const comb = (page: Page) =>
   page.getByRole('group', { name: 'Fleet: one hexagon per protection group' });
@@ -14,11 +14,11 @@ const sizes = (page: Page) => page.getByLabel('Volume size');
 async function act(page: Page, ...acts: readonly object[]): Promise<void> {
   for (const each of acts)
     await page.evaluate((what) => window.redoscope!.intervene(what as never), each);
-  await go(page, 20);
+  await advanceMs(page, 20);
 }
 
 test.beforeEach(async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await page.keyboard.press('4');
   await expect(comb(page)).toBeVisible();
 });
@@ -41,7 +41,7 @@ test('arrows read group by group and copy by copy, Enter selects', async ({ page
 });
 
 test('a node tells what its loss would leave, and a lost one what it left', async ({ page }) => {
-  await unfold(page, 'What if');
+  await expandSection(page, 'What if');
   const node = page.getByRole('button', { name: /^Losing A1 takes away 2 segments/ });
   await node.hover();
   await expect(reading(page)).toHaveText(
@@ -55,13 +55,13 @@ test('a node tells what its loss would leave, and a lost one what it left', asyn
 test('the volume grows by 10 GB at the press of a button', async ({ page }) => {
   await expect(page.getByRole('heading', { name: /4 PGs.* 40 GB$/ })).toBeVisible();
   await page.getByRole('button', { name: 'Grow by 10 GB' }).click();
-  await go(page, 100);
+  await advanceMs(page, 100);
   await expect(page.getByRole('heading', { name: /5 PGs.* 50 GB$/ })).toBeVisible();
 });
 
 test('a copy on its way is in the repair lane, with its source', async ({ page }) => {
   await act(page, { op: 'lose', target: 'B2' });
-  await go(page, 4_000);
+  await advanceMs(page, 4_000);
   const lane = page.getByRole('region', { name: 'Repairs in progress' });
   await expect(lane.getByRole('progressbar').first()).toHaveAccessibleName(
     /^Copying PG 0 segment d to B\d: \d+%/,
@@ -117,7 +117,7 @@ for (const [width, height] of [
     await expect(
       page.getByRole('paragraph').getByText('All 1,024 protection groups are healthy.'),
     ).toBeVisible();
-    const spare = await atRest(page, () => {
+    const spare = await evaluateWhenSettled(page, () => {
       const { scrollWidth, clientWidth } = document.documentElement;
       return clientWidth - scrollWidth;
     });
@@ -131,7 +131,7 @@ test('the size and form of the fleet are in the link, and Back leads past them a
   await sizes(page).selectOption('64');
   await page.getByRole('button', { name: 'Placement matrix' }).click();
   await expect(page).toHaveURL(/#v1/);
-  const link = await atRest(page, () => window.redoscope!.url());
+  const link = await evaluateWhenSettled(page, () => window.redoscope!.url());
   await page.getByRole('tab', { name: 'Log' }).click();
   await page.goBack();
   const matrix = page.getByRole('group', { name: 'Fleet: placement of segments on storage nodes' });
@@ -152,7 +152,7 @@ test.describe('on a phone', () => {
     await page.getByRole('tab', { name: 'Inspect' }).tap();
     // A tap waits until the button itself would hear it.
     await page.getByRole('button', { name: 'Grow by 10 GB' }).tap();
-    await go(page, 100);
+    await advanceMs(page, 100);
     await expect(page.getByRole('heading', { name: /5 PGs.* 50 GB$/ })).toBeVisible();
   });
 
@@ -165,7 +165,7 @@ test.describe('on a phone', () => {
     await comb(page).tap({ position: { x: width / 2 - 20, y: height / 2 } });
     await expect(reading(page)).toHaveText(/^PG \d\b.* 6 of 6 segments are available/);
     await page.getByRole('button', { name: 'Kill AZ C' }).tap();
-    await go(page, 20);
+    await advanceMs(page, 20);
     await expect(reading(page)).toHaveText(/^PG \d: 4 of 6 segments are available/);
   });
 });

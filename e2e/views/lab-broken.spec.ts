@@ -6,9 +6,9 @@ import type { MutationName } from '../../src/sim/aurora/settings/mutations.ts';
 import '../../src/scenario/load-all-modules.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
-import { expect, expectAccessible, soon, test } from '../fixtures.ts';
-import { openPage, stateOf } from '../in-page.ts';
-import { columnOf } from '../journey.ts';
+import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts';
+import { openPage, readState } from '../in-page.ts';
+import { readTableColumn } from '../journey.ts';
 
 const linkTo = (rule: MutationName): string =>
   encodeLink({
@@ -51,11 +51,11 @@ for (const [rule, answer] of [
   test(`${rule} is found, and told as in Node`, async ({ page }) => {
     await openPage(page, linkTo(rule));
     // While others are shortened, the story may still become a shorter one.
-    await soon(page.getByRole('button', { name: 'Play the failure' })).toBeVisible();
+    await expectEventually(page.getByRole('button', { name: 'Play the failure' })).toBeVisible();
     await expect(page.getByRole('paragraph').getByText(answer)).toBeVisible();
     await page.keyboard.press('Shift+T');
     const told = storyInNode(rule).lines.map(({ says }) => says);
-    expect(await columnOf(page, 'What happens')).toEqual(told);
+    expect(await readTableColumn(page, 'What happens')).toEqual(told);
   });
 
 test('by keys alone: a rule from the list, its story, a moment of it, and back', async ({
@@ -65,7 +65,7 @@ test('by keys alone: a rule from the list, its story, a moment of it, and back',
   await page
     .getByRole('combobox', { name: 'Rule' })
     .selectOption({ label: 'Skip the volume epoch check' });
-  await soon(page.getByRole('button', { name: 'Play the failure' })).toBeVisible();
+  await expectEventually(page.getByRole('button', { name: 'Play the failure' })).toBeVisible();
   await page.getByText('Step by step').press('Enter');
   await expectAccessible(page);
   const refused = story(page).getByRole('button', {
@@ -74,24 +74,24 @@ test('by keys alone: a rule from the list, its story, a moment of it, and back',
   await refused.focus();
   await page.keyboard.press('Enter');
   await expect(page.getByRole('tab', { name: 'Cluster' })).toHaveAttribute('aria-selected', 'true');
-  await expect.poll(async () => (await stateOf(page)).position.timeUs).toBeGreaterThan(20_000);
+  await expect.poll(async () => (await readState(page)).position.timeUs).toBeGreaterThan(20_000);
   await page.getByRole('tab', { name: 'Lab' }).click();
   await page.getByRole('group', { name: /^The same actions/ }).focus();
   await page.keyboard.press('End');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('tab', { name: 'Cluster' })).toHaveAttribute('aria-selected', 'true');
-  await expect.poll(async () => (await stateOf(page)).checker.broken).toBeGreaterThan(0);
+  await expect.poll(async () => (await readState(page)).checker.broken).toBeGreaterThan(0);
 });
 
 test('a story plays to where it shows, at a speed that is on offer', async ({ page }) => {
   await openPage(page, linkTo('three-writes'));
-  await soon(page.getByRole('button', { name: 'Play the failure' })).toBeVisible();
+  await expectEventually(page.getByRole('button', { name: 'Play the failure' })).toBeVisible();
   await page.getByRole('button', { name: 'Play the failure' }).click();
   await expect(page.getByRole('button', { name: /^Speed: / })).toHaveText(
     /^(1|5|50) ms per second/,
   );
-  await soon.poll(async () => (await stateOf(page)).state).toBe('paused');
-  await expect.poll(async () => (await stateOf(page)).checker.broken).toBeGreaterThan(0);
+  await expectEventually.poll(async () => (await readState(page)).state).toBe('paused');
+  await expect.poll(async () => (await readState(page)).checker.broken).toBeGreaterThan(0);
 });
 
 test('a search begins by itself, can be stopped, and begins anew for another rule', async ({

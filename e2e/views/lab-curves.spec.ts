@@ -5,9 +5,9 @@ import { runSweep } from '../../src/analysis/experiments/curves/sweep.testkit.ts
 import { THROUGHPUT_EXPERIMENT } from '../../src/analysis/experiments/throughput/throughput-experiment.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
-import { expect, expectAccessible, soon, test } from '../fixtures.ts';
+import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts';
 import { openPage } from '../in-page.ts';
-import { columnOf } from '../journey.ts';
+import { readTableColumn } from '../journey.ts';
 
 const open = (page: Page, ui: Record<string, string>) =>
   openPage(page, encodeLink({ run: DEFAULT_RUN, at: null, play: false, title: '', ui }));
@@ -18,7 +18,9 @@ test('Search leads to recovery, whose points and check are read by keys', async 
   await page.getByRole('dialog').getByRole('combobox').fill('recovery time');
   await page.getByRole('option', { name: /How long does recovery take/ }).click();
   await page.getByRole('combobox', { name: 'Seeds' }).selectOption('1');
-  await soon(page.getByText(/^With 40 times the log, Aurora’s recovery time goes/)).toBeVisible();
+  await expectEventually(
+    page.getByText(/^With 40 times the log, Aurora’s recovery time goes/),
+  ).toBeVisible();
   await page.getByRole('group', { name: /^Recovery/ }).focus();
   await page.keyboard.press('End');
   await expect(page.locator('#view-reading')).toHaveText(
@@ -28,15 +30,15 @@ test('Search leads to recovery, whose points and check are read by keys', async 
   await expect(page.getByText(/^The calculation adds up single hops/)).toBeVisible();
   await expectAccessible(page);
   await page.getByRole('combobox', { name: 'Vary' }).selectOption('volume');
-  await soon(page.getByText(/^With 100 times the volume/)).toBeVisible();
+  await expectEventually(page.getByText(/^With 100 times the volume/)).toBeVisible();
 });
 
 test('a link to throughput gives what Node gives, in table and file', async ({ page }) => {
   await open(page, { view: 'lab', lab: 'throughput?load=reads' });
   const { answer, curves } = runSweep(THROUGHPUT_EXPERIMENT, 'load=reads');
-  await soon(page.getByText(answer)).toBeVisible();
+  await expectEventually(page.getByText(answer)).toBeVisible();
   await page.keyboard.press('Shift+T');
-  expect((await columnOf(page, 'Paper')).slice(-2)).toEqual([
+  expect((await readTableColumn(page, 'Paper')).slice(-2)).toEqual([
     '300,000 (derived)',
     '600,000 (published)',
   ]);

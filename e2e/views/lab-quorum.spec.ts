@@ -10,9 +10,9 @@ import {
 import { formatSignificantDigits } from '../../src/graphics/scene/experiments/quorum-words.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
-import { expect, expectAccessible, soon, test } from '../fixtures.ts';
+import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts';
 import { openPage } from '../in-page.ts';
-import { columnOf } from '../journey.ts';
+import { readTableColumn } from '../journey.ts';
 
 const linkTo = (lab: string): string =>
   encodeLink({ run: DEFAULT_RUN, at: null, play: false, title: '', ui: { view: 'lab', lab } });
@@ -55,7 +55,7 @@ test('rules are read by keys, with what the simulation found', async ({ page }) 
   await expect(reading(page)).toHaveText(
     /^2 of 3: writes stop once in .* for about \d+ min each time \(calculated\)\./,
   );
-  await soon(reading(page)).toHaveText(/Simulated: .* times a year\.$/);
+  await expectEventually(reading(page)).toHaveText(/Simulated: .* times a year\.$/);
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ reducedMotion: 'reduce', colorScheme });
     await expectAccessible(page);
@@ -77,12 +77,12 @@ test('the table has the figures that Node gives, and the file has every bit of t
   const risks = buildQuorumReport(failures, 640, samples).flatMap((row) =>
     Object.values(row.risks),
   );
-  expect(await columnOf(page, 'Times per year (calculated)')).toEqual(
+  expect(await readTableColumn(page, 'Times per year (calculated)')).toEqual(
     risks.map(({ perYear }) => formatSignificantDigits(perYear)),
   );
   const simulated = 'Times per year (simulated, 95% confidence interval)';
-  await soon
-    .poll(() => columnOf(page, simulated))
+  await expectEventually
+    .poll(() => readTableColumn(page, simulated))
     .toEqual(
       risks.map(({ simulated: range }) =>
         range

@@ -14,9 +14,9 @@ import {
 import { decodeLink, encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import type { Run } from '../../src/scenario/run.ts';
-import { expect, expectAccessible, soon, test } from '../fixtures.ts';
-import { openPage, openRun, stateOf } from '../in-page.ts';
-import { columnOf, unfold } from '../journey.ts';
+import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts';
+import { openPage, openRun, readState } from '../in-page.ts';
+import { expandSection, readTableColumn } from '../journey.ts';
 
 /** Short runs with much trouble. */
 const SETTINGS = 'of=4/6,2/3&runs=60&ms=300&node=600&load=100';
@@ -44,9 +44,9 @@ test('a link asks the same, a few runs answer at once, and all give the figures 
   await expect(
     page.getByRole('heading', { name: 'Would another quorum do better?' }),
   ).toBeVisible();
-  await soon(page.getByText(/^Simulated: 20 runs of 300 ms/)).toBeVisible();
+  await expectEventually(page.getByText(/^Simulated: 20 runs of 300 ms/)).toBeVisible();
   await page.getByRole('button', { name: 'Simulate 60 runs' }).click();
-  await soon(page.getByText(/^Simulated: 60 runs of 300 ms/)).toBeVisible();
+  await expectEventually(page.getByText(/^Simulated: 60 runs of 300 ms/)).toBeVisible();
   await page.getByText(/^Cross-check (agrees|disagrees)$/).click();
   await expect(page.getByText(/^The calculation estimates write availability/)).toBeVisible();
   await page.keyboard.press('Shift+T');
@@ -58,10 +58,10 @@ test('a link asks the same, a few runs answer at once, and all give the figures 
   const figures = (['4/6', '2/3'] as const).map(
     (rule) => computeRuleStatistics(result[rule]!, untilUs)!,
   );
-  expect(await columnOf(page, 'Write availability')).toEqual(
+  expect(await readTableColumn(page, 'Write availability')).toEqual(
     figures.map(({ writable }) => formatPercentWithInterval(writable)),
   );
-  expect(await columnOf(page, 'p99 latency')).toEqual(
+  expect(await readTableColumn(page, 'p99 latency')).toEqual(
     figures.map(({ p99Us }) => formatLatencyWithInterval(p99Us)),
   );
   await expectAccessible(page);
@@ -77,7 +77,9 @@ test('a link asks the same, a few runs answer at once, and all give the figures 
 
 test('by keys alone: from an icicle to its run, and back', async ({ page }) => {
   await openPage(page, LINK);
-  await soon(reading(page)).toHaveText(/^Each spike shows how long writes were unavailable/);
+  await expectEventually(reading(page)).toHaveText(
+    /^Each spike shows how long writes were unavailable/,
+  );
   await picture(page).focus();
   await page.keyboard.press('End');
   await expect(reading(page)).toHaveText(/^2 of 3, seed \d+: .* \(simulated\)\.$/);
@@ -85,38 +87,38 @@ test('by keys alone: from an icicle to its run, and back', async ({ page }) => {
   await page.keyboard.press('Enter');
   await expect(page.getByRole('tab', { name: 'Cluster' })).toHaveAttribute('aria-selected', 'true');
   await expect(page.getByText(`Opened seed ${seed} with 2 of 3.`).first()).toBeVisible();
-  expect((await stateOf(page)).volume.model).toBe('2/3');
+  expect((await readState(page)).volume.model).toBe('2/3');
   await page.getByRole('button', { name: /^Scenario: / }).click();
   await expect(page.getByRole('textbox', { name: 'Seed' })).toHaveValue(String(seed));
   await page.keyboard.press('Escape');
   await page.keyboard.press('7');
-  await soon(page.getByText(/^Simulated: 20 runs of 300 ms/)).toBeVisible();
+  await expectEventually(page.getByText(/^Simulated: 20 runs of 300 ms/)).toBeVisible();
 });
 
 test('what is chosen is answered anew, and stands in the address', async ({ page }) => {
   await openPage(page, LINK);
-  await soon(page.getByText(/^Simulated: 20 runs/)).toBeVisible();
-  await unfold(page, 'Rules');
+  await expectEventually(page.getByText(/^Simulated: 20 runs/)).toBeVisible();
+  await expandSection(page, 'Rules');
   const rule = (name: string) => page.getByRole('button', { name, exact: true });
   await rule('6 of 6').click();
   await expect(rule('6 of 6')).toHaveAttribute('aria-pressed', 'true');
-  await soon(
+  await expectEventually(
     page.getByText(/^With \d of \d, writes were available .*; with 6 of 6, /),
   ).toBeVisible();
   await rule('2 of 3').click();
   await rule('4 of 6').click();
   await expect(rule('6 of 6')).toHaveAttribute('aria-disabled', 'true');
-  await soon(page.getByText(/^With 6 of 6, writes were available/)).toBeVisible();
+  await expectEventually(page.getByText(/^With 6 of 6, writes were available/)).toBeVisible();
   const told = () => {
     const opened = decodeLink(page.url());
     return opened.ok && opened.value.link.ui['lab'];
   };
   await expect.poll(told).toBe(`rules?${SETTINGS.replace('4/6,2/3', '6/6')}`);
-  await unfold(page, 'More');
+  await expandSection(page, 'More');
   await page.getByRole('combobox', { name: 'Chart' }).selectOption('waits');
   await expect.poll(told).toMatch(/&show=waits$/);
   await page.reload();
-  await soon(page.getByText(/^With 6 of 6, writes were available/)).toBeVisible();
+  await expectEventually(page.getByText(/^With 6 of 6, writes were available/)).toBeVisible();
   await expect(reading(page)).toHaveText(/^Each spike is one percentile/);
 });
 
@@ -139,7 +141,9 @@ test('threads that fail are told once, and not begun again and again', async ({ 
     return route.abort();
   });
   await openPage(page, LINK);
-  await soon(page.getByRole('alert').getByText(/^This could not be computed/)).toBeVisible();
+  await expectEventually(
+    page.getByRole('alert').getByText(/^This could not be computed/),
+  ).toBeVisible();
   const before = begun;
   await page.waitForTimeout(1_000);
   expect(begun).toBe(before);
@@ -155,14 +159,14 @@ test('a run without load has an answer too', async ({ page }) => {
   }));
   const quiet = { ...scenario, config: { ...scenario.config, workload } };
   await openPage(page, asking('fails=by-hand', { scenario: quiet, seed: 1, interventions }));
-  await soon(page.getByText(/^With \d of \d, writes were available/)).toBeVisible();
+  await expectEventually(page.getByText(/^With \d of \d, writes were available/)).toBeVisible();
 });
 
 test('another question leaves this one and its answer as they were', async ({ page }) => {
   await openPage(page, LINK);
-  await soon(page.getByText(/^Simulated: 20 runs/)).toBeVisible();
+  await expectEventually(page.getByText(/^Simulated: 20 runs/)).toBeVisible();
   await page.getByRole('button', { name: 'Simulate 60 runs' }).click();
-  await soon(page.getByText(/^Simulated: 60 runs/)).toBeVisible();
+  await expectEventually(page.getByText(/^Simulated: 60 runs/)).toBeVisible();
   await page.getByRole('tab', { name: 'Lose a quorum' }).click();
   await page.getByRole('tab', { name: 'Compare rules' }).click();
   await expect(page.getByText(/^Simulated: 60 runs/)).toBeVisible();

@@ -1,9 +1,9 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { atRest, openPage, openRun, seek, stateOf } from '../in-page.ts';
-import { begin, go } from '../journey.ts';
+import { evaluateWhenSettled, openPage, openRun, readState, seek } from '../in-page.ts';
+import { advanceMs, openWarmedUpRun } from '../journey.ts';
 
 test('the log is read cell by cell, and a record can be chosen in it', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await page.keyboard.press('2');
   await expect(page.getByRole('tab', { name: 'Log' })).toHaveAttribute('aria-selected', 'true');
   const picture = page.getByRole('group', { name: /^Log/ });
@@ -18,7 +18,7 @@ test('the log is read cell by cell, and a record can be chosen in it', async ({ 
 });
 
 test('the table has what the picture shows, and Shift+T leads there and back', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await page.keyboard.press('2');
   await page.keyboard.press('Shift+T');
   const table = page.getByRole('table', { name: /^Latest \d+ redo records/ });
@@ -30,13 +30,13 @@ test('the table has what the picture shows, and Shift+T leads there and back', a
 });
 
 test('a record that a copy missed says that gossip brought it', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   for (const target of ['0/e', '1/e', '2/e', '3/e'])
     await page.evaluate(
       (id) => window.redoscope!.intervene({ op: 'drop-next', target: id }),
       target,
     );
-  await go(page, 1_500);
+  await advanceMs(page, 1_500);
   await page.keyboard.press('2');
   await page.getByRole('combobox', { name: 'Protection group' }).selectOption('all');
   await page.keyboard.press('Shift+T');
@@ -49,17 +49,17 @@ test('its deed makes a gap, and the line stays where four have everything', asyn
   await seek(page, 20_000);
   await page.keyboard.press('2');
   await page.getByRole('button', { name: 'Drop a message to C1' }).click();
-  await go(page, 30);
-  const { vdl } = (await stateOf(page)).volume;
+  await advanceMs(page, 30);
+  const { vdl } = (await readState(page)).volume;
   await expect(
     page.getByRole('paragraph').getByText(`The durable LSN (VDL) is ${vdl}. `),
   ).toHaveText(/(Four|Five) segments are complete up to it\.$/);
 });
 
 test('a link keeps the view', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await page.keyboard.press('2');
-  const link = await atRest(page, () => window.redoscope!.url());
+  const link = await evaluateWhenSettled(page, () => window.redoscope!.url());
   await page.goto('about:blank');
   await page.goto(link);
   await page.evaluate(() => window.redoscope!.ready);

@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
-import { expect, expectAccessible, soon, test } from '../fixtures.ts';
-import { openRun, rest, seek, stateOf } from '../in-page.ts';
-import { begin, expectViewBuilt } from '../journey.ts';
+import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts';
+import { openRun, readState, seek, waitUntilSettled } from '../in-page.ts';
+import { openWarmedUpRun, waitForViewReady } from '../journey.ts';
 
 async function open(page: Page): Promise<void> {
   await page.keyboard.press('5');
-  await expectViewBuilt(page);
+  await waitForViewReady(page);
 }
 const chart = (page: Page) => page.getByRole('group', { name: /^Metrics: / });
 const reading = (page: Page) => page.locator('#view-reading');
@@ -27,7 +27,7 @@ const FINDINGS = [
 ] as const;
 
 test('each figure opens its chart, which says what it finds, in both themes', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await open(page);
   for (const [name, finding] of FINDINGS) {
     await figure(page, name).click();
@@ -42,20 +42,20 @@ test('each figure opens its chart, which says what it finds, in both themes', as
 });
 
 test('arrows read commits one by one, and Enter goes to one', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await open(page);
   await figure(page, 'Quorum latency').click();
   const fan = chart(page);
   await fan.focus();
   await page.keyboard.press('End');
   await expect(reading(page)).toContainText(/Transaction \d+, PG \d: write quorum after/);
-  await rest(page);
+  await waitUntilSettled(page);
   const last = await reading(page).textContent();
   await page.keyboard.press('ArrowLeft');
   await expect(reading(page)).not.toHaveText(last ?? '');
-  const before = (await stateOf(page)).counters.commits;
+  const before = (await readState(page)).counters.commits;
   await page.keyboard.press('Enter');
-  expect((await stateOf(page)).counters.commits).toBeLessThan(before);
+  expect((await readState(page)).counters.commits).toBeLessThan(before);
   await expect(fan).toBeFocused();
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   await expect(inspector.getByRole('heading', { name: /^Transaction/ })).toBeVisible();
@@ -64,7 +64,7 @@ test('arrows read commits one by one, and Enter goes to one', async ({ page }) =
 test('pointing reads a chart, pressing goes to that moment and what was known ahead stays', async ({
   page,
 }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await open(page);
   await page.getByLabel('Time range').selectOption('all');
   await figure(page, 'Max records in flight').click();
@@ -73,23 +73,23 @@ test('pointing reads a chart, pressing goes to that moment and what was known ah
   const position = { x: width / 2, y: height / 3 };
   await frontier.hover({ position });
   await expect(reading(page)).toContainText(/VDL \d+/);
-  const { timeUs } = (await stateOf(page)).position;
+  const { timeUs } = (await readState(page)).position;
   await frontier.click({ position });
-  const { position: chosen, edge } = await stateOf(page);
+  const { position: chosen, edge } = await readState(page);
   expect(chosen.timeUs).toBeLessThan(timeUs);
   expect(edge.timeUs).toBe(timeUs);
   await frontier.focus();
   await page.keyboard.press('End');
   await page.keyboard.press('Enter');
-  expect((await stateOf(page)).position.timeUs).toBeGreaterThan(chosen.timeUs);
+  expect((await readState(page)).position.timeUs).toBeGreaterThan(chosen.timeUs);
 });
 
 test('the table has the same numbers, and nothing written says how to begin', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await open(page);
   await page.keyboard.press('Shift+T');
   const table = page.getByRole('table', { name: /^Latest \d+ commits.*Commit latency: median/ });
-  const { commits } = (await stateOf(page)).counters;
+  const { commits } = (await readState(page)).counters;
   await expect(table.getByRole('row')).toHaveCount(commits + 1);
   await expect(table.getByRole('columnheader', { name: 'Ack 6' })).toBeVisible();
   await expectAccessible(page);
@@ -101,7 +101,7 @@ test('the table has the same numbers, and nothing written says how to begin', as
 
 test('on a phone a small chart opens when it is pressed', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await begin(page);
+  await openWarmedUpRun(page);
   await open(page);
   const { width, height } = (await chart(page).boundingBox())!;
   expect(width).toBeLessThanOrEqual(390);
@@ -118,7 +118,7 @@ test('a thousand seeds are laid upon the charts, and are announced when they are
   page,
 }) => {
   test.slow();
-  await begin(page);
+  await openWarmedUpRun(page);
   await openRun(page, 'first-write');
   await seek(page, 6_000);
   await open(page);
@@ -126,7 +126,7 @@ test('a thousand seeds are laid upon the charts, and are announced when they are
   await page.keyboard.press('Enter');
   await expect(stopSeeds(page)).toBeFocused();
   await expect(page.getByRole('progressbar', { name: 'Running 1,000 seeds' })).toBeVisible();
-  await soon(page.getByRole('status', { name: 'Simulation' })).toHaveText(
+  await expectEventually(page.getByRole('status', { name: 'Simulation' })).toHaveText(
     '1,000 seeds have finished. The charts show the results.',
   );
   await expect(removeSeeds(page)).toBeFocused();
@@ -145,7 +145,7 @@ test('a thousand seeds are laid upon the charts, and are announced when they are
 test('the seeds of a run are stopped by looking elsewhere, and gone once the run is another', async ({
   page,
 }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await open(page);
   await runSeeds(page).click();
   await expect(page.getByText(/\d+ seeds:/)).toBeVisible();
@@ -169,7 +169,7 @@ test('without a thread for them the seeds say so in a sentence', async ({ page }
       }
     } as unknown as typeof Worker;
   });
-  await begin(page);
+  await openWarmedUpRun(page);
   await open(page);
   await runSeeds(page).click();
   await expect(page.getByText(/^This could not be computed/).last()).toBeVisible();
@@ -177,7 +177,7 @@ test('without a thread for them the seeds say so in a sentence', async ({ page }
 });
 
 test('the bill is found by “price”, and a price that was typed stays', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: 'Commands and places' }).fill('price');
   await page.keyboard.press('Enter');

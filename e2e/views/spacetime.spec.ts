@@ -1,6 +1,6 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { atRest, openPage, rest, seek } from '../in-page.ts';
-import { unfold } from '../journey.ts';
+import { evaluateWhenSettled, openPage, seek, waitUntilSettled } from '../in-page.ts';
+import { expandSection } from '../journey.ts';
 
 test.beforeEach(async ({ page }) => {
   await openPage(page);
@@ -43,11 +43,11 @@ test('the focus does not fall on nothing when what has it goes, also before the 
 
 test('patterns are jumped to, and the reading says where there is none', async ({ page }) => {
   const reading = page.locator('#view-reading');
-  const timeUs = () => atRest(page, () => window.redoscope!.time());
+  const timeUs = () => evaluateWhenSettled(page, () => window.redoscope!.time());
   await page.getByRole('button', { name: 'Quorum write', exact: true }).click();
   await expect(reading).toHaveText(/^Quorum write: the writer .*commit.* \d+/);
   const first = await timeUs();
-  await unfold(page, 'More');
+  await expandSection(page, 'More');
   await page.getByRole('button', { name: 'Previous: Quorum write' }).click();
   await expect.poll(timeUs).toBeLessThan(first);
   await page.getByRole('button', { name: 'Failover', exact: true }).click();
@@ -60,7 +60,7 @@ test('the picture scrolls back with wheel and keys, and follows the present agai
   const picture = page.getByRole('group', diagram);
   const pixels = () =>
     picture.locator('canvas').evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
-  await rest(page);
+  await waitUntilSettled(page);
   const present = await pixels();
   await picture.hover({ position: { x: 4, y: 4 } });
   await page.mouse.wheel(0, -600);
@@ -73,7 +73,7 @@ test('the picture scrolls back with wheel and keys, and follows the present agai
   await expect.poll(pixels).toBe(present);
   await picture.press('+');
   await expect.poll(pixels).not.toBe(present);
-  await unfold(page, 'More');
+  await expandSection(page, 'More');
   await page.getByRole('button', { name: 'Compress idle time' }).click();
   await expectAccessible(page);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from '../fixtures.ts';
-import { holdBack, openPage, openRun, seek } from '../in-page.ts';
+import { holdRequests, openPage, openRun, seek } from '../in-page.ts';
 import { openPanel } from '../journey.ts';
 
 test.beforeEach(async ({ page }) => {
@@ -10,7 +10,7 @@ test.beforeEach(async ({ page }) => {
 });
 
 test('SQL is run, answered in a table, and remembered', async ({ page }) => {
-  const letRead = await holdBack(page, '**/assets/parse-sql-*.js');
+  const letRead = await holdRequests(page, '**/assets/parse-sql-*.js');
   const box = page.getByRole('textbox', { name: 'SQL' });
   await box.fill('SELECT * FROM orders WHERE id = 1010');
   await box.press('Enter');

@@ -3,7 +3,7 @@ import { serializeScenarioFile } from '../../src/scenario/files/file.ts';
 import { DEFAULT_RUN, findPreset } from '../../src/scenario/presets.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { openPage } from '../in-page.ts';
-import { find } from '../journey.ts';
+import { selectBySearch } from '../journey.ts';
 
 const description = (page: Page) => page.getByRole('region', { name: 'Scenario description' });
 
@@ -35,7 +35,7 @@ test('a scenario from the menu or Search is described above the picture', async 
 
   await page.getByRole('button', { name: 'Simple view' }).click();
   await page.setViewportSize({ width: 390, height: 844 });
-  await find(page, rough.title);
+  await selectBySearch(page, rough.title);
   await expectDescribed(page, rough.says);
 });
 
@@ -46,7 +46,7 @@ test('a file’s own description is shown as plain text', async ({ page }) => {
     '',
   );
   const choosing = page.waitForEvent('filechooser');
-  await find(page, 'Open a scenario file');
+  await selectBySearch(page, 'Open a scenario file');
   const buffer = Buffer.from(file);
   await (await choosing).setFiles({ name: 'homework.json', mimeType: 'application/json', buffer });
   await expectDescribed(page, says);

@@ -1,7 +1,21 @@
 import type { Page } from '@playwright/test';
-import { expect, expectAccessible, soon, test } from '../fixtures.ts';
-import { momentOf, openPage, openRun, rest, seek, stateWhilePlaying } from '../in-page.ts';
-import { begin, captionRegion, expectViewBuilt, find, go, openPanel } from '../journey.ts';
+import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts';
+import {
+  openPage,
+  openRun,
+  readFingerprint,
+  readStateWhilePlaying,
+  seek,
+  waitUntilSettled,
+} from '../in-page.ts';
+import {
+  advanceMs,
+  captionRegion,
+  openPanel,
+  openWarmedUpRun,
+  selectBySearch,
+  waitForViewReady,
+} from '../journey.ts';
 
 // What the page says where there is nothing, too little or too much to show. Bad links, storage and clipboard: bad-input.spec.ts; too new a link
 // and offline: offline.spec.ts; print: print.spec.ts.
@@ -25,14 +39,14 @@ test('before anything has happened there are two ways to begin', async ({ page }
   await expectAccessible(page);
   await events.getByRole('button', { name: /^Start a steady workload/ }).click();
   await events.getByRole('button', { name: /^Write one/ }).click();
-  await go(page, 5);
+  await advanceMs(page, 5);
   await expect(events.getByRole('listitem').first()).toBeVisible();
 });
 
 test('nothing selected: a summary; a filter that matches nothing: a way out of it', async ({
   page,
 }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await expect(page.getByRole('heading', { name: 'Cluster volume' })).toBeVisible();
   await openPanel(page, 'Events');
   const filter = page.getByRole('searchbox', { name: 'Filter events' });
@@ -44,9 +58,9 @@ test('nothing selected: a summary; a filter that matches nothing: a way out of i
 });
 
 test('writes that wait say what they wait for, with a way out', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await crash(page, 'A1', 'B1', 'C1');
-  await go(page, 5);
+  await advanceMs(page, 5);
   const waits = captionRegion(page).getByText(
     /^Writes are blocked: the write quorum needs one more segment in PG \d\.$/,
   );
@@ -55,12 +69,12 @@ test('writes that wait say what they wait for, with a way out', async ({ page })
   await captionRegion(page)
     .getByRole('button', { name: /^Restart [ABC]1/ })
     .click();
-  await go(page, 2_000);
+  await advanceMs(page, 2_000);
   await expect(waits).toHaveCount(0);
 });
 
 test('fewer than three copies: how many records could be lost', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await crash(page, 'A1', 'A2', 'B1', 'B2');
   await expect(captionRegion(page)).toContainText(
     /^Writes are blocked: .* needs two more segments/,
@@ -70,7 +84,7 @@ test('fewer than three copies: how many records could be lost', async ({ page })
 });
 
 test('without any replica it says what failover would mean', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await crash(page, 'R1', 'R2');
   await expect(captionRegion(page)).toContainText(
     'Writes continue. No read replica is left.A failover would have to create a new instance, which takes longer.',
@@ -87,7 +101,7 @@ test('several adjusted settings are one notice, with what was adjusted in it', a
     config: { allocationLimit: 1e12, connections: 1e9 },
   };
   const chooser = page.waitForEvent('filechooser');
-  await find(page, 'Open a scenario file');
+  await selectBySearch(page, 'Open a scenario file');
   const buffer = Buffer.from(JSON.stringify(file));
   await (await chooser).setFiles({ name: 'x.json', mimeType: 'application/json', buffer });
   const notice = page.getByRole('alert').filter({ hasText: 'out of range' });
@@ -101,8 +115,8 @@ test('an engine that contradicts itself says so, with a report and two ways on',
   complaints,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await begin(page);
-  const before = await momentOf(page);
+  await openWarmedUpRun(page);
+  const before = await readFingerprint(page);
   // Chance is all that the engine asks of the machine: without it no message can be sent.
   await page.evaluate(() => {
     Object.assign(window, { imul: Math.imul });
@@ -123,7 +137,7 @@ test('an engine that contradicts itself says so, with a report and two ways on',
   expect(report).toMatch(/VDL above VCL[\s\S]*#v1\.[\s\S]*State hash \w+[\s\S]*first-write/);
   await card.getByRole('button', { name: 'Step back' }).click();
   await expect(card).toHaveCount(0);
-  expect((await momentOf(page)).position.timeUs).toBeLessThanOrEqual(
+  expect((await readFingerprint(page)).position.timeUs).toBeLessThanOrEqual(
     before.position.timeUs + 100_000,
   );
   // The checker runs the same engine a second time, and meets the same.
@@ -135,7 +149,7 @@ test('a view that fails shows its card, while playback and everything else go on
   page,
   complaints,
 }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await tab(page, 'Log').click();
   await expect(page.getByRole('group', { name: /^Log/ })).toBeVisible();
   await page.evaluate(() => {
@@ -149,9 +163,9 @@ test('a view that fails shows its card, while playback and everything else go on
   await page.evaluate(() => window.redoscope!.play(50_000));
   const card = page.getByRole('alert').filter({ hasText: 'could not be drawn' });
   await expect(card).toBeVisible();
-  const { counters } = await stateWhilePlaying(page);
-  await soon
-    .poll(async () => (await stateWhilePlaying(page)).counters.commits)
+  const { counters } = await readStateWhilePlaying(page);
+  await expectEventually
+    .poll(async () => (await readStateWhilePlaying(page)).counters.commits)
     .toBeGreaterThan(counters.commits);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await expectAccessible(page);
@@ -172,7 +186,7 @@ test('a dialog that cannot be loaded says so, and the page goes on', async ({
   complaints,
 }) => {
   await page.route('**/assets/share-*.js', (route) => route.abort());
-  await begin(page);
+  await openWarmedUpRun(page);
   await page.keyboard.press('s');
   const notices = page.getByRole('region', { name: 'Notices' });
   await expect(notices).toContainText(
@@ -219,16 +233,16 @@ for (const name of ['Log', 'Space-time', 'Fleet'] as const) {
   test(`${name} is drawn again when a lost canvas comes back, and when it has room again`, async ({
     page,
   }) => {
-    await begin(page);
+    await openWarmedUpRun(page);
     await tab(page, name).click();
-    await expectViewBuilt(page);
+    await waitForViewReady(page);
     const canvases = page.locator('#stage canvas[data-surface]');
     await expect(canvases).toHaveCount(1);
     const picture = () =>
       canvases.evaluateAll((all) => all.map((each) => (each as HTMLCanvasElement).toDataURL()));
     await page.evaluate(() => document.fonts.ready);
     await page.mouse.move(0, 0);
-    await rest(page);
+    await waitUntilSettled(page);
     const before = await picture();
     await canvases.evaluateAll((all) => {
       for (const each of all as HTMLCanvasElement[]) {
@@ -245,7 +259,7 @@ for (const name of ['Log', 'Space-time', 'Fleet'] as const) {
     await page.evaluate(() => {
       document.getElementById('root')!.style.display = 'none';
     });
-    await rest(page);
+    await waitUntilSettled(page);
     await seek(page, 505_000);
     await seek(page, 500_000);
     await page.evaluate(() => {

@@ -1,7 +1,7 @@
 import { expect, test } from '../fixtures.ts';
 import { holdTimers } from '../hold-timers.ts';
-import { openPage, rest, seek } from '../in-page.ts';
-import { moreOfVolume } from '../journey.ts';
+import { openPage, seek, waitUntilSettled } from '../in-page.ts';
+import { expandVolumeDetails } from '../journey.ts';
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -32,7 +32,7 @@ test('without colours of its own the page still tells states apart', async ({ pa
   await page.emulateMedia({ forcedColors: 'active' });
   await openPage(page);
   await seek(page, 1_120);
-  const looks = (await moreOfVolume(page))
+  const looks = (await expandVolumeDetails(page))
     .getByRole('group', { name: 'Write quorum of PG 0' })
     .getByRole('listitem')
     .evaluateAll((slots) =>
@@ -72,7 +72,7 @@ test.describe('by touch', () => {
     context,
   }) => {
     await openPage(page);
-    await rest(page);
+    await waitUntilSettled(page);
     const box = await page.getByRole('button', { name: /^Storage node B2/ }).boundingBox();
     const touchPoints = [{ x: box!.x + 12, y: box!.y + 10 }];
     const browser = await context.newCDPSession(page);

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { atRest, stateOf } from '../in-page.ts';
-import { begin, openPanel } from '../journey.ts';
+import { evaluateWhenSettled, readState } from '../in-page.ts';
+import { openPanel, openWarmedUpRun } from '../journey.ts';
 
-test.beforeEach(({ page }) => begin(page));
+test.beforeEach(({ page }) => openWarmedUpRun(page));
 
 const palette = 'Search';
 
@@ -52,7 +52,7 @@ test('a node, a record and a moment are places to go', async ({ page }) => {
   await expect(inspector.getByRole('heading', { name: /1,?002/ })).toBeVisible();
   await type(page, 'g', '100.5 ms');
   await page.keyboard.press('Enter');
-  expect((await stateOf(page)).timeUs).toBe(100_500);
+  expect((await readState(page)).timeUs).toBe(100_500);
 });
 
 test('nothing found says what could be typed', async ({ page }) => {
@@ -108,7 +108,7 @@ test('words that people type lead to a page from the log, a view, a chapter and 
 test('a fault that is highlighted says what it would do, and nothing is done by that', async ({
   page,
 }) => {
-  const hash = () => atRest(page, () => window.redoscope!.hash());
+  const hash = () => evaluateWhenSettled(page, () => window.redoscope!.hash());
   const before = await hash();
   await type(page, 'Control+k', 'kill b2');
   const dialog = page.getByRole('dialog', { name: palette });

@@ -1,6 +1,6 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { atRest, momentOf, openPage, pressInTurn, seek } from '../in-page.ts';
-import { find, openPanel } from '../journey.ts';
+import { evaluateWhenSettled, openPage, pressKeys, readFingerprint, seek } from '../in-page.ts';
+import { openPanel, selectBySearch } from '../journey.ts';
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -10,7 +10,7 @@ test.beforeEach(async ({ page }) => {
 test('stepping tells what happened, and why, by which rule, from where', async ({ page }) => {
   await openPanel(page, 'Events');
   await page.keyboard.press('w');
-  await pressInTurn(page, ']', ']', ']', ']');
+  await pressKeys(page, ']', ']', ']', ']');
   const events = page.getByRole('complementary', { name: 'Events' });
   await events.getByRole('button', { name: /^Why:/ }).last().click();
   for (const field of ['Why', 'Protocol rule', 'Source']) {
@@ -21,12 +21,12 @@ test('stepping tells what happened, and why, by which rule, from where', async (
 test('a press on an event goes there, and the next one tells why', async ({ page }) => {
   await openPanel(page, 'Events');
   await page.keyboard.press('w');
-  await pressInTurn(page, ']', ']', ']', ']');
+  await pressKeys(page, ']', ']', ']', ']');
   const list = page.getByRole('group', { name: 'Event list' });
   const first = list.getByRole('listitem').first().getByRole('button').first();
-  const { position } = await momentOf(page);
+  const { position } = await readFingerprint(page);
   await first.click();
-  expect((await momentOf(page)).position.timeUs).toBeLessThan(position.timeUs);
+  expect((await readFingerprint(page)).position.timeUs).toBeLessThan(position.timeUs);
   await expect(list.getByText('Protocol rule', { exact: true })).toHaveCount(0);
   await first.click();
   await expect(list.getByText('Protocol rule', { exact: true })).toBeVisible();
@@ -49,10 +49,10 @@ test('what else events can be chosen by comes with the line to filter by, and st
 });
 
 test('a step forward and a step back lead to the same place', async ({ page }) => {
-  const hash = () => atRest(page, () => window.redoscope!.hash());
-  await pressInTurn(page, ']', ']', ']');
+  const hash = () => evaluateWhenSettled(page, () => window.redoscope!.hash());
+  await pressKeys(page, ']', ']', ']');
   const before = await hash();
-  await pressInTurn(page, '.', ',');
+  await pressKeys(page, '.', ',');
   expect(await hash()).toBe(before);
 });
 
@@ -94,7 +94,7 @@ test('the timeline is a slider that speaks', async ({ page }) => {
 test('one write is followed through its stages', async ({ page }) => {
   await page.keyboard.press('w');
   await page.keyboard.press('}');
-  await find(page, 'Follow one write');
+  await selectBySearch(page, 'Follow one write');
   const strip = page.getByRole('region', { name: /^Following transaction/ });
   await expect(
     strip.getByRole('button', { name: /^The writer acknowledges the commit/ }),
@@ -116,7 +116,7 @@ test('the help lists keys from the registry and gives focus back', async ({ page
 });
 
 test('single keys can be switched off', async ({ page }) => {
-  await find(page, 'Settings');
+  await selectBySearch(page, 'Settings');
   await expectAccessible(page);
   await page.getByLabel('Single-key shortcuts').uncheck();
   await page.keyboard.press('Escape');
@@ -126,8 +126,8 @@ test('single keys can be switched off', async ({ page }) => {
 
 test('the link of this moment opens at this moment', async ({ page, context }) => {
   await page.getByRole('button', { name: 'Kill B2', exact: true }).click();
-  await pressInTurn(page, ']', ']', ']');
-  const moment = await atRest(page, () => window.redoscope!.hash());
+  await pressKeys(page, ']', ']', ']');
+  const moment = await evaluateWhenSettled(page, () => window.redoscope!.hash());
   await page.keyboard.press('s');
   const dialog = page.getByRole('dialog', { name: 'Share' });
   await expect(dialog).toBeVisible();
@@ -136,7 +136,7 @@ test('the link of this moment opens at this moment', async ({ page, context }) =
   const other = await context.newPage();
   await other.goto(link);
   await expect(other.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  expect(await atRest(other, () => window.redoscope!.hash())).toBe(moment);
+  expect(await evaluateWhenSettled(other, () => window.redoscope!.hash())).toBe(moment);
 });
 
 test('a damaged link says what is wrong and offers a way on', async ({ page }) => {
@@ -150,7 +150,7 @@ test('a damaged link says what is wrong and offers a way on', async ({ page }) =
 
 test('a file that is no scenario is refused in words', async ({ page }) => {
   const chooser = page.waitForEvent('filechooser');
-  await find(page, 'Open a scenario file');
+  await selectBySearch(page, 'Open a scenario file');
   await (await chooser).setFiles({
     name: 'holiday.json',
     mimeType: 'application/json',

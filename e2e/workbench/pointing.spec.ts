@@ -1,8 +1,22 @@
 import type { Page } from '@playwright/test';
 import { VIEW_TABS } from '../../src/app/store/views.ts';
 import { expect, test } from '../fixtures.ts';
-import { atRest, openPage, openRun, pressInTurn, rest, stateOf } from '../in-page.ts';
-import { begin, captionRegion, expectViewBuilt, find, onStage, openPanel } from '../journey.ts';
+import {
+  evaluateWhenSettled,
+  openPage,
+  openRun,
+  pressKeys,
+  readState,
+  waitUntilSettled,
+} from '../in-page.ts';
+import {
+  captionRegion,
+  clusterButton,
+  openPanel,
+  openWarmedUpRun,
+  selectBySearch,
+  waitForViewReady,
+} from '../journey.ts';
 
 /** What can be pressed and is smaller than it should be. */
 const smallerThan = (page: Page, minPx: number) =>
@@ -38,7 +52,7 @@ async function throughViews(page: Page, check: (view: string) => Promise<void>):
   for (const [i, { id, title }] of VIEW_TABS.entries()) {
     await page.keyboard.press(String(i + 1));
     await expect(page.locator(`#views-${id}-panel`)).toBeVisible();
-    await expectViewBuilt(page);
+    await waitForViewReady(page);
     await check(title);
   }
 }
@@ -65,10 +79,10 @@ test.describe('under a finger', () => {
   test('a phone gives its stage the room, and every node a finger’s width', async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openPage(page);
-    await rest(page);
+    await waitUntilSettled(page);
     const stage = await page.getByRole('main', { name: 'Main view' }).boundingBox();
     expect(stage!.height).toBeGreaterThanOrEqual(400);
-    const nodes = onStage(page, /^Storage node/);
+    const nodes = clusterButton(page, /^Storage node/);
     expect(await nodes.count()).toBe(6);
     for (const box of await Promise.all((await nodes.all()).map((node) => node.boundingBox()))) {
       expect(box!.width).toBeGreaterThanOrEqual(44);
@@ -84,7 +98,7 @@ const scaleOf = (page: Page) =>
     .evaluate((grid) => new DOMMatrix(getComputedStyle(grid).transform).a);
 
 test('a bare wheel is the page’s, with Control it brings the stage close', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   const stage = (await page.getByRole('grid', { name: 'Cluster' }).boundingBox())!;
   await page.mouse.move(stage.x + stage.width / 2, stage.y + stage.height / 2);
   const taken = (ctrlKey: boolean) =>
@@ -101,7 +115,7 @@ test('a bare wheel is the page’s, with Control it brings the stage close', asy
       ctrlKey,
     );
   expect(await taken(false)).toBe(false);
-  await rest(page);
+  await waitUntilSettled(page);
   expect(await scaleOf(page)).toBe(1);
   await page.keyboard.down('Control');
   await page.mouse.wheel(0, -200);
@@ -117,14 +131,14 @@ test('a bare wheel is the page’s, with Control it brings the stage close', asy
 });
 
 test('keys bring what is selected close, and show all again', async ({ page }) => {
-  await begin(page);
-  const before = (await onStage(page, /^Storage node B2/).boundingBox())!;
-  await onStage(page, /^Storage node B2/).focus();
+  await openWarmedUpRun(page);
+  const before = (await clusterButton(page, /^Storage node B2/).boundingBox())!;
+  await clusterButton(page, /^Storage node B2/).focus();
   await page.keyboard.press('Enter');
   await page.keyboard.press('f');
   await expect.poll(() => scaleOf(page)).toBeGreaterThan(2);
-  await rest(page);
-  const close = (await onStage(page, /^Storage node B2/).boundingBox())!;
+  await waitUntilSettled(page);
+  const close = (await clusterButton(page, /^Storage node B2/).boundingBox())!;
   expect(close.width).toBeGreaterThan(2 * before.width);
   const stage = (await page.getByRole('main', { name: 'Main view' }).boundingBox())!;
   expect(close.x).toBeGreaterThanOrEqual(stage.x);
@@ -136,14 +150,14 @@ test('keys bring what is selected close, and show all again', async ({ page }) =
   await page.keyboard.press('-');
   await expect.poll(() => scaleOf(page)).toBe(1);
   // Closer to what is selected, or else to the writer's quorum: the middle has nothing but wires.
-  await pressInTurn(page, '+', '+');
-  await expect(onStage(page, /^Storage node B2/)).toBeInViewport({ ratio: 1 });
-  await pressInTurn(page, '0', 'Escape', '+', '+');
-  await expect(onStage(page, /^Writer/)).toBeInViewport();
+  await pressKeys(page, '+', '+');
+  await expect(clusterButton(page, /^Storage node B2/)).toBeInViewport({ ratio: 1 });
+  await pressKeys(page, '0', 'Escape', '+', '+');
+  await expect(clusterButton(page, /^Writer/)).toBeInViewport();
 });
 
 test('kill mode shows itself, kills by a click, and Esc leaves it', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   const invitation = captionRegion(page).getByText('Click a node, instance, or AZ to kill it.');
   await page.keyboard.press('x');
   await expect(invitation).toBeVisible();
@@ -153,33 +167,33 @@ test('kill mode shows itself, kills by a click, and Esc leaves it', async ({ pag
   await page.keyboard.press('x');
   await expect(page.getByRole('tab', { name: 'Cluster' })).toHaveAttribute('aria-selected', 'true');
   await expect(invitation).toBeVisible();
-  await onStage(page, /^Storage node B2, healthy/).click({ position: { x: 20, y: 8 } });
-  await expect(onStage(page, /^Storage node B2, down/)).toBeVisible();
+  await clusterButton(page, /^Storage node B2, healthy/).click({ position: { x: 20, y: 8 } });
+  await expect(clusterButton(page, /^Storage node B2, down/)).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(invitation).toBeHidden();
-  await onStage(page, /^Storage node A1, healthy/).click({ position: { x: 20, y: 8 } });
-  await expect(onStage(page, /^Storage node A1, healthy/)).toBeVisible();
-  expect((await stateOf(page)).hosts.filter(({ state }) => state === 'down')).toHaveLength(1);
+  await clusterButton(page, /^Storage node A1, healthy/).click({ position: { x: 20, y: 8 } });
+  await expect(clusterButton(page, /^Storage node A1, healthy/)).toBeVisible();
+  expect((await readState(page)).hosts.filter(({ state }) => state === 'down')).toHaveLength(1);
 });
 
 test('what is typed into a field is text, and a key switched off does nothing', async ({
   page,
 }) => {
-  await begin(page);
-  await onStage(page, /^Storage node B2/).focus();
+  await openWarmedUpRun(page);
+  await clusterButton(page, /^Storage node B2/).focus();
   await page.keyboard.press('Enter');
   await openPanel(page, 'Events');
   await page.getByRole('searchbox', { name: 'Filter events' }).focus();
-  const acts = () => atRest(page, () => window.redoscope!.run().interventions);
-  const before = await atRest(page, () => window.redoscope!.hash());
+  const acts = () => evaluateWhenSettled(page, () => window.redoscope!.run().interventions);
+  const before = await evaluateWhenSettled(page, () => window.redoscope!.hash());
   await page.keyboard.type('xzdiwrbu');
   expect(await acts()).toHaveLength(0);
-  expect(await atRest(page, () => window.redoscope!.hash())).toBe(before);
+  expect(await evaluateWhenSettled(page, () => window.redoscope!.hash())).toBe(before);
 
-  await find(page, 'Settings');
+  await selectBySearch(page, 'Settings');
   await page.getByLabel('Single-key shortcuts').uncheck();
   await page.keyboard.press('Escape');
-  await onStage(page, /^Storage node B2/).focus();
+  await clusterButton(page, /^Storage node B2/).focus();
   for (const key of ['x', 'z', 'd', 'i', 'w', 'r', 'b', 'k', 'l', '.', ']', '2', '?', 's', 'g'])
     await page.keyboard.press(key);
   expect(await acts()).toHaveLength(0);
@@ -188,7 +202,7 @@ test('what is typed into a field is text, and a key switched off does nothing', 
 });
 
 test('whatever the help lists is found by its name, also by pointer', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   await openRun(page, 'first-write');
   await page.keyboard.press('?');
   const help = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
@@ -201,7 +215,7 @@ test('whatever the help lists is found by its name, also by pointer', async ({ p
   const missing: string[] = [];
   for (const title of listed) {
     await palette.getByRole('combobox').fill(title);
-    await rest(page);
+    await waitUntilSettled(page);
     const offered = await palette.getByRole('option').allTextContents();
     if (!offered.some((each) => each.startsWith(title))) missing.push(title);
   }

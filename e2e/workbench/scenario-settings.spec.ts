@@ -1,14 +1,14 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { atRest, openPage, seek, stateOf } from '../in-page.ts';
-import { captionRegion, find } from '../journey.ts';
+import { evaluateWhenSettled, openPage, readState, seek } from '../in-page.ts';
+import { captionRegion, selectBySearch } from '../journey.ts';
 
 const dialog = (page: Page) => page.getByRole('dialog', { name: 'Scenario settings' });
 const applyButton = (page: Page) => dialog(page).getByRole('button', { name: 'Apply and restart' });
-const runOf = (page: Page) => atRest(page, () => window.redoscope!.run());
+const runOf = (page: Page) => evaluateWhenSettled(page, () => window.redoscope!.run());
 
 async function openDialog(page: Page): Promise<void> {
-  await find(page, 'Scenario settings');
+  await selectBySearch(page, 'Scenario settings');
   await expect(dialog(page)).toBeVisible();
 }
 
@@ -53,7 +53,7 @@ test('what is changed begins the run anew, travels by link, and can be taken bac
   const undo = captionRegion(page).getByRole('button', { name: 'Undo' });
   await undo.hover();
 
-  const { run, time, url } = await atRest(page, () => {
+  const { run, time, url } = await evaluateWhenSettled(page, () => {
     const { run, time, url } = window.redoscope!;
     return { run: run(), time: time(), url: url() };
   });
@@ -65,7 +65,7 @@ test('what is changed begins the run anew, travels by link, and can be taken bac
     lossPpm: 5_000,
     mutations: ['silent-gossip'],
   });
-  const { instances } = await stateOf(page);
+  const { instances } = await readState(page);
   expect(instances.filter(({ role }) => role === 'replica')).toHaveLength(4);
   const there = await elsewhere(url);
   expect(await runOf(there)).toEqual(run);

@@ -1,9 +1,9 @@
 import { expect, test } from '../fixtures.ts';
-import { atRest, openPage, rest } from '../in-page.ts';
-import { begin, captionRegion, go, openPanel } from '../journey.ts';
-import { SIZES } from '../sizes.ts';
+import { evaluateWhenSettled, openPage, waitUntilSettled } from '../in-page.ts';
+import { advanceMs, captionRegion, openPanel, openWarmedUpRun } from '../journey.ts';
+import { VIEWPORT_SIZES } from '../sizes.ts';
 
-for (const [width, height] of SIZES) {
+for (const [width, height] of VIEWPORT_SIZES) {
   for (const colorScheme of ['light', 'dark'] as const) {
     test(`nothing overflows, and picture, sentence, play and share are in sight at ${width}×${height}, ${colorScheme}`, async ({
       page,
@@ -11,7 +11,7 @@ for (const [width, height] of SIZES) {
       await page.setViewportSize({ width, height });
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
       await openPage(page);
-      const scroll = await atRest(page, () => document.documentElement.scrollWidth);
+      const scroll = await evaluateWhenSettled(page, () => document.documentElement.scrollWidth);
       expect(scroll).toBeLessThanOrEqual(width);
       for (const name of ['Play', 'Share']) {
         const button = page.getByRole('button', { name, exact: true });
@@ -36,18 +36,18 @@ test('a phone gives its stage the room', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
-  await rest(page);
+  await waitUntilSettled(page);
   const drawing = page.getByRole('grid', { name: 'Cluster' });
   const { width, height } = (await drawing.boundingBox())!;
   expect(width).toBe(390);
   expect(height).toBeGreaterThan(480);
   // A panel takes the place of time, and leaves picture and sentence in sight.
   await openPanel(page, 'Inspect');
-  await rest(page);
+  await waitUntilSettled(page);
   expect((await drawing.boundingBox())!.height).toBeGreaterThan(360);
   await expect(captionRegion(page)).toBeInViewport({ ratio: 1 });
   await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'B1' }));
-  await go(page, 100);
+  await advanceMs(page, 100);
   const helps = captionRegion(page).getByRole('button', { name: 'Restart B1' });
   await expect(helps).toBeInViewport({ ratio: 1 });
   await helps.click({ trial: true });
@@ -65,7 +65,7 @@ for (const [width, height] of [
       .getByRole('grid', { name: 'Cluster' })
       .getByRole('button', { name: /^(Writer|Replica|Storage node)/ });
     await expect(machines).toHaveCount(9);
-    await rest(page);
+    await waitUntilSettled(page);
     const boxes = await machines.evaluateAll((all) =>
       all.map((each) => {
         const { left, top, right, bottom } = each.getBoundingClientRect();
@@ -91,15 +91,15 @@ for (const [width, height] of [
     page,
   }) => {
     await page.setViewportSize({ width, height });
-    await begin(page);
+    await openWarmedUpRun(page);
     await page.evaluate(async () => {
       for (const target of ['A1', 'B1', 'C1'])
         await window.redoscope!.intervene({ op: 'crash', target });
     });
-    await go(page, 200);
+    await advanceMs(page, 200);
     const restore = captionRegion(page).getByRole('button', { name: 'Restart A1' });
     await expect(restore).toBeVisible();
-    await rest(page);
+    await waitUntilSettled(page);
     const own = await restore.boundingBox();
     const words = captionRegion(page).getByText(/^Writes are blocked: .* needs one more segment/);
     const line = await words.boundingBox();
@@ -121,7 +121,10 @@ for (const [width, height] of [
     page,
   }) => {
     await page.setViewportSize({ width, height });
-    await begin(page, { id: 'first-write', config: { workload: { perSecond: 20 }, groups: 4 } });
+    await openWarmedUpRun(page, {
+      id: 'first-write',
+      config: { workload: { perSecond: 20 }, groups: 4 },
+    });
     const drawing = page.getByRole('grid', { name: 'Cluster' });
     const before = await drawing.boundingBox();
     await page.evaluate(async () => {
@@ -130,9 +133,9 @@ for (const [width, height] of [
       await window.redoscope!.intervene({ op: 'crash', target: 'W' });
     });
     // The failover has begun, and the repair is not finished.
-    await go(page, 8_000);
+    await advanceMs(page, 8_000);
     await expect(captionRegion(page)).toContainText(/^R1 cannot recover yet: .* in PG \d/);
-    await rest(page);
+    await waitUntilSettled(page);
     expect(await drawing.boundingBox()).toEqual(before);
   });
 }
@@ -151,7 +154,7 @@ test('on a small screen the first two actions of whatever is selected are in sig
   page,
 }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
-  await begin(page);
+  await openWarmedUpRun(page);
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   const actions = inspector.getByRole('group', { name: 'Actions' }).getByRole('button');
   for (const [typed, heading] of KINDS) {
@@ -197,7 +200,7 @@ test('zoomed to 200 %, F6 still leads to every region, and nothing is lost', asy
   for (let i = 0; i < 8; i++) {
     await page.keyboard.press('F6');
     regions.add(
-      await atRest(page, () => {
+      await evaluateWhenSettled(page, () => {
         const region = document.activeElement?.closest(
           '[id][aria-label]:is(main, aside, section, header)',
         );
@@ -211,10 +214,13 @@ test('zoomed to 200 %, F6 still leads to every region, and nothing is lost', asy
   }
   for (const name of ['Main view', 'Caption', 'Panels', 'Playback'])
     expect([...regions]).toContain(name);
-  await rest(page);
+  await waitUntilSettled(page);
   for (const name of ['Inspect', 'SQL', 'Events', 'Story'])
     await expect(page.getByRole('tab', { name, exact: true })).toBeVisible();
-  const wide = await atRest(page, () => document.documentElement.scrollWidth - innerWidth);
+  const wide = await evaluateWhenSettled(
+    page,
+    () => document.documentElement.scrollWidth - innerWidth,
+  );
   expect(wide).toBeLessThanOrEqual(0);
 });
 
@@ -222,7 +228,7 @@ test('a ring of focus leaves the letters of a tab whole, and figures stand apart
   page,
 }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
-  await begin(page);
+  await openWarmedUpRun(page);
   /** What lies between the words of each element and its left edge. */
   const room = (elements: readonly Element[]) =>
     elements.map((element) => {

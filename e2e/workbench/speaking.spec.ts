@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
 import { openPage, openRun } from '../in-page.ts';
-import { begin, go, onStage, press } from '../journey.ts';
+import { advanceMs, clusterButton, openWarmedUpRun, selectAndPressKey } from '../journey.ts';
 
 /** Everything the status region says from now on, as it is said. */
 async function listen(page: Page): Promise<() => Promise<readonly string[]>> {
@@ -19,8 +19,8 @@ async function listen(page: Page): Promise<() => Promise<readonly string[]>> {
 test('the grid over the stage names what is drawn, how it is and what it holds', async ({
   page,
 }) => {
-  await begin(page, { id: 'one-group', config: { workload: { perSecond: 20 } } });
-  await press(page, /^Storage node C1/, 'x');
+  await openWarmedUpRun(page, { id: 'one-group', config: { workload: { perSecond: 20 } } });
+  await selectAndPressKey(page, /^Storage node C1/, 'x');
   await expect(page.getByRole('grid', { name: 'Cluster' })).toMatchAriaSnapshot(`
     - grid "Cluster":
       - row:
@@ -44,7 +44,7 @@ test('the grid over the stage names what is drawn, how it is and what it holds',
     /^Storage node A1, healthy, holds PG 0 slot a$/,
     /^Storage node C1, down, holds PG 0 slot e/,
   ])
-    await expect(onStage(page, name)).toHaveCount(1);
+    await expect(clusterButton(page, name)).toHaveCount(1);
 });
 
 test('while it plays, steady traffic is summed up now and then', async ({ page }) => {
@@ -62,7 +62,7 @@ test('while it plays, steady traffic is summed up now and then', async ({ page }
 });
 
 test('while it is stepped, every step is told once', async ({ page }) => {
-  await begin(page);
+  await openWarmedUpRun(page);
   const said = await listen(page);
   for (let step = 1; step <= 4; step++) {
     await page.keyboard.press(']');
@@ -72,10 +72,10 @@ test('while it is stepped, every step is told once', async ({ page }) => {
 });
 
 test('the status names every node that is down, and whether writes continue', async ({ page }) => {
-  await begin(page, 'one-group' as unknown as object);
-  await press(page, /^Storage node B1/, 'x');
-  await press(page, /^Storage node C2/, 'x');
-  await go(page, 20);
+  await openWarmedUpRun(page, 'one-group' as unknown as object);
+  await selectAndPressKey(page, /^Storage node B1/, 'x');
+  await selectAndPressKey(page, /^Storage node C2/, 'x');
+  await advanceMs(page, 20);
   const said = await listen(page);
   await page.keyboard.press('n');
   await expect.poll(async () => (await said()).at(-1)).toMatch(/B1.*C2/);
@@ -102,11 +102,11 @@ test('every dialog gives focus back to what opened it', async ({ page }) => {
     await expect(page.getByRole('dialog')).toHaveCount(0);
     await expect(search).toBeFocused();
   }
-  await onStage(page, /^Storage node B2/).focus();
+  await clusterButton(page, /^Storage node B2/).focus();
   for (const key of ['?', 's', 'Control+k']) {
     await page.keyboard.press(key);
     await expect(page.getByRole('dialog')).toBeVisible();
     await page.keyboard.press('Escape');
-    await expect(onStage(page, /^Storage node B2/)).toBeFocused();
+    await expect(clusterButton(page, /^Storage node B2/)).toBeFocused();
   }
 });

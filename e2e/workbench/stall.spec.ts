@@ -2,7 +2,7 @@ import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import { scheduleForSeed } from '../../src/verify/fuzz/batch.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { momentOf, openPage } from '../in-page.ts';
+import { openPage, readFingerprint } from '../in-page.ts';
 
 test('a stalled run pauses with a message, and the page stays usable', async ({ page }) => {
   const task = { faults: 'reading', mutations: ['2017-eviction-as-printed'], engine: 6 } as const;
@@ -13,10 +13,10 @@ test('a stalled run pauses with a message, and the page stays usable', async ({ 
   const card = page.getByRole('alert').filter({ hasText: 'stopped making progress' });
   await expect(card).toContainText('The run with seed 207 stopped making progress at 45.052 ms');
   await expectAccessible(page);
-  const { position } = await momentOf(page);
+  const { position } = await readFingerprint(page);
   expect(position.timeUs).toBe(45_042);
   await expect(page.getByText('45.042 ms').first()).toBeVisible();
   await card.getByRole('button', { name: 'Step back' }).click();
   await expect(card).toHaveCount(0);
-  expect((await momentOf(page)).position.timeUs).toBeLessThan(position.timeUs);
+  expect((await readFingerprint(page)).position.timeUs).toBeLessThan(position.timeUs);
 });

@@ -1,6 +1,6 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { stateOf } from '../in-page.ts';
-import { begin, find, go, onStage } from '../journey.ts';
+import { readState } from '../in-page.ts';
+import { advanceMs, clusterButton, openWarmedUpRun, selectBySearch } from '../journey.ts';
 
 const chartTab = (page: import('@playwright/test').Page) =>
   page.getByRole('tab', { name: 'Statechart' });
@@ -8,8 +8,8 @@ const chartTab = (page: import('@playwright/test').Page) =>
 test('a storage node’s chart is lit where it stands, and what it takes from a person can be pressed', async ({
   page,
 }) => {
-  await begin(page);
-  await onStage(page, /^Storage node B2/).focus();
+  await openWarmedUpRun(page);
+  await clusterButton(page, /^Storage node B2/).focus();
   await page.keyboard.press('Enter');
   await chartTab(page).click();
   const chart = page.getByRole('tree', { name: 'Statechart of B2' });
@@ -28,15 +28,15 @@ test('a storage node’s chart is lit where it stands, and what it takes from a 
   await expect(state(/^down \(current state\): restart leads to restarting/)).toBeVisible();
   await expect(page.getByText(/^Last eventkill from the user at .*: up → down$/)).toBeVisible();
   await expect(actions.getByRole('button')).toHaveText([/^restart/, /^destroy/]);
-  expect((await stateOf(page)).hosts.find(({ id }) => id === 'B2')?.state).toBe('down');
+  expect((await readState(page)).hosts.find(({ id }) => id === 'B2')?.state).toBe('down');
   // Before it was crashed it stood where it stood then.
   await page.evaluate(() => window.redoscope!.seek(100_000));
   await expect(state(/^up \(current state\)/)).toBeVisible();
 });
 
 test('the chart is gone through by key, and the whole of it is shown large', async ({ page }) => {
-  await begin(page);
-  await onStage(page, /^Writer/).focus();
+  await openWarmedUpRun(page);
+  await clusterButton(page, /^Writer/).focus();
   await page.keyboard.press('Enter');
   await chartTab(page).click();
   const chart = page.getByRole('tree', { name: 'Statechart of Writer' });
@@ -66,8 +66,8 @@ test('the chart is gone through by key, and the whole of it is shown large', asy
 test('whatever has a machine of its own has its chart, which stays open from one to the next', async ({
   page,
 }) => {
-  await begin(page);
-  await find(page, 'R1');
+  await openWarmedUpRun(page);
+  await selectBySearch(page, 'R1');
   await chartTab(page).click();
   for (const [name, lit] of [
     ['R1', /^following \(current state\)/],
@@ -75,14 +75,14 @@ test('whatever has a machine of its own has its chart, which stays open from one
     ['Control plane', /^available \(current state\)/],
     ['S3', /^available \(current state\)/],
   ] as const) {
-    await find(page, name);
+    await selectBySearch(page, name);
     await expect(page.getByRole('treeitem', { name: lit })).toBeVisible();
   }
 });
 
 test('the menu on the stage leads to the statechart of a machine', async ({ page }) => {
-  await begin(page);
-  await onStage(page, /^Storage node B2/).focus();
+  await openWarmedUpRun(page);
+  await clusterButton(page, /^Storage node B2/).focus();
   await page.keyboard.press('m');
   const item = page.getByRole('menuitem', { name: /^Show statechart/ });
   await item.click();
@@ -91,8 +91,8 @@ test('the menu on the stage leads to the statechart of a machine', async ({ page
   // Also of what is selected already, and whatever is looked at of it.
   await page.getByRole('tab', { name: 'Details', exact: true }).click();
   await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'B2' }));
-  await go(page, 1);
-  await onStage(page, /^Storage node B2/).focus();
+  await advanceMs(page, 1);
+  await clusterButton(page, /^Storage node B2/).focus();
   await page.keyboard.press('m');
   await item.click();
   await expect(chartTab(page)).toHaveAttribute('aria-selected', 'true');

@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, expectAccessibleInBothThemes, test } from '../fixtures.ts';
-import { atRest, letPass, openPage } from '../in-page.ts';
-import { find, openPanel } from '../journey.ts';
-import { SIZES } from '../sizes.ts';
+import { advanceUs, evaluateWhenSettled, openPage } from '../in-page.ts';
+import { openPanel, selectBySearch } from '../journey.ts';
+import { VIEWPORT_SIZES } from '../sizes.ts';
 import { runSql, sqlResult } from '../sql.ts';
 
 /** Colours depend on the theme and not on the size: the second theme is looked at where the layouts differ most. */
@@ -11,7 +11,7 @@ const IN_BOTH_THEMES: readonly number[] = [1440, 390];
 const STATEMENT = "INSERT INTO orders VALUES (123, 'book')";
 
 async function openDialog(page: Page, name: string): Promise<void> {
-  await find(page, name);
+  await selectBySearch(page, name);
   await expect(page.getByRole('dialog', { name })).toBeVisible();
 }
 
@@ -36,7 +36,7 @@ const STATES: readonly (readonly [name: string, reach: (page: Page) => Promise<v
   [
     'an event explained',
     async (page) => {
-      await letPass(page, 3_000);
+      await advanceUs(page, 3_000);
       await openPanel(page, 'Events');
       await page.getByRole('button', { name: /^Why:/ }).first().click();
       await expect(page.getByText('Protocol rule', { exact: true })).toBeVisible();
@@ -66,7 +66,7 @@ const DIALOGS: typeof STATES = [
 
 /** What is set in letters of less than 13 px. */
 const tiny = (page: Page): Promise<readonly string[]> =>
-  atRest(page, () => {
+  evaluateWhenSettled(page, () => {
     const found: string[] = [];
     const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
     while (texts.nextNode()) {
@@ -79,14 +79,17 @@ const tiny = (page: Page): Promise<readonly string[]> =>
 
 /** Nothing wider than the page, and nothing that somebody cannot read or reach. */
 async function expectInNobodysWay(page: Page, width: number): Promise<void> {
-  const wide = await atRest(page, () => document.documentElement.scrollWidth - innerWidth);
+  const wide = await evaluateWhenSettled(
+    page,
+    () => document.documentElement.scrollWidth - innerWidth,
+  );
   expect(wide).toBeLessThanOrEqual(0);
   expect(await tiny(page)).toEqual([]);
   if (IN_BOTH_THEMES.includes(width)) await expectAccessibleInBothThemes(page);
   else await expectAccessible(page);
 }
 
-for (const [width, height] of SIZES) {
+for (const [width, height] of VIEWPORT_SIZES) {
   test(`nothing stands in anybody's way in any state at ${width}×${height}`, async ({ page }) => {
     test.slow();
     await page.setViewportSize({ width, height });

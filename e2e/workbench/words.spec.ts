@@ -1,6 +1,6 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { openPage } from '../in-page.ts';
-import { find, moreOfVolume } from '../journey.ts';
+import { expandVolumeDetails, selectBySearch } from '../journey.ts';
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -8,7 +8,9 @@ test.beforeEach(async ({ page }) => {
 });
 
 test('a word shows its meaning while it is pointed at', async ({ page }) => {
-  const word = (await moreOfVolume(page)).getByRole('button', { name: /^Volume complete LSN/ });
+  const word = (await expandVolumeDetails(page)).getByRole('button', {
+    name: /^Volume complete LSN/,
+  });
   const meaning = page.getByRole('tooltip');
   await word.hover();
   await expect(meaning).toContainText('every redo record has reached its write quorum');
@@ -36,7 +38,7 @@ test('a word reached by keyboard shows its meaning, and Esc closes only that', a
 });
 
 test('all words are told in About', async ({ page }) => {
-  await find(page, 'About Redoscope');
+  await selectBySearch(page, 'About Redoscope');
   const about = page.getByRole('dialog', { name: 'About Redoscope' });
   await expect(about.getByText('Mini-transaction', { exact: false }).first()).toBeVisible();
   await expect(about.getByText('Truncation range').first()).toBeVisible();

@@ -1,8 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, FIRST_VISIT, test } from '../fixtures.ts';
-import { momentOf, openPage, rest, seek } from '../in-page.ts';
-import { controls, words } from '../in-sight.ts';
-import { find } from '../journey.ts';
+import { openPage, readFingerprint, seek, waitUntilSettled } from '../in-page.ts';
+import { countVisibleControls, countVisibleWords } from '../in-sight.ts';
+import { selectBySearch } from '../journey.ts';
 
 test.describe('on a first visit', () => {
   test.use(FIRST_VISIT);
@@ -18,9 +18,9 @@ test.describe('on a first visit', () => {
       await page.getByRole('button', { name: 'All tools' }).click();
       await expect(page.getByRole('grid', { name: 'Cluster' })).toBeVisible();
       await expect(page.getByRole('slider', { name: 'Time' })).toBeVisible();
-      await rest(page);
-      expect(await controls(page)).toBeLessThanOrEqual(46);
-      expect(await words(page)).toBeLessThanOrEqual(110);
+      await waitUntilSettled(page);
+      expect(await countVisibleControls(page)).toBeLessThanOrEqual(46);
+      expect(await countVisibleWords(page)).toBeLessThanOrEqual(110);
     });
   }
 });
@@ -194,13 +194,13 @@ test('a labeled Step button advances one key event at every size', async ({ page
     await page.setViewportSize({ width, height });
     await expect(step).toHaveText('Step');
     await expect(step).toBeInViewport({ ratio: 1 });
-    const before = await momentOf(page);
+    const before = await readFingerprint(page);
     await step.click();
-    const after = await momentOf(page);
+    const after = await readFingerprint(page);
     expect(after.position).not.toEqual(before.position);
     await seek(page, before.position);
     await page.keyboard.press(']');
-    expect(await momentOf(page)).toEqual(after);
+    expect(await readFingerprint(page)).toEqual(after);
   }
 });
 
@@ -208,7 +208,7 @@ test('on a phone, the playback buttons stay visible above a node’s sheet', asy
   await page.setViewportSize({ width: 390, height: 844 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
-  await find(page, 'B2');
+  await selectBySearch(page, 'B2');
   await expect(page.getByRole('heading', { name: 'B2' })).toBeInViewport();
   for (const name of ['Play', 'Step', 'Skip to what happens next'])
     await expect(page.getByRole('button', { name, exact: true })).toBeInViewport({ ratio: 1 });

@@ -7,40 +7,41 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { embedRows } from './embeds.ts';
-import { engineRows } from './engine.ts';
-import { withPage, workbenchRows } from './page.ts';
+import { benchmarkEmbeds } from './embeds.ts';
+import { benchmarkEngine } from './engine.ts';
+import { benchmarkWorkbench, withServedSite } from './page.ts';
 import { benchmarkLanding } from './simple.ts';
-import { printTable, type Row } from './table.ts';
-import { viewRows } from './views.ts';
+import { printTable, type ResultRow } from './table.ts';
+import { benchmarkViews } from './views.ts';
 
 const { values } = parseArgs({
   options: { only: { type: 'string' }, minutes: { type: 'string', default: '30' } },
 });
-const inBrowser = {
+const browserSuites = {
   simple: benchmarkLanding,
-  workbench: workbenchRows,
-  views: viewRows,
-  embeds: embedRows,
+  workbench: benchmarkWorkbench,
+  views: benchmarkViews,
+  embeds: benchmarkEmbeds,
 };
-const parts = ['engine', ...Object.keys(inBrowser)];
+const suiteNames = ['engine', ...Object.keys(browserSuites)];
 const { only = 'all' } = values;
-if (!['all', 'page', ...parts].includes(only)) throw new Error(`--only is one of page, ${parts}`);
+if (!['all', 'page', ...suiteNames].includes(only))
+  throw new Error(`--only is one of page, ${suiteNames}`);
 /** `page` is everything in a browser. */
-const isSelected = (part: string): boolean =>
-  only === 'all' || only === part || (only === 'page' && part !== 'engine');
+const isSelected = (suite: string): boolean =>
+  only === 'all' || only === suite || (only === 'page' && suite !== 'engine');
 
-const folder = mkdtempSync(join(tmpdir(), 'redoscope-bench-'));
+const tempDir = mkdtempSync(join(tmpdir(), 'redoscope-bench-'));
 try {
-  const rows: Row[] = [];
-  if (isSelected('engine')) rows.push(...(await engineRows(folder, Number(values.minutes))));
-  const measures = Object.entries(inBrowser).filter(([part]) => isSelected(part));
-  if (measures.length > 0) {
-    await withPage(folder, async (served) => {
-      for (const [, measure] of measures) rows.push(...(await measure(served)));
+  const rows: ResultRow[] = [];
+  if (isSelected('engine')) rows.push(...(await benchmarkEngine(tempDir, Number(values.minutes))));
+  const selectedSuites = Object.entries(browserSuites).filter(([suite]) => isSelected(suite));
+  if (selectedSuites.length > 0) {
+    await withServedSite(tempDir, async (site) => {
+      for (const [, measure] of selectedSuites) rows.push(...(await measure(site)));
     });
   }
   printTable(rows);
 } finally {
-  rmSync(folder, { recursive: true });
+  rmSync(tempDir, { recursive: true });
 }

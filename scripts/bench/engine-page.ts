@@ -1,9 +1,9 @@
-import { clockedSpeeds } from './engine-runs.ts';
+import { measureWallThroughputs } from './engine-runs.ts';
 
 declare global {
   interface Window {
-    engineSpeeds?: typeof clockedSpeeds;
+    engineSpeeds?: typeof measureWallThroughputs;
   }
 }
 
-window.engineSpeeds = clockedSpeeds;
+window.engineSpeeds = measureWallThroughputs;

@@ -1,3 +1,3 @@
-import { measure } from './engine-runs.ts';
+import { measureEngine } from './engine-runs.ts';
 
-console.log(JSON.stringify(measure(Number(process.argv[2]))));
+console.log(JSON.stringify(measureEngine(Number(process.argv[2]))));

@@ -16,22 +16,22 @@ import { Kernel } from '../../src/sim/engine/kernel/kernel.ts';
 import { endOfInstant } from '../../src/sim/engine/time.ts';
 import { Timeline } from '../../src/sim/engine/timeline.ts';
 import { InvariantChecker } from '../../src/verify/checker.ts';
-import { quantile, type Spread, spreadOf } from './table.ts';
+import { quantile, type SampleSummary, summarizeSamples } from './table.ts';
 
 type AuroraRun = Timeline<AuroraSystem>;
 
 /** Events a second, run by run. */
-interface Speed {
-  readonly byClock: readonly number[];
+interface Throughput {
+  readonly byWallTime: readonly number[];
   /** By the processor's clock, helpers of the runtime included: steadier on a busy machine. */
-  readonly byProcessor: readonly number[];
+  readonly byCpuTime: readonly number[];
 }
 
-export interface EngineFigures {
-  readonly withHistory: Speed;
-  readonly kernelAlone: Speed;
+export interface EngineMetrics {
+  readonly withHistory: Throughput;
+  readonly kernelOnly: Throughput;
   /** The kernel with every rule looking on, as in fuzzing. */
-  readonly checked: Speed;
+  readonly withChecker: Throughput;
   readonly events: number;
   /** After a million events with history. */
   readonly megabytesAfterMillion: number;
@@ -41,12 +41,12 @@ export interface EngineFigures {
     readonly viewMs: number;
   }[];
   readonly seekMs: { readonly p50: number; readonly p95: number };
-  readonly stepMs: { readonly forward: Spread; readonly back: Spread };
+  readonly stepMs: { readonly forward: SampleSummary; readonly back: SampleSummary };
   readonly heap: {
     readonly minutes: number;
     readonly megabytes: number;
     /** At each tenth of the way. */
-    readonly course: readonly number[];
+    readonly samplesMb: readonly number[];
   };
   readonly linkCharacters: number;
 }
@@ -54,77 +54,78 @@ export interface EngineFigures {
 const EVENTS = 300_000;
 /** The first of them is slower: it is compiled on the way. */
 const RUNS = 7;
-const GROUPS = [1, 10, 100, 1_000];
+const GROUP_COUNTS = [1, 10, 100, 1_000];
 const GROUP_EVENTS = 40_000;
 const GROUP_ROUNDS = 5;
 const SEEKS = 400;
 const INTERVENTIONS = 30;
 /** As much as one group can take. */
-const GENTLE_RATE = 400;
+const SINGLE_GROUP_RATE = 400;
 const SECOND_US = 1_000_000;
 
 const { config } = DEFAULT_RUN.scenario;
 
-const atRate = (perSecond: number, changes: Partial<ClusterConfig> = {}): ClusterConfig => ({
+const configAtRate = (perSecond: number, changes: Partial<ClusterConfig> = {}): ClusterConfig => ({
   ...config,
   ...changes,
   workload: { ...config.workload, perSecond },
 });
 
-const opened = (clusterConfig: ClusterConfig): AuroraRun =>
+const createTimeline = (clusterConfig: ClusterConfig): AuroraRun =>
   new Timeline(createAuroraModel(clusterConfig), 1, []);
 
-function advance(run: AuroraRun, events: number): number {
-  const begun = performance.now();
+function timeSteps(run: AuroraRun, events: number): number {
+  const startMs = performance.now();
   for (let i = 0; i < events; i++) run.stepForward();
-  return performance.now() - begun;
+  return performance.now() - startMs;
 }
 
 /** Begins a run, and answers with what lets it go on by so many events. */
-type Open = () => (events: number) => void;
+type RunFactory = () => (events: number) => void;
 
 /** Events a second by the clock, run by run: wherever JavaScript runs. */
-function clocked(open: Open): readonly number[] {
+function measureWallThroughput(createRun: RunFactory): readonly number[] {
   return Array.from({ length: RUNS }, () => {
-    const goOn = open();
-    return (EVENTS * 1_000) / timeOf(() => goOn(EVENTS));
+    const runEvents = createRun();
+    return (EVENTS * 1_000) / elapsedMs(() => runEvents(EVENTS));
   });
 }
 
 /** The two speeds that a browser can be asked for as well. */
-export const clockedSpeeds = () => ({
-  withHistory: clocked(withHistory),
-  kernelAlone: clocked(kernelAlone),
+export const measureWallThroughputs = () => ({
+  withHistory: measureWallThroughput(startWithHistory),
+  kernelOnly: measureWallThroughput(startKernelOnly),
 });
 
-function speedOf(open: Open): Speed {
-  const byClock: number[] = [];
-  const byProcessor: number[] = [];
+function measureThroughput(createRun: RunFactory): Throughput {
+  const byWallTime: number[] = [];
+  const byCpuTime: number[] = [];
   for (let i = 0; i < RUNS; i++) {
-    const goOn = open();
+    const runEvents = createRun();
     const before = process.cpuUsage();
-    byClock.push((EVENTS * 1_000) / timeOf(() => goOn(EVENTS)));
+    byWallTime.push((EVENTS * 1_000) / elapsedMs(() => runEvents(EVENTS)));
     const { user, system } = process.cpuUsage(before);
-    byProcessor.push((EVENTS * SECOND_US) / (user + system));
+    byCpuTime.push((EVENTS * SECOND_US) / (user + system));
   }
-  return { byClock, byProcessor };
+  return { byWallTime, byCpuTime };
 }
 
-function withHistory(): (events: number) => void {
-  const run = opened(atRate(2_000));
-  return (events) => advance(run, events);
+function startWithHistory(): (events: number) => void {
+  const run = createTimeline(configAtRate(2_000));
+  return (events) => timeSteps(run, events);
 }
 
-const newKernel = (): Kernel<AuroraSystem> => new Kernel(createAuroraModel(atRate(2_000)), 1, []);
+const newKernel = (): Kernel<AuroraSystem> =>
+  new Kernel(createAuroraModel(configAtRate(2_000)), 1, []);
 
-function kernelAlone(): (events: number) => void {
+function startKernelOnly(): (events: number) => void {
   const kernel = newKernel();
   return (events) => {
     for (let i = 0; i < events; i++) kernel.step();
   };
 }
 
-function checked(): (events: number) => void {
+function startWithChecker(): (events: number) => void {
   const kernel = newKernel();
   const checker = new InvariantChecker(kernel);
   return (events) => {
@@ -136,30 +137,33 @@ function checked(): (events: number) => void {
 }
 
 /** The same writes to the same pages of one group, however many other groups exist. */
-function costByGroups(): EngineFigures['byGroups'] {
-  const runs = GROUPS.map((groups) => opened(atRate(GENTLE_RATE, { groups, pagesPerGroup: 31 })));
-  for (const run of runs) advance(run, GROUP_EVENTS);
+function measureCostByGroups(): EngineMetrics['byGroups'] {
+  const runs = GROUP_COUNTS.map((groups) =>
+    createTimeline(configAtRate(SINGLE_GROUP_RATE, { groups, pagesPerGroup: 31 })),
+  );
+  for (const run of runs) timeSteps(run, GROUP_EVENTS);
   const times = runs.map((): number[] => []);
   // In turns, so that what else the machine does meets all of them alike.
   for (let i = 0; i < GROUP_ROUNDS; i++)
-    for (const [at, run] of runs.entries()) times[at]?.push(advance(run, GROUP_EVENTS));
-  return runs.map((run, at) => ({
-    groups: GROUPS[at] ?? 0,
-    usPerEvent: (spreadOf(times[at] ?? []).median * 1_000) / GROUP_EVENTS,
-    viewMs: spreadOf(Array.from({ length: 20 }, () => timeOf(() => buildClusterView(run.kernel))))
-      .median,
+    for (const [index, run] of runs.entries()) times[index]?.push(timeSteps(run, GROUP_EVENTS));
+  return runs.map((run, index) => ({
+    groups: GROUP_COUNTS[index] ?? 0,
+    usPerEvent: (summarizeSamples(times[index] ?? []).median * 1_000) / GROUP_EVENTS,
+    viewMs: summarizeSamples(
+      Array.from({ length: 20 }, () => elapsedMs(() => buildClusterView(run.kernel))),
+    ).median,
   }));
 }
 
-function timeOf(work: () => unknown): number {
-  const begun = performance.now();
+function elapsedMs(work: () => unknown): number {
+  const startMs = performance.now();
   work();
-  return performance.now() - begun;
+  return performance.now() - startMs;
 }
 
-function seeks(): Pick<EngineFigures, 'seekMs' | 'stepMs'> {
-  const run = opened(atRate(2_000));
-  advance(run, EVENTS);
+function measureSeeks(): Pick<EngineMetrics, 'seekMs' | 'stepMs'> {
+  const run = createTimeline(configAtRate(2_000));
+  timeSteps(run, EVENTS);
   const lengthUs = run.edge.timeUs;
   // A fixed sequence that jumps all over the run.
   const target = (i: number): number =>
@@ -168,15 +172,15 @@ function seeks(): Pick<EngineFigures, 'seekMs' | 'stepMs'> {
   const forward: number[] = [];
   const back: number[] = [];
   for (let i = 0; i < SEEKS; i++) {
-    times.push(timeOf(() => run.seek({ timeUs: target(i), n: Number.MAX_SAFE_INTEGER })));
+    times.push(elapsedMs(() => run.seek({ timeUs: target(i), n: Number.MAX_SAFE_INTEGER })));
     if (i % 4 > 0) continue;
-    back.push(timeOf(() => run.stepBack()));
-    forward.push(timeOf(() => run.stepForward()));
+    back.push(elapsedMs(() => run.stepBack()));
+    forward.push(elapsedMs(() => run.stepForward()));
   }
   times.sort((a, b) => a - b);
   return {
     seekMs: { p50: quantile(times, 0.5), p95: quantile(times, 0.95) },
-    stepMs: { forward: spreadOf(forward), back: spreadOf(back) },
+    stepMs: { forward: summarizeSamples(forward), back: summarizeSamples(back) },
   };
 }
 
@@ -187,27 +191,27 @@ function heapMegabytes(): number {
   return process.memoryUsage().heapUsed / 1e6;
 }
 
-function megabytesAfter(events: number): number {
-  const run = opened(atRate(2_000));
+function measureHeapGrowthMb(events: number): number {
+  const run = createTimeline(configAtRate(2_000));
   const before = heapMegabytes();
-  advance(run, events);
+  timeSteps(run, events);
   const after = heapMegabytes();
   // Asked once more, so that the run is not collected before it is weighed.
   return run.count === events ? after - before : Number.NaN;
 }
 
-function heapAfter(minutes: number): EngineFigures['heap'] {
-  const run = opened(atRate(200));
-  const course: number[] = [];
+function measureHeapOverTime(minutes: number): EngineMetrics['heap'] {
+  const run = createTimeline(configAtRate(200));
+  const samplesMb: number[] = [];
   for (let tenth = 1; tenth <= 10; tenth++) {
     run.advanceTo(endOfInstant((minutes * 60 * SECOND_US * tenth) / 10), Number.MAX_SAFE_INTEGER);
-    course.push(heapMegabytes());
+    samplesMb.push(heapMegabytes());
   }
-  return { minutes, megabytes: course[course.length - 1] ?? 0, course };
+  return { minutes, megabytes: samplesMb[samplesMb.length - 1] ?? 0, samplesMb };
 }
 
 /** Thirty things somebody did, of the kinds that people do. */
-function longRun(): Run {
+function createLongRun(): Run {
   const acts: readonly Intervention['act'][] = [
     { op: 'crash', target: 'B2' },
     { op: 'write', count: 3 },
@@ -223,21 +227,21 @@ function longRun(): Run {
   return { ...DEFAULT_RUN, interventions };
 }
 
-export function longLink(): string {
+export function encodeLongRunLink(): string {
   const at = { timeUs: 250_000, n: 0 };
-  return encodeLink({ run: longRun(), at, play: false, title: '', ui: {} });
+  return encodeLink({ run: createLongRun(), at, play: false, title: '', ui: {} });
 }
 
-export function measure(minutes: number): EngineFigures {
+export function measureEngine(minutes: number): EngineMetrics {
   return {
-    withHistory: speedOf(withHistory),
-    kernelAlone: speedOf(kernelAlone),
-    checked: speedOf(checked),
+    withHistory: measureThroughput(startWithHistory),
+    kernelOnly: measureThroughput(startKernelOnly),
+    withChecker: measureThroughput(startWithChecker),
     events: EVENTS,
-    megabytesAfterMillion: megabytesAfter(1_000_000),
-    byGroups: costByGroups(),
-    ...seeks(),
-    heap: heapAfter(minutes),
-    linkCharacters: longLink().length,
+    megabytesAfterMillion: measureHeapGrowthMb(1_000_000),
+    byGroups: measureCostByGroups(),
+    ...measureSeeks(),
+    heap: measureHeapOverTime(minutes),
+    linkCharacters: encodeLongRunLink().length,
   };
 }

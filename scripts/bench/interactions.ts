@@ -1,14 +1,14 @@
 import type { Page } from '@playwright/test';
 
-const TIMES = 12;
+const REPETITIONS = 12;
 
 /** The browser tells of no interaction that took less than this. */
 const MIN_REPORTED_MS = 16;
 
 /** Interaction to next paint, as the browser tells it, for each time that something is done. */
-export async function interactions(
+export async function measureInteractionLatency(
   page: Page,
-  work: (i: number) => Promise<void>,
+  interact: (i: number) => Promise<void>,
 ): Promise<readonly number[]> {
   await page.evaluate((minMs) => {
     const longest = new Map<number, number>();
@@ -23,8 +23,8 @@ export async function interactions(
       }
     }).observe({ type: 'event', durationThreshold: minMs } as PerformanceObserverInit);
   }, MIN_REPORTED_MS);
-  for (let i = 0; i < TIMES; i++) {
-    await work(i);
+  for (let i = 0; i < REPETITIONS; i++) {
+    await interact(i);
     await page.waitForTimeout(250);
   }
   const reported = await page.evaluate(() => [
@@ -32,9 +32,9 @@ export async function interactions(
       window as unknown as { readonly benchInteractions: Map<number, number> }
     ).benchInteractions.values(),
   ]);
-  const untold = Array.from(
-    { length: Math.max(0, TIMES - reported.length) },
+  const unreported = Array.from(
+    { length: Math.max(0, REPETITIONS - reported.length) },
     () => MIN_REPORTED_MS,
   );
-  return [...reported, ...untold];
+  return [...reported, ...unreported];
 }

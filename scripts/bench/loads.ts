@@ -1,57 +1,61 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { close, open, type Served } from './subject.ts';
-import { type Row, spreadOf, withSpread } from './table.ts';
+import { closeBenchPage, openBenchPage, type ServedSite } from './subject.ts';
+import { formatWithRange, type ResultRow, summarizeSamples } from './table.ts';
 
-const LOADS = 9;
+const LOAD_COUNT = 9;
 
 /** What one load of the page took. */
-interface Load {
-  readonly firstMs: number;
+interface LoadTiming {
+  readonly firstPaintMs: number;
   readonly pictureMs: number;
   readonly liveMs: number;
   readonly blockedMs: number;
   /** What was asked for before the picture, by address; the page itself comes with it. */
-  readonly before: readonly string[];
+  readonly earlyRequests: readonly string[];
 }
 
 /** Opens the page again and again, each time in a browser that has never seen it. */
-export async function loads(served: Served): Promise<readonly Load[]> {
-  const seen: Load[] = [];
-  for (let i = 0; i < LOADS; i++) {
-    const subject = await open(served);
-    await subject.page.waitForTimeout(1_000);
-    seen.push(
-      await subject.page.evaluate(() => {
-        const at = (name: string): number =>
+export async function measurePageLoads(site: ServedSite): Promise<readonly LoadTiming[]> {
+  const timings: LoadTiming[] = [];
+  for (let i = 0; i < LOAD_COUNT; i++) {
+    const benchPage = await openBenchPage(site);
+    await benchPage.page.waitForTimeout(1_000);
+    timings.push(
+      await benchPage.page.evaluate(() => {
+        const startTimeOf = (name: string): number =>
           performance.getEntriesByName(name)[0]?.startTime ?? Number.NaN;
-        const pictureMs = at('redoscope:first-picture');
+        const pictureMs = startTimeOf('redoscope:first-picture');
         return {
-          firstMs: at('first-contentful-paint'),
+          firstPaintMs: startTimeOf('first-contentful-paint'),
           pictureMs,
           liveMs: window.benchTimes?.liveMs ?? Number.NaN,
           blockedMs: window.benchTimes?.blockedMs ?? Number.NaN,
-          before: performance
+          earlyRequests: performance
             .getEntriesByType('resource')
             .filter(({ startTime }) => startTime < pictureMs)
             .map(({ name }) => new URL(name).pathname),
         };
       }),
     );
-    await close(subject);
+    await closeBenchPage(benchPage);
   }
-  return seen;
+  return timings;
 }
 
 /** How much script these files are, compressed as a server would. */
-export const scriptKb = ({ folder }: Served, paths: readonly string[]): number =>
+export const gzippedScriptKb = ({ folder }: ServedSite, paths: readonly string[]): number =>
   paths
     .filter((path) => path.endsWith('.js'))
     .reduce((sum, path) => sum + gzipSync(readFileSync(join(folder, path))).length / 1_000, 0);
 
-export function latencyBudgetRow(what: string, budgetMs: number, values: readonly number[]): Row {
-  const spread = spreadOf(values);
+export function latencyBudgetRow(
+  label: string,
+  budgetMs: number,
+  values: readonly number[],
+): ResultRow {
+  const spread = summarizeSamples(values);
   const passes = spread.median <= budgetMs;
-  return { what, budget: `≤ ${budgetMs} ms`, measured: withSpread(spread, 'ms'), passes };
+  return { label, budget: `≤ ${budgetMs} ms`, measured: formatWithRange(spread, 'ms'), passes };
 }

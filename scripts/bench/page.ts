@@ -1,31 +1,31 @@
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { build, preview } from 'vite';
-import { longLink } from './engine-runs.ts';
-import { latencyBudgetRow, loads } from './loads.ts';
+import { encodeLongRunLink } from './engine-runs.ts';
+import { latencyBudgetRow, measurePageLoads } from './loads.ts';
 import {
-  close,
-  frameRows,
-  launch,
-  metric,
-  open,
-  perSecond,
-  row,
-  type Served,
-  type Subject,
-  watch,
+  type BenchPage,
+  benchmarkFrameRate,
+  closeBenchPage,
+  framesPerSecond,
+  launchBrowser,
+  openBenchPage,
+  readCdpMetric,
+  resultRow,
+  type ServedSite,
+  samplePerformance,
 } from './subject.ts';
-import { figure, type Row, spreadOf, withSpread } from './table.ts';
+import { formatNumber, formatWithRange, type ResultRow, summarizeSamples } from './table.ts';
 
-const LINKS = 5;
-const WATCH_MS = 5_000;
-const HEAP_MS = 30_000;
+const LINK_REOPEN_COUNT = 5;
+const SAMPLE_MS = 5_000;
+const HEAP_SAMPLE_MS = 30_000;
 const TARGET_IN_FLIGHT = 400;
 
 /** Builds the page as it is now into a folder, and serves it while something is measured. */
-export async function withPage<T>(
+export async function withServedSite<T>(
   folder: string,
-  measure: (served: Served) => Promise<T>,
+  measure: (site: ServedSite) => Promise<T>,
 ): Promise<T> {
   const outDir = join(folder, 'page');
   await build({ logLevel: 'error', build: { outDir, emptyOutDir: true } });
@@ -34,11 +34,11 @@ export async function withPage<T>(
     build: { outDir },
     preview: { port: 4_180, strictPort: false },
   });
-  const address = server.resolvedUrls?.local[0] ?? '';
-  const browser = await launch();
+  const url = server.resolvedUrls?.local[0] ?? '';
+  const browser = await launchBrowser();
   try {
     // Settings from before there was a simple stage: the workbench opens.
-    return await measure({ browser, address, folder: outDir, settings: '{}' });
+    return await measure({ browser, url, folder: outDir, settings: '{}' });
   } finally {
     await browser.close();
     await server.close();
@@ -46,70 +46,77 @@ export async function withPage<T>(
 }
 
 /** The workbench: how soon it is there, what it costs, and how soon it does what it is told. */
-export async function workbenchRows(served: Served): Promise<readonly Row[]> {
+export async function benchmarkWorkbench(site: ServedSite): Promise<readonly ResultRow[]> {
   return [
-    ...(await loading(served)),
-    ...(await running(served)),
-    ...(await crowded(served)),
-    ...(await paused(served)),
-    ...(await used(served)),
+    ...(await benchmarkLoad(site)),
+    ...(await benchmarkPlayback(site)),
+    ...(await benchmarkBurst(site)),
+    ...(await benchmarkPaused(site)),
+    ...(await benchmarkCommands(site)),
   ];
 }
 
-async function loading(served: Served): Promise<readonly Row[]> {
-  const seen = await loads(served);
-  const each = (read: (load: (typeof seen)[number]) => number): readonly number[] => seen.map(read);
+async function benchmarkLoad(site: ServedSite): Promise<readonly ResultRow[]> {
+  const timings = await measurePageLoads(site);
+  const pluck = (read: (load: (typeof timings)[number]) => number): readonly number[] =>
+    timings.map(read);
   return [
     latencyBudgetRow(
       'First contentful paint',
       250,
-      each(({ firstMs }) => firstMs),
+      pluck(({ firstPaintMs }) => firstPaintMs),
     ),
     latencyBudgetRow(
       'Live cluster',
       500,
-      each(({ pictureMs }) => pictureMs),
+      pluck(({ pictureMs }) => pictureMs),
     ),
     latencyBudgetRow(
       'Live cluster, and the whole page around it',
       500,
-      each(({ liveMs }) => liveMs),
+      pluck(({ liveMs }) => liveMs),
     ),
     latencyBudgetRow(
       'Total blocking time',
       50,
-      each(({ blockedMs }) => blockedMs),
+      pluck(({ blockedMs }) => blockedMs),
     ),
   ];
 }
 
-async function running(served: Served): Promise<readonly Row[]> {
-  const subject = await open(served);
-  await subject.page.evaluate(() => window.redoscope?.play());
-  await subject.page.waitForTimeout(2_000);
-  const rows = await frameRows('Default page', subject);
-  const growth = await heapGrowth(subject);
-  await close(subject);
+async function benchmarkPlayback(site: ServedSite): Promise<readonly ResultRow[]> {
+  const benchPage = await openBenchPage(site);
+  await benchPage.page.evaluate(() => window.redoscope?.play());
+  await benchPage.page.waitForTimeout(2_000);
+  const rows = await benchmarkFrameRate('Default page', benchPage);
+  const growth = await measureHeapGrowth(benchPage);
+  await closeBenchPage(benchPage);
   return [
     ...rows,
-    row('Default page: heap growth', '≤ 0.1 MB/min once history is full', growth, 'MB/min', null),
+    resultRow(
+      'Default page: heap growth',
+      '≤ 0.1 MB/min once history is full',
+      growth,
+      'MB/min',
+      null,
+    ),
   ];
 }
 
-async function heapGrowth({ page, cdp }: Subject): Promise<number> {
-  const used = async (): Promise<number> => {
+async function measureHeapGrowth({ page, cdp }: BenchPage): Promise<number> {
+  const usedHeapMb = async (): Promise<number> => {
     await cdp.send('HeapProfiler.collectGarbage');
-    return (await metric(cdp, 'JSHeapUsedSize')) / 1e6;
+    return (await readCdpMetric(cdp, 'JSHeapUsedSize')) / 1e6;
   };
-  const before = await used();
-  await page.waitForTimeout(HEAP_MS);
-  return ((await used()) - before) * (60_000 / HEAP_MS);
+  const before = await usedHeapMb();
+  await page.waitForTimeout(HEAP_SAMPLE_MS);
+  return ((await usedHeapMb()) - before) * (60_000 / HEAP_SAMPLE_MS);
 }
 
 /** A burst, played so slowly that its messages stay in the air while frames are counted. */
-async function crowded(served: Served): Promise<readonly Row[]> {
-  const subject = await open(served);
-  const { page } = subject;
+async function benchmarkBurst(site: ServedSite): Promise<readonly ResultRow[]> {
+  const benchPage = await openBenchPage(site);
+  const { page } = benchPage;
   await page.evaluate(async () => {
     const api = window.redoscope;
     await api?.open('busy');
@@ -126,30 +133,30 @@ async function crowded(served: Served): Promise<readonly Row[]> {
     return reached;
   }, TARGET_IN_FLIGHT);
   await page.waitForTimeout(2_000);
-  const seen = await watch(subject, WATCH_MS);
+  const sample = await samplePerformance(benchPage, SAMPLE_MS);
   const stats = await page.evaluate(() => window.redoscope?.frameStats());
-  await close(subject);
+  await closeBenchPage(benchPage);
   const [p50, p95] = [stats?.p50Ms ?? Number.NaN, stats?.p95Ms ?? Number.NaN];
   return [
     {
-      what: `${flights} messages in flight: script per frame`,
+      label: `${flights} messages in flight: script per frame`,
       budget: 'p50 ≤ 3 ms, p95 ≤ 8 ms',
-      measured: `p50 ${figure(p50)} ms, p95 ${figure(p95)} ms`,
+      measured: `p50 ${formatNumber(p50)} ms, p95 ${formatNumber(p95)} ms`,
       passes: flights >= TARGET_IN_FLIGHT ? p50 <= 3 && p95 <= 8 : null,
     },
-    row(
+    resultRow(
       `${flights} messages in flight: frames`,
       '60 frames/s',
-      perSecond(seen),
+      framesPerSecond(sample),
       '/s',
-      perSecond(seen) >= 59,
+      framesPerSecond(sample) >= 59,
     ),
   ];
 }
 
-async function paused(served: Served): Promise<readonly Row[]> {
-  const subject = await open(served);
-  const { page } = subject;
+async function benchmarkPaused(site: ServedSite): Promise<readonly ResultRow[]> {
+  const benchPage = await openBenchPage(site);
+  const { page } = benchPage;
   await page.evaluate(async () => {
     await window.redoscope?.play();
     await window.redoscope?.pause();
@@ -158,21 +165,23 @@ async function paused(served: Served): Promise<readonly Row[]> {
   const before = await page.evaluate(() => window.redoscope?.frameStats());
   await page.waitForTimeout(2_000);
   const after = await page.evaluate(() => window.redoscope?.frameStats());
-  await close(subject);
+  await closeBenchPage(benchPage);
   const requestedFrames =
     (after?.requestedWhilePaused ?? 0) + (after?.frames ?? 0) - (before?.frames ?? 0);
-  return [row('Animation frames while paused', '0', requestedFrames, '', requestedFrames === 0)];
+  return [
+    resultRow('Animation frames while paused', '0', requestedFrames, '', requestedFrames === 0),
+  ];
 }
 
 /** How long what people do takes to be done, as the console's promises tell it. */
-async function used(served: Served): Promise<readonly Row[]> {
-  const subject = await open(served);
-  const seen = await subject.page.evaluate(async () => {
+async function benchmarkCommands(site: ServedSite): Promise<readonly ResultRow[]> {
+  const benchPage = await openBenchPage(site);
+  const timings = await benchPage.page.evaluate(async () => {
     const api = window.redoscope;
     const timed = async (work: () => Promise<unknown> | undefined): Promise<number> => {
-      const begun = performance.now();
+      const startMs = performance.now();
       await work();
-      return performance.now() - begun;
+      return performance.now() - startMs;
     };
     await api?.seek(500_000);
     await api?.seek(250_000);
@@ -186,27 +195,33 @@ async function used(served: Served): Promise<readonly Row[]> {
     return { kill, seeks, steps };
   });
   const reopened: number[] = [];
-  for (let i = 0; i < LINKS; i++) reopened.push(await reopenMs(subject.page, longLink()));
-  await close(subject);
-  const seeks = spreadOf(seen.seeks);
-  const steps = spreadOf(seen.steps);
+  for (let i = 0; i < LINK_REOPEN_COUNT; i++)
+    reopened.push(await measureReopenMs(benchPage.page, encodeLongRunLink()));
+  await closeBenchPage(benchPage);
+  const seeks = summarizeSamples(timings.seeks);
+  const steps = summarizeSamples(timings.steps);
   return [
-    row('Kill a node', '', seen.kill, 'ms', null),
-    { what: 'Seek, in the page', budget: '', measured: withSpread(seeks, 'ms'), passes: null },
+    resultRow('Kill a node', '', timings.kill, 'ms', null),
     {
-      what: 'Step ±1, in the page',
+      label: 'Seek, in the page',
+      budget: '',
+      measured: formatWithRange(seeks, 'ms'),
+      passes: null,
+    },
+    {
+      label: 'Step ±1, in the page',
       budget: '≤ 8 ms',
-      measured: withSpread(steps, 'ms'),
+      measured: formatWithRange(steps, 'ms'),
       passes: steps.median <= 8,
     },
     latencyBudgetRow('Link for 30 interventions reopened', 300, reopened),
   ];
 }
 
-const reopenMs = (page: Page, link: string): Promise<number> =>
+const measureReopenMs = (page: Page, link: string): Promise<number> =>
   page.evaluate(async (source) => {
     await window.redoscope?.open('quiet');
-    const begun = performance.now();
+    const startMs = performance.now();
     await window.redoscope?.open(source);
-    return performance.now() - begun;
+    return performance.now() - startMs;
   }, link);

@@ -1,63 +1,74 @@
-import { interactions } from './interactions.ts';
-import { latencyBudgetRow, loads, scriptKb } from './loads.ts';
-import { close, frameRows, open, row, type Served, type Subject } from './subject.ts';
-import type { Row } from './table.ts';
+import { measureInteractionLatency } from './interactions.ts';
+import { gzippedScriptKb, latencyBudgetRow, measurePageLoads } from './loads.ts';
+import {
+  type BenchPage,
+  benchmarkFrameRate,
+  closeBenchPage,
+  openBenchPage,
+  resultRow,
+  type ServedSite,
+} from './subject.ts';
+import type { ResultRow } from './table.ts';
 
-const STEPS = 12;
+const STEP_COUNT = 12;
 /** The button has the name of what comes next. */
-const STEP = /^(Step through a write|Next step|Read it back|Resume)$/;
+const STEP_BUTTON_NAME = /^(Step through a write|Next step|Read it back|Resume)$/;
 
 /** What somebody gets who comes for the first time: the simple stage. */
-export async function benchmarkLanding(served: Served): Promise<readonly Row[]> {
-  const visit = { ...served, settings: null };
-  return [...(await loading(visit)), ...(await playing(visit)), ...(await stepping(visit))];
+export async function benchmarkLanding(site: ServedSite): Promise<readonly ResultRow[]> {
+  const firstVisit = { ...site, settings: null };
+  return [
+    ...(await benchmarkLoad(firstVisit)),
+    ...(await benchmarkPlayback(firstVisit)),
+    ...(await benchmarkStepping(firstVisit)),
+  ];
 }
 
-async function loading(served: Served): Promise<readonly Row[]> {
-  const seen = await loads(served);
-  const before = seen[0]?.before ?? [];
-  const requests = before.length + 1;
-  const script = scriptKb(served, before);
+async function benchmarkLoad(site: ServedSite): Promise<readonly ResultRow[]> {
+  const timings = await measurePageLoads(site);
+  const earlyRequests = timings[0]?.earlyRequests ?? [];
+  const requests = earlyRequests.length + 1;
+  const script = gzippedScriptKb(site, earlyRequests);
   return [
     latencyBudgetRow(
       'Simple stage: live picture',
       500,
-      seen.map(({ pictureMs }) => pictureMs),
+      timings.map(({ pictureMs }) => pictureMs),
     ),
     latencyBudgetRow(
       'Simple stage: total blocking time',
       50,
-      seen.map(({ blockedMs }) => blockedMs),
+      timings.map(({ blockedMs }) => blockedMs),
     ),
     {
-      what: 'Simple stage: requests before the picture',
+      label: 'Simple stage: requests before the picture',
       budget: '≤ 12',
       measured: String(requests),
       passes: requests <= 12,
     },
-    row('Simple stage: script before it', '≤ 140 kB gzip', script, 'kB', script <= 140),
+    resultRow('Simple stage: script before it', '≤ 140 kB gzip', script, 'kB', script <= 140),
   ];
 }
 
-async function playing(served: Served): Promise<readonly Row[]> {
-  const subject = await open(served);
+async function benchmarkPlayback(site: ServedSite): Promise<readonly ResultRow[]> {
+  const benchPage = await openBenchPage(site);
   // It plays by itself; what comes when the browser is idle has come.
-  await subject.page.waitForTimeout(3_000);
-  const rows = await frameRows('Simple stage, playing', subject);
-  await close(subject);
+  await benchPage.page.waitForTimeout(3_000);
+  const rows = await benchmarkFrameRate('Simple stage, playing', benchPage);
+  await closeBenchPage(benchPage);
   return rows;
 }
 
-async function stepping(served: Served): Promise<readonly Row[]> {
-  const subject = await open(served);
-  const { page } = subject;
-  const step = page.getByRole('button', { name: STEP });
+async function benchmarkStepping(site: ServedSite): Promise<readonly ResultRow[]> {
+  const benchPage = await openBenchPage(site);
+  const { page } = benchPage;
+  const step = page.getByRole('button', { name: STEP_BUTTON_NAME });
   await step.click();
-  const paints = await interactions(page, () => step.click());
+  const paints = await measureInteractionLatency(page, () => step.click());
   // Without motion a step is there at once; otherwise it is known as soon, and people watch it come.
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  const states = await stateAfterStep(subject);
-  await close(subject);
+  const states = await measureStepLatency(benchPage);
+  await closeBenchPage(benchPage);
   return [
     latencyBudgetRow('Simple stage: Step painted', 16, paints),
     latencyBudgetRow('Simple stage: state there after Step', 8, states),
@@ -65,19 +76,19 @@ async function stepping(served: Served): Promise<readonly Row[]> {
 }
 
 /** How long after a press the run stands somewhere else. */
-async function stateAfterStep({ page }: Subject): Promise<readonly number[]> {
-  const took: number[] = [];
-  for (let i = 0; i < STEPS; i++) {
+async function measureStepLatency({ page }: BenchPage): Promise<readonly number[]> {
+  const durationsMs: number[] = [];
+  for (let i = 0; i < STEP_COUNT; i++) {
     await page.waitForTimeout(250);
-    const ms = await page.getByRole('button', { name: STEP }).evaluate(async (step) => {
-      const here = (): string => JSON.stringify(window.redoscope?.position());
-      const from = here();
-      const begun = performance.now();
+    const ms = await page.getByRole('button', { name: STEP_BUTTON_NAME }).evaluate(async (step) => {
+      const position = (): string => JSON.stringify(window.redoscope?.position());
+      const from = position();
+      const startMs = performance.now();
       (step as HTMLButtonElement).click();
-      while (here() === from) await new Promise(requestAnimationFrame);
-      return performance.now() - begun;
+      while (position() === from) await new Promise(requestAnimationFrame);
+      return performance.now() - startMs;
     });
-    took.push(ms);
+    durationsMs.push(ms);
   }
-  return took;
+  return durationsMs;
 }

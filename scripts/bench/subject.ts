@@ -1,11 +1,11 @@
 import { type Browser, type CDPSession, chromium, type Page } from '@playwright/test';
 import { findBrowser } from '../setup/browser.mjs';
-import { figure, type Row } from './table.ts';
+import { formatNumber, type ResultRow } from './table.ts';
 
 /** The page as a server has it, and a browser to open it in. */
-export interface Served {
+export interface ServedSite {
   readonly browser: Browser;
-  readonly address: string;
+  readonly url: string;
   /** Where its files lie. */
   readonly folder: string;
   /** What an earlier visit has stored; null on a first one, which opens the simple stage. */
@@ -13,20 +13,20 @@ export interface Served {
 }
 
 /** A page that is open and alive, with the means to measure it. */
-export interface Subject {
+export interface BenchPage {
   readonly page: Page;
   readonly cdp: CDPSession;
 }
 
 /** What the browser counted over a while. */
-export interface Watched {
+export interface PerformanceSample {
   readonly seconds: number;
   readonly frames: number;
   readonly scriptMs: number;
   readonly taskMs: number;
 }
 
-export function launch(): Promise<Browser> {
+export function launchBrowser(): Promise<Browser> {
   const executablePath = findBrowser();
   return chromium.launch({
     ...(executablePath ? { executablePath } : {}),
@@ -35,23 +35,23 @@ export function launch(): Promise<Browser> {
 }
 
 /** Opens the page as somebody at a desk would, in a browser that has no file of it. */
-export async function open({ browser, address, settings }: Served): Promise<Subject> {
+export async function openBenchPage({ browser, url, settings }: ServedSite): Promise<BenchPage> {
   const stored = settings === null ? [] : [{ name: 'redoscope:settings', value: settings }];
   const context = await browser.newContext({
     viewport: { width: 1440, height: 900 },
     serviceWorkers: 'block',
     storageState: {
       cookies: [],
-      origins: [{ origin: new URL(address).origin, localStorage: stored }],
+      origins: [{ origin: new URL(url).origin, localStorage: stored }],
     },
   });
   const page = await context.newPage();
   // What runs this file names functions by a helper that a page does not have.
   await page.addInitScript('globalThis.__name = (named) => named');
-  await page.addInitScript(noteTimes);
+  await page.addInitScript(recordLoadTimes);
   // A new window loads the browser's own bars, on the same processor.
   await page.waitForTimeout(1_500);
-  await page.goto(address);
+  await page.goto(url);
   await page.waitForFunction(() => window.redoscope !== undefined);
   await page.evaluate(() => window.redoscope?.ready);
   const cdp = await context.newCDPSession(page);
@@ -60,7 +60,7 @@ export async function open({ browser, address, settings }: Served): Promise<Subj
   return { page, cdp };
 }
 
-export const close = ({ page }: Subject): Promise<void> => page.context().close();
+export const closeBenchPage = ({ page }: BenchPage): Promise<void> => page.context().close();
 
 declare global {
   interface Window {
@@ -69,7 +69,7 @@ declare global {
 }
 
 /** Runs in the page before anything else does. */
-function noteTimes(): void {
+function recordLoadTimes(): void {
   const times = { liveMs: 0, blockedMs: 0 };
   window.benchTimes = times;
   new PerformanceObserver((list) => {
@@ -82,21 +82,24 @@ function noteTimes(): void {
   poll();
 }
 
-export async function metric(cdp: CDPSession, name: string): Promise<number> {
+export async function readCdpMetric(cdp: CDPSession, name: string): Promise<number> {
   const { metrics } = await cdp.send('Performance.getMetrics');
   return metrics.find((each) => each.name === name)?.value ?? Number.NaN;
 }
 
-const framesOf = (page: Page): Promise<number> =>
+const readFrameCount = (page: Page): Promise<number> =>
   page.evaluate(() => window.redoscope?.frameStats().frames ?? Number.NaN);
 
 /** What happens in a page during a stretch of wall time. */
-export async function watch({ page, cdp }: Subject, ms: number): Promise<Watched> {
+export async function samplePerformance(
+  { page, cdp }: BenchPage,
+  ms: number,
+): Promise<PerformanceSample> {
   const read = async () => ({
     at: performance.now(),
-    frames: await framesOf(page),
-    script: await metric(cdp, 'ScriptDuration'),
-    task: await metric(cdp, 'TaskDuration'),
+    frames: await readFrameCount(page),
+    script: await readCdpMetric(cdp, 'ScriptDuration'),
+    task: await readCdpMetric(cdp, 'TaskDuration'),
   });
   const before = await read();
   await page.waitForTimeout(ms);
@@ -109,52 +112,58 @@ export async function watch({ page, cdp }: Subject, ms: number): Promise<Watched
   };
 }
 
-export const perSecond = ({ frames, seconds }: Watched): number => frames / seconds;
+export const framesPerSecond = ({ frames, seconds }: PerformanceSample): number => frames / seconds;
 
 /** A figure and whether it keeps to its budget; null where there is none. */
-export const row = (
-  what: string,
+export const resultRow = (
+  label: string,
   budget: string,
   value: number,
   unit: string,
   passes: boolean | null,
-): Row => ({ what, budget, measured: `${figure(value)} ${unit}`, passes });
+): ResultRow => ({ label, budget, measured: `${formatNumber(value)} ${unit}`, passes });
 
-const WATCH_MS = 5_000;
+const SAMPLE_MS = 5_000;
 
 /** What a page costs while it plays, and that it goes on smoothly where the processor is slow. */
-export async function frameRows(what: string, subject: Subject): Promise<readonly Row[]> {
-  const seen = await watch(subject, WATCH_MS);
-  await subject.cdp.send('Emulation.setCPUThrottlingRate', { rate: 4 });
-  const slowed = await watch(subject, WATCH_MS);
-  await subject.cdp.send('Emulation.setCPUThrottlingRate', { rate: 1 });
-  const script = seen.scriptMs / seen.frames;
-  const task = seen.taskMs / seen.seconds;
-  const [fast, slow] = [perSecond(seen), perSecond(slowed)];
+export async function benchmarkFrameRate(
+  label: string,
+  benchPage: BenchPage,
+): Promise<readonly ResultRow[]> {
+  const sample = await samplePerformance(benchPage, SAMPLE_MS);
+  await benchPage.cdp.send('Emulation.setCPUThrottlingRate', { rate: 4 });
+  const throttled = await samplePerformance(benchPage, SAMPLE_MS);
+  await benchPage.cdp.send('Emulation.setCPUThrottlingRate', { rate: 1 });
+  const script = sample.scriptMs / sample.frames;
+  const task = sample.taskMs / sample.seconds;
+  const [fast, slow] = [framesPerSecond(sample), framesPerSecond(throttled)];
   return [
-    row(`${what}: script per frame`, '≤ 1.0 ms mean', script, 'ms', script <= 1),
-    row(`${what}: main thread`, '≤ 150 ms/s', task, 'ms/s', task <= 150),
-    row(`${what}: frames`, '60 frames/s', fast, '/s', fast >= 59),
-    row(`${what}, CPU 4× slower`, '≥ 58 frames/s', slow, '/s', slow >= 58),
+    resultRow(`${label}: script per frame`, '≤ 1.0 ms mean', script, 'ms', script <= 1),
+    resultRow(`${label}: main thread`, '≤ 150 ms/s', task, 'ms/s', task <= 150),
+    resultRow(`${label}: frames`, '60 frames/s', fast, '/s', fast >= 59),
+    resultRow(`${label}, CPU 4× slower`, '≥ 58 frames/s', slow, '/s', slow >= 58),
   ];
 }
 
 /** How far frames were apart while something went on. */
-export async function moved(page: Page, work: () => Promise<void>): Promise<readonly number[]> {
+export async function recordFrameIntervals(
+  page: Page,
+  work: () => Promise<void>,
+): Promise<readonly number[]> {
   await page.evaluate(() => {
-    const apart: number[] = [];
+    const intervalsMs: number[] = [];
     let last = performance.now();
-    let on = true;
+    let isRecording = true;
     const frame = (now: number): void => {
-      apart.push(now - last);
+      intervalsMs.push(now - last);
       last = now;
-      if (on) requestAnimationFrame(frame);
+      if (isRecording) requestAnimationFrame(frame);
     };
     requestAnimationFrame(frame);
     Object.assign(window, {
       benchFrames: () => {
-        on = false;
-        return apart.slice(2);
+        isRecording = false;
+        return intervalsMs.slice(2);
       },
     });
   });

@@ -1,6 +1,6 @@
 /** One line of the table: what was measured, what it may be, and what it is here and now. */
-export interface Row {
-  readonly what: string;
+export interface ResultRow {
+  readonly label: string;
   readonly budget: string;
   readonly measured: string;
   /** Null where there is nothing to hold it to. */
@@ -8,13 +8,13 @@ export interface Row {
 }
 
 /** Several measurements of one thing. */
-export interface Spread {
+export interface SampleSummary {
   readonly median: number;
   readonly min: number;
   readonly max: number;
 }
 
-export function spreadOf(values: readonly number[]): Spread {
+export function summarizeSamples(values: readonly number[]): SampleSummary {
   const sorted = values.toSorted((a, b) => a - b);
   return {
     median: quantile(sorted, 0.5),
@@ -28,18 +28,19 @@ export const quantile = (sorted: readonly number[], rank: number): number =>
   sorted[Math.min(sorted.length - 1, Math.floor(rank * sorted.length))] ?? Number.NaN;
 
 /** Three figures that matter: 0.123, 12.3, 12 300. */
-export function figure(value: number): string {
+export function formatNumber(value: number): string {
   if (!Number.isFinite(value)) return '–';
   const digits = Math.abs(value) >= 100 ? 0 : Math.abs(value) >= 10 ? 1 : 2;
   return value.toFixed(digits).replace(/\B(?=(\d{3})+(?!\d))/g, digits === 0 ? ' ' : '');
 }
 
-export const withSpread = ({ median, min, max }: Spread, unit: string): string =>
-  `${figure(median)} ${unit} (${figure(min)}–${figure(max)})`;
+export const formatWithRange = ({ median, min, max }: SampleSummary, unit: string): string =>
+  `${formatNumber(median)} ${unit} (${formatNumber(min)}–${formatNumber(max)})`;
 
-export function printTable(rows: readonly Row[]): void {
-  const verdict = ({ passes }: Row): string => (passes === null ? '' : passes ? 'pass' : 'SHORT');
-  const cells = rows.map((row) => [row.what, row.budget, row.measured, verdict(row)]);
+export function printTable(rows: readonly ResultRow[]): void {
+  const verdict = ({ passes }: ResultRow): string =>
+    passes === null ? '' : passes ? 'pass' : 'SHORT';
+  const cells = rows.map((row) => [row.label, row.budget, row.measured, verdict(row)]);
   const all = [['What', 'Budget', 'Measured', ''], ...cells];
   const widths = [0, 1, 2, 3].map((i) => Math.max(...all.map((cell) => (cell[i] ?? '').length)));
   const line = (cell: readonly string[]): string =>

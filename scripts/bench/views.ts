@@ -1,59 +1,67 @@
 import type { Page } from '@playwright/test';
 import { VIEW_TABS } from '../../src/app/store/views.ts';
-import { interactions } from './interactions.ts';
-import { close, moved, open, perSecond, type Served, type Subject, watch } from './subject.ts';
-import { figure, quantile, type Row } from './table.ts';
+import { measureInteractionLatency } from './interactions.ts';
+import {
+  type BenchPage,
+  closeBenchPage,
+  framesPerSecond,
+  openBenchPage,
+  recordFrameIntervals,
+  type ServedSite,
+  samplePerformance,
+} from './subject.ts';
+import { formatNumber, quantile, type ResultRow } from './table.ts';
 
-const WATCH_MS = 4_000;
+const SAMPLE_MS = 4_000;
 
 /** What every view costs while it plays, the fleet at its full size, and how soon the page answers people. */
-export async function viewRows(served: Served): Promise<readonly Row[]> {
+export async function benchmarkViews(site: ServedSite): Promise<readonly ResultRow[]> {
   return [
-    ...(await playing(served)),
-    ...(await benchmarkLargestFleet(served)),
-    ...(await answering(served)),
+    ...(await benchmarkPlayback(site)),
+    ...(await benchmarkLargestFleet(site)),
+    ...(await benchmarkInteractions(site)),
   ];
 }
 
 /** Clears what the first visit says, and lets keys mean commands. */
-async function begin(subject: Subject, source: string): Promise<void> {
-  const { page } = subject;
-  await page.evaluate((what) => window.redoscope?.open(what), source);
+async function openScenario(benchPage: BenchPage, source: string): Promise<void> {
+  const { page } = benchPage;
+  await page.evaluate((scenarioId) => window.redoscope?.open(scenarioId), source);
 }
 
-async function switchToView(page: Page, at: number): Promise<void> {
+async function switchToView(page: Page, index: number): Promise<void> {
   await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
-  await page.keyboard.press(String(at + 1));
+  await page.keyboard.press(String(index + 1));
   // What a view is made of comes when it is first shown.
   await page.waitForTimeout(800);
 }
 
-async function playing(served: Served): Promise<readonly Row[]> {
-  const subject = await open(served);
-  await begin(subject, 'first-write');
-  await subject.page.evaluate(() => window.redoscope?.seek(300_000));
-  await subject.page.evaluate(() => window.redoscope?.play());
-  const rows: Row[] = [];
-  for (const [at, { title }] of VIEW_TABS.entries()) {
-    await switchToView(subject.page, at);
-    const seen = await watch(subject, WATCH_MS);
-    const script = seen.scriptMs / seen.frames;
+async function benchmarkPlayback(site: ServedSite): Promise<readonly ResultRow[]> {
+  const benchPage = await openBenchPage(site);
+  await openScenario(benchPage, 'first-write');
+  await benchPage.page.evaluate(() => window.redoscope?.seek(300_000));
+  await benchPage.page.evaluate(() => window.redoscope?.play());
+  const rows: ResultRow[] = [];
+  for (const [index, { title }] of VIEW_TABS.entries()) {
+    await switchToView(benchPage.page, index);
+    const sample = await samplePerformance(benchPage, SAMPLE_MS);
+    const script = sample.scriptMs / sample.frames;
     rows.push({
-      what: `${title} view, playing: script per frame`,
+      label: `${title} view, playing: script per frame`,
       budget: '≤ 1.0 ms mean',
-      measured: `${figure(script)} ms at ${figure(perSecond(seen))} frames/s`,
+      measured: `${formatNumber(script)} ms at ${formatNumber(framesPerSecond(sample))} frames/s`,
       passes: script <= 1,
     });
   }
-  await close(subject);
+  await closeBenchPage(benchPage);
   return rows;
 }
 
 /** 128 TiB: 13,108 groups, 78,648 segments, moved by hand and by wheel. */
-async function benchmarkLargestFleet(served: Served): Promise<readonly Row[]> {
-  const subject = await open(served);
-  const { page } = subject;
-  await begin(subject, 'first-write');
+async function benchmarkLargestFleet(site: ServedSite): Promise<readonly ResultRow[]> {
+  const benchPage = await openBenchPage(site);
+  const { page } = benchPage;
+  await openScenario(benchPage, 'first-write');
   await switchToView(
     page,
     VIEW_TABS.findIndex(({ id }) => id === 'fleet'),
@@ -69,20 +77,20 @@ async function benchmarkLargestFleet(served: Served): Promise<readonly Row[]> {
   await page.keyboard.down('Control');
   for (let i = 0; i < 4; i++) await page.mouse.wheel(0, -120);
   await page.keyboard.up('Control');
-  const frames = await moved(page, async () => {
+  const frames = await recordFrameIntervals(page, async () => {
     await page.mouse.down();
     for (let i = 0; i < 120; i++)
       await page.mouse.move(x + 90 * Math.sin(i / 9), y + 60 * Math.cos(i / 7));
     await page.mouse.up();
   });
-  await close(subject);
-  const apart = quantileOf(frames, 0.5);
+  await closeBenchPage(benchPage);
+  const medianIntervalMs = quantileOf(frames, 0.5);
   return [
     {
-      what: 'Fleet of 13,108 groups, dragged: time from frame to frame',
+      label: 'Fleet of 13,108 groups, dragged: time from frame to frame',
       budget: '60 frames/s',
-      measured: `p50 ${figure(apart)} ms, p95 ${figure(quantileOf(frames, 0.95))} ms`,
-      passes: apart <= 17.5,
+      measured: `p50 ${formatNumber(medianIntervalMs)} ms, p95 ${formatNumber(quantileOf(frames, 0.95))} ms`,
+      passes: medianIntervalMs <= 17.5,
     },
   ];
 }
@@ -94,10 +102,10 @@ const quantileOf = (values: readonly number[], rank: number): number =>
   );
 
 /** Interaction to next paint, as the browser tells it, for what people do most. */
-async function answering(served: Served): Promise<readonly Row[]> {
-  const subject = await open(served);
-  const { page } = subject;
-  await begin(subject, 'first-write');
+async function benchmarkInteractions(site: ServedSite): Promise<readonly ResultRow[]> {
+  const benchPage = await openBenchPage(site);
+  const { page } = benchPage;
+  await openScenario(benchPage, 'first-write');
   await page.evaluate(() => window.redoscope?.seek(400_000));
   const track = await page.getByRole('slider', { name: 'Time' }).boundingBox();
   const node = page.getByLabel(/^(Kill|Restart) B2$/);
@@ -110,7 +118,7 @@ async function answering(served: Served): Promise<readonly Row[]> {
       'kill or restore',
       50,
       async () => {
-        await upOrDown(page);
+        await advancePastRestart(page);
         await node.first().click();
       },
     ],
@@ -128,23 +136,23 @@ async function answering(served: Served): Promise<readonly Row[]> {
           : Promise.resolve(),
     ],
   ];
-  const rows: Row[] = [];
+  const rows: ResultRow[] = [];
   for (const [what, budgetMs, work] of cases) {
-    const paints = await interactions(page, work);
+    const paints = await measureInteractionLatency(page, work);
     const p95 = quantileOf(paints, 0.95);
     rows.push({
-      what: `Interaction to next paint: ${what}`,
+      label: `Interaction to next paint: ${what}`,
       budget: `p95 ≤ ${budgetMs} ms`,
-      measured: `p50 ${figure(quantileOf(paints, 0.5))} ms, p95 ${figure(p95)} ms`,
+      measured: `p50 ${formatNumber(quantileOf(paints, 0.5))} ms, p95 ${formatNumber(p95)} ms`,
       passes: p95 <= budgetMs,
     });
   }
-  await close(subject);
+  await closeBenchPage(benchPage);
   return rows;
 }
 
 /** A node on its way up can be neither killed nor restored: lets time pass, untouched, until it is there. */
-async function upOrDown(page: Page): Promise<void> {
+async function advancePastRestart(page: Page): Promise<void> {
   const restarting = page.getByRole('button', { name: 'Restart B2', disabled: true });
   while ((await restarting.count()) > 0)
     await page.evaluate(() => window.redoscope?.seek(window.redoscope.time() + 200_000));

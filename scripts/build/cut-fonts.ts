@@ -6,18 +6,18 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
 import subsetFont from 'subset-font';
 
-const FOLDER = 'src/web/workbench/fonts';
+const FONT_DIR = 'src/web/workbench/fonts';
 
 /** Each font with the features that the page uses. */
-const FEATURES = { inter: ['kern', 'tnum'], 'jetbrains-mono': ['zero'] };
-type CutFont = keyof typeof FEATURES;
-export const CUT_FONTS = Object.keys(FEATURES) as readonly CutFont[];
+const FONT_FEATURES = { inter: ['kern', 'tnum'], 'jetbrains-mono': ['zero'] };
+type FontName = keyof typeof FONT_FEATURES;
+export const SUBSET_FONT_NAMES = Object.keys(FONT_FEATURES) as readonly FontName[];
 
-export const cutFontPath = (name: CutFont): string => `${FOLDER}/${name}.woff2`;
+export const subsetFontPath = (name: FontName): string => `${FONT_DIR}/${name}.woff2`;
 
 /** Every letter of the ranges that the style sheet has. */
-async function letters(): Promise<string> {
-  const css = await readFile(`${FOLDER}/fonts.css`, 'utf8');
+async function readSubsetCharacters(): Promise<string> {
+  const css = await readFile(`${FONT_DIR}/fonts.css`, 'utf8');
   const ranges = css.matchAll(/U\+([0-9A-F]+)(?:-([0-9A-F]+))?/g);
   return [...ranges]
     .flatMap(([, from = '', to = from]) => {
@@ -28,15 +28,16 @@ async function letters(): Promise<string> {
     .join('');
 }
 
-export async function cutFont(name: CutFont): Promise<Buffer> {
+export async function buildFontSubset(name: FontName): Promise<Buffer> {
   const sourcePath = `node_modules/@fontsource-variable/${name}/files/${name}-latin-wght-normal.woff2`;
   const options = {
     targetFormat: 'woff2',
-    keepFeatures: FEATURES[name],
+    keepFeatures: FONT_FEATURES[name],
     variationAxes: { wght: { min: 400, max: 700 } },
   } as const;
-  return subsetFont(await readFile(sourcePath), await letters(), options);
+  return subsetFont(await readFile(sourcePath), await readSubsetCharacters(), options);
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href)
-  for (const name of CUT_FONTS) await writeFile(cutFontPath(name), await cutFont(name));
+  for (const name of SUBSET_FONT_NAMES)
+    await writeFile(subsetFontPath(name), await buildFontSubset(name));

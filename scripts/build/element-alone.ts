@@ -1,12 +1,12 @@
 import type { Plugin } from 'vite';
-import { ELEMENT } from './names.ts';
+import { ELEMENT_SCRIPT_FILE } from './names.ts';
 
 /** A script that shares a page with others keeps its names to itself. */
-export const elementAlone: Plugin = {
+export const elementIifePlugin: Plugin = {
   name: 'element-alone',
   apply: 'build',
   generateBundle(_, bundle) {
-    const element = bundle[ELEMENT];
+    const element = bundle[ELEMENT_SCRIPT_FILE];
     // Builds for Node have none.
     if (element?.type !== 'chunk') return;
     if (element.imports.length > 0 || element.exports.length > 0)

@@ -1,11 +1,11 @@
 import type { Plugin } from 'vite';
-import { PREVIEW } from './names.ts';
+import { PREVIEW_IMAGE_FILE } from './names.ts';
 
 /**
  * Tells chats and search engines what a page is called and what it looks like. They ask for whole addresses, so the
  * picture takes PAGE_URL: where the page is to be published.
  */
-export const linkPreview: Plugin = {
+export const linkPreviewPlugin: Plugin = {
   name: 'link-preview',
   apply: 'build',
   transformIndexHtml(html, { path }) {
@@ -15,7 +15,7 @@ export const linkPreview: Plugin = {
       'og:title': title,
       'og:description': description,
       'og:type': 'website',
-      ...whereabouts(path),
+      ...absoluteUrlTags(path),
     };
     return Object.entries(tags).map(([name, content]) => ({
       tag: 'meta',
@@ -25,17 +25,17 @@ export const linkPreview: Plugin = {
 };
 
 /** A page's own address, and that of its picture; nothing while nobody knows where they will be. */
-function whereabouts(path: string): Readonly<Record<string, string>> {
+function absoluteUrlTags(path: string): Readonly<Record<string, string>> {
   const pageUrl = process.env['PAGE_URL'];
   if (!pageUrl) return {};
   if (!/^https?:\/\/[^?#]+$/.test(pageUrl) || !URL.canParse(pageUrl))
     throw new Error(
       `PAGE_URL is "${pageUrl}", but must be a URL such as https://example.org/redoscope/`,
     );
-  const folder = pageUrl.endsWith('/') ? pageUrl : `${pageUrl}/`;
+  const baseUrl = pageUrl.endsWith('/') ? pageUrl : `${pageUrl}/`;
   return {
-    'og:url': new URL(path.replace(/^\/(index\.html)?/, ''), folder).href,
-    'og:image': new URL(PREVIEW, folder).href,
+    'og:url': new URL(path.replace(/^\/(index\.html)?/, ''), baseUrl).href,
+    'og:image': new URL(PREVIEW_IMAGE_FILE, baseUrl).href,
     'og:image:width': '1200',
     'og:image:height': '630',
     'og:image:alt':

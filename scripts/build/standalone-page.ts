@@ -1,19 +1,19 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { build, type Plugin } from 'vite';
-import { browsers } from './browsers.ts';
-import { withContent } from './filled.ts';
-import { SERVICE_WORKER, STANDALONE } from './names.ts';
+import { BROWSER_TARGETS } from './browsers.ts';
+import { fillPlaceholder } from './filled.ts';
+import { SERVICE_WORKER_FILE, STANDALONE_PAGE_FILE } from './names.ts';
 
 /** How a policy names a script or a style that stands in its page. */
-const hashOf = (text: string): string =>
+const cspHash = (text: string): string =>
   `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
 
 /**
  * Bundles the page that Share and the command line put a run into: one file that needs no other. It carries its engine,
  * so that it shows in ten years what it shows today. Fonts are the reader's own, as ours would add a quarter.
  */
-async function standalone(): Promise<string> {
+async function buildStandalonePage(): Promise<string> {
   const bundled = await build({
     configFile: false,
     publicDir: false,
@@ -21,7 +21,7 @@ async function standalone(): Promise<string> {
     build: {
       write: false,
       modulePreload: false,
-      target: browsers,
+      target: BROWSER_TARGETS,
       rolldownOptions: { input: 'src/web/standalone/main.ts', output: { codeSplitting: false } },
     },
   });
@@ -32,35 +32,39 @@ async function standalone(): Promise<string> {
   // In whatever encoding somebody passes the page on, its script keeps its hash.
   const script = code.replace(
     /[\u007f-\uffff]/g,
-    (letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`,
+    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
   const style = String(styles.source);
   if (/<!--|<\/script/i.test(script) || /<\/style|[^\0-\x7f]/i.test(style))
     throw new Error('the script or the style of the standalone page cannot stand in it');
   const icon = readFileSync('public/favicon.svg', 'base64');
   const parts = {
-    __SCRIPT_HASH__: hashOf(script),
-    __STYLE_HASH__: hashOf(style),
+    __SCRIPT_HASH__: cspHash(script),
+    __STYLE_HASH__: cspHash(style),
     __ICON__: icon,
     '/* style */': style,
     '/* script */': script,
   };
   return Object.entries(parts).reduce(
-    (page, [place, content]) => withContent(page, place, content),
-    readFileSync(`src/web/standalone/${STANDALONE}`, 'utf8'),
+    (page, [placeholder, content]) => fillPlaceholder(page, placeholder, content),
+    readFileSync(`src/web/standalone/${STANDALONE_PAGE_FILE}`, 'utf8'),
   );
 }
 
-export const standalonePage: Plugin = {
+export const standalonePagePlugin: Plugin = {
   name: 'standalone-page',
   configureServer: ({ middlewares }) => {
-    middlewares.use(`/${STANDALONE}`, (_, response, next) => {
-      standalone().then((page) => response.end(page), next);
+    middlewares.use(`/${STANDALONE_PAGE_FILE}`, (_, response, next) => {
+      buildStandalonePage().then((page) => response.end(page), next);
     });
   },
   async generateBundle(_, bundle) {
     // Builds for Node have no pages.
-    if (!(SERVICE_WORKER in bundle)) return;
-    this.emitFile({ type: 'asset', fileName: STANDALONE, source: await standalone() });
+    if (!(SERVICE_WORKER_FILE in bundle)) return;
+    this.emitFile({
+      type: 'asset',
+      fileName: STANDALONE_PAGE_FILE,
+      source: await buildStandalonePage(),
+    });
   },
 };

@@ -1,5 +1,5 @@
 import { build, type Plugin } from 'vite';
-import { withContent } from './filled.ts';
+import { fillPlaceholder } from './filled.ts';
 
 interface PageContent {
   readonly body: string;
@@ -25,8 +25,8 @@ async function generate(entry: string, name: string): Promise<PageContent> {
   const [{ code }, ...others] = bundled.output;
   // A module loaded from a data: URL cannot import other files.
   if (others.length > 0) throw new Error(`${entry} produced more than one file`);
-  const address = `data:text/javascript;base64,${Buffer.from(code).toString('base64')}`;
-  const module = await import(address);
+  const dataUrl = `data:text/javascript;base64,${Buffer.from(code).toString('base64')}`;
+  const module = await import(dataUrl);
   return module[name]();
 }
 
@@ -34,7 +34,7 @@ async function generate(entry: string, name: string): Promise<PageContent> {
  * Fills in the pages that can be read without JavaScript. They are generated from the app's own data and runs, because
  * a copy kept by hand would go stale.
  */
-export const staticPages: Plugin = {
+export const staticPagesPlugin: Plugin = {
   name: 'static-pages',
   transformIndexHtml: async (html, { path }) => {
     const generator = GENERATORS[path.slice(path.lastIndexOf('/') + 1)];
@@ -42,7 +42,10 @@ export const staticPages: Plugin = {
     const { css, body } = await generate(...generator);
     return {
       // A page opened from disk cannot load a style sheet with a CORS request.
-      html: withContent(html, '<!-- generated content -->', body).replaceAll(' crossorigin', ''),
+      html: fillPlaceholder(html, '<!-- generated content -->', body).replaceAll(
+        ' crossorigin',
+        '',
+      ),
       tags: css ? [{ tag: 'style', children: css, injectTo: 'head' }] : [],
     };
   },

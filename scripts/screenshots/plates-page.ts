@@ -10,9 +10,9 @@ import {
 } from '../../src/graphics/scene/stage/cluster-scene.ts';
 import type { Theme } from '../../src/graphics/scene/theme/palettes.ts';
 
-const ALL = { ground: true, actors: true, front: true };
+const ALL_LAYERS = { ground: true, actors: true, front: true };
 
-interface Order {
+interface DrawRequest {
   readonly frameName: string;
   readonly theme: Theme;
   readonly widthPx: number;
@@ -21,12 +21,12 @@ interface Order {
 
 declare global {
   interface Window {
-    draw(order: Order): Promise<Scene>;
+    draw(request: DrawRequest): Promise<Scene>;
     time(flights: number, events: boolean): Promise<readonly [build: number, paint: number]>;
   }
 }
 
-function stage(widthPx: number, heightPx: number) {
+function mountSurface(widthPx: number, heightPx: number) {
   document.body.replaceChildren();
   const box = document.createElement('div');
   Object.assign(box.style, {
@@ -41,32 +41,32 @@ function stage(widthPx: number, heightPx: number) {
 }
 
 window.draw = async ({ frameName, theme, widthPx, heightPx }) => {
-  const found = referenceFrames().find(({ name }) => name === frameName);
-  if (!found) throw new Error(`There is no plate ${frameName}.`);
+  const frame = referenceFrames().find(({ name }) => name === frameName);
+  if (!frame) throw new Error(`There is no plate ${frameName}.`);
   const weights = ['400', '500', '650', '700'].map((w) => `${w} 14px "Inter Variable"`);
   await Promise.all(
     [...weights, '500 12px "JetBrains Mono Variable"'].map((f) => document.fonts.load(f, 'A→×…–')),
   );
-  const surface = stage(widthPx, heightPx);
+  const surface = mountSurface(widthPx, heightPx);
   const layout = layoutCluster(
-    clusterTopologyOf(found.view),
+    clusterTopologyOf(frame.view),
     { widthPx, heightPx },
     { coarsePointer: widthPx < 560, focusGroup: 0 },
   );
   const scene = renderClusterScene(
-    found.view,
-    found.shownUs,
+    frame.view,
+    frame.shownUs,
     layout,
-    { ...found.look, theme },
+    { ...frame.look, theme },
     surface.measure,
   );
-  surface.paint(scene, ALL);
+  surface.paint(scene, ALL_LAYERS);
   return scene;
 };
 
 /** Milliseconds of script a frame, median of many: between two events, or with an event in each. */
 window.time = async (flights, events) => {
-  const surface = stage(792, 640);
+  const surface = mountSurface(792, 640);
   const base = idleClusterView();
   const view = {
     ...base,
@@ -94,18 +94,18 @@ window.time = async (flights, events) => {
     lod: flights > 60 ? (1 as const) : (0 as const),
   };
   const builder = createClusterSceneBuilder(surface.measure);
-  const built: number[] = [];
-  const painted: number[] = [];
+  const buildMs: number[] = [];
+  const paintMs: number[] = [];
   for (let k = 0; k < 240; k++) {
     await new Promise(requestAnimationFrame);
     const start = performance.now();
-    const shown = events ? { ...view } : view;
-    const { scene, dirty } = builder.frame(shown, 12_850 + k, layout, options);
+    const frameView = events ? { ...view } : view;
+    const { scene, dirty } = builder.frame(frameView, 12_850 + k, layout, options);
     const middle = performance.now();
     surface.paint(scene, dirty);
-    painted.push(performance.now() - middle);
-    built.push(middle - start);
+    paintMs.push(performance.now() - middle);
+    buildMs.push(middle - start);
   }
   const median = (list: number[]): number => list.slice(20).sort((a, b) => a - b)[110] ?? 0;
-  return [median(built), median(painted)];
+  return [median(buildMs), median(paintMs)];
 };

@@ -17,7 +17,7 @@ const SIZES = [
   [358, 412],
 ] as const;
 const THEMES = ['dark', 'light'] as const;
-const EXTREMES = [
+const EXTREME_SIZES = [
   [1200, 860],
   [320, 360],
 ] as const;
@@ -34,7 +34,7 @@ const FRAME_NAMES = [
   '10-troubles',
   '11-all-groups',
 ];
-const OUT = 'shots';
+const OUTPUT_DIR = 'shots';
 
 const FONTS = {
   '/inter.woff2': 'inter/files/inter-latin-wght-normal.woff2',
@@ -47,7 +47,7 @@ const HTML = `<!doctype html><meta charset="utf-8"><style>
 body{margin:0}</style><body><script src="/page.js"></script>`;
 
 async function bundle(): Promise<string> {
-  const made = await build({
+  const result = await build({
     configFile: false,
     logLevel: 'error',
     build: {
@@ -55,7 +55,7 @@ async function bundle(): Promise<string> {
       lib: { entry: 'scripts/screenshots/plates-page.ts', formats: ['iife'], name: 'plates' },
     },
   });
-  const [first] = [made].flat();
+  const [first] = [result].flat();
   const chunk = first && 'output' in first ? first.output[0] : undefined;
   return chunk?.code ?? '';
 }
@@ -78,45 +78,49 @@ function serve(script: string) {
   });
 }
 
-function* orders(every: boolean) {
+function* drawRequests(includeExtremes: boolean) {
   for (const frameName of FRAME_NAMES) {
-    for (const [widthPx, heightPx] of every ? [...SIZES, ...EXTREMES] : SIZES) {
+    for (const [widthPx, heightPx] of includeExtremes ? [...SIZES, ...EXTREME_SIZES] : SIZES) {
       for (const theme of THEMES) yield { frameName, theme, widthPx, heightPx };
     }
   }
 }
 
-async function shoot(page: Page, nameFilter: string, every: boolean): Promise<void> {
-  for (const order of orders(every)) {
-    const { frameName, theme, widthPx, heightPx } = order;
+async function captureScreenshots(
+  page: Page,
+  nameFilter: string,
+  includeExtremes: boolean,
+): Promise<void> {
+  for (const request of drawRequests(includeExtremes)) {
+    const { frameName, theme, widthPx, heightPx } = request;
     const name = `${frameName}-${widthPx}-${theme}`;
     if (!name.includes(nameFilter)) continue;
-    const scene = await page.evaluate((what) => window.draw(what), order);
+    const scene = await page.evaluate((drawRequest) => window.draw(drawRequest), request);
     await page.setViewportSize({ width: widthPx, height: heightPx });
-    await page.screenshot({ path: join(OUT, `${name}.png`) });
-    writeFileSync(join(OUT, `${name}.svg`), renderSceneSvg(scene));
+    await page.screenshot({ path: join(OUTPUT_DIR, `${name}.png`) });
+    writeFileSync(join(OUTPUT_DIR, `${name}.svg`), renderSceneSvg(scene));
     console.log(name);
   }
 }
 
-async function time(page: Page): Promise<void> {
+async function printFrameTimes(page: Page): Promise<void> {
   for (const flights of [20, 60, 400]) {
     for (const events of [false, true]) {
-      const [built, painted] = await page.evaluate(([n, on]) => window.time(n, on), [
+      const [buildMs, paintMs] = await page.evaluate(([n, on]) => window.time(n, on), [
         flights,
         events,
       ] as const);
-      const what = `${flights} flights${events ? ', an event a frame' : ''}`;
-      console.log(`${what}: build ${built.toFixed(2)} ms, paint ${painted.toFixed(2)} ms`);
+      const label = `${flights} flights${events ? ', an event a frame' : ''}`;
+      console.log(`${label}: build ${buildMs.toFixed(2)} ms, paint ${paintMs.toFixed(2)} ms`);
     }
   }
 }
 
 async function main(): Promise<void> {
   const [nameFilter = ''] = process.argv.slice(2).filter((arg) => !arg.startsWith('--'));
-  mkdirSync(OUT, { recursive: true });
+  mkdirSync(OUTPUT_DIR, { recursive: true });
   // Pictures are made, not kept.
-  writeFileSync(join(OUT, '.gitignore'), '*\n');
+  writeFileSync(join(OUTPUT_DIR, '.gitignore'), '*\n');
   const server = await serve(await bundle());
   const executablePath = findBrowser();
   const browser = await chromium.launch({
@@ -127,9 +131,9 @@ async function main(): Promise<void> {
   page.on('pageerror', (error) => console.error(error.message));
   await page.goto(server.url);
   if (process.argv.includes('--time')) {
-    await time(page);
+    await printFrameTimes(page);
   } else {
-    await shoot(page, nameFilter, process.argv.includes('--extremes'));
+    await captureScreenshots(page, nameFilter, process.argv.includes('--extremes'));
   }
   await browser.close();
   server.close();

@@ -5,7 +5,7 @@ import { open } from '../../src/node/package/redoscope.ts';
 import { captureBuiltPage } from './built-page.ts';
 
 /** A node has died, and the next write is on its way. */
-function momentWorthSeeing(): string {
+function previewLink(): string {
   const redoscope = open('first-write');
   redoscope.seek(3_000);
   redoscope.intervene({ op: 'crash', target: 'B1' });

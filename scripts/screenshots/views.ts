@@ -16,10 +16,10 @@ const SIZES = [
   [390, 844],
 ] as const;
 const THEMES = ['dark', 'light'] as const;
-const OUT = 'shots';
+const OUTPUT_DIR = 'shots';
 
 /** The ways of seeing colours that a browser can imitate. */
-const VISIONS = ['protanopia', 'deuteranopia', 'tritanopia', 'achromatopsia'] as const;
+const VISION_DEFICIENCIES = ['protanopia', 'deuteranopia', 'tritanopia', 'achromatopsia'] as const;
 
 /** One picture to take, of a page that is open and alive. */
 interface Shot {
@@ -28,33 +28,38 @@ interface Shot {
   /** A preset or demonstration. */
   readonly source: string;
   /** As somebody sees it who does not see all colours. */
-  readonly vision?: (typeof VISIONS)[number];
+  readonly vision?: (typeof VISION_DEFICIENCIES)[number];
   /** What is done before the picture is taken. */
   readonly prepare?: (page: Page) => Promise<void>;
 }
 
-const MOMENTS: readonly Pick<Shot, 'name' | 'source' | 'prepare'>[] = [
+const COMMON_SHOTS: readonly Pick<Shot, 'name' | 'source' | 'prepare'>[] = [
   { name: 'busy', source: 'busy', prepare: (page) => seek(page, 310_400) },
   { name: 'zone-and-one', source: 'zone-and-one' },
 ];
 
 /** Pictures of what only one of the views has. */
-const OTHERS: readonly Shot[] = [
+const VIEW_SPECIFIC_SHOTS: readonly Shot[] = [
   { name: 'failover', view: 'cluster', source: 'failover' },
   { name: 'crash-recovery', view: 'log', source: 'crash-recovery' },
-  { name: 'palette', view: 'cluster', source: 'busy', prepare: (page) => keys(page, 'Control+k') },
-  { name: 'help', view: 'cluster', source: 'busy', prepare: (page) => keys(page, '?') },
-  { name: 'share', view: 'cluster', source: 'busy', prepare: (page) => keys(page, 's') },
+  {
+    name: 'palette',
+    view: 'cluster',
+    source: 'busy',
+    prepare: (page) => pressKey(page, 'Control+k'),
+  },
+  { name: 'help', view: 'cluster', source: 'busy', prepare: (page) => pressKey(page, '?') },
+  { name: 'share', view: 'cluster', source: 'busy', prepare: (page) => pressKey(page, 's') },
 ];
 
-const keys = (page: Page, key: string): Promise<void> => page.keyboard.press(key);
+const pressKey = (page: Page, key: string): Promise<void> => page.keyboard.press(key);
 const seek = (page: Page, timeUs: number): Promise<void> =>
   page.evaluate((us) => window.redoscope?.seek(us), timeUs);
 
 const shots: readonly Shot[] = [
-  ...VIEW_TABS.flatMap(({ id }) => MOMENTS.map((moment) => ({ ...moment, view: id }))),
-  ...OTHERS,
-  ...VISIONS.flatMap((vision) =>
+  ...VIEW_TABS.flatMap(({ id }) => COMMON_SHOTS.map((moment) => ({ ...moment, view: id }))),
+  ...VIEW_SPECIFIC_SHOTS,
+  ...VISION_DEFICIENCIES.flatMap((vision) =>
     (['cluster', 'log', 'spacetime'] as const).map((view) => ({
       name: vision,
       view,
@@ -64,7 +69,7 @@ const shots: readonly Shot[] = [
   ),
 ];
 
-async function take(browser: Browser, address: string, shot: Shot): Promise<void> {
+async function captureShot(browser: Browser, url: string, shot: Shot): Promise<void> {
   for (const [width, height] of SIZES) {
     for (const colorScheme of THEMES) {
       const context = await browser.newContext({
@@ -74,13 +79,13 @@ async function take(browser: Browser, address: string, shot: Shot): Promise<void
       });
       const page = await context.newPage();
       page.on('pageerror', (error) => console.error(`${shot.name}: ${error.message}`));
-      await page.goto(address);
+      await page.goto(url);
       await page.evaluate(() => window.redoscope?.ready);
       await page.evaluate(async (source) => {
         await window.redoscope?.open(source);
         await window.redoscope?.pause();
       }, shot.source);
-      await keys(page, String(1 + VIEW_TABS.findIndex(({ id }) => id === shot.view)));
+      await pressKey(page, String(1 + VIEW_TABS.findIndex(({ id }) => id === shot.view)));
       if (shot.vision) {
         const browser = await context.newCDPSession(page);
         await browser.send('Emulation.setEmulatedVisionDeficiency', { type: shot.vision });
@@ -89,7 +94,7 @@ async function take(browser: Browser, address: string, shot: Shot): Promise<void
       // What glides into place has arrived by then.
       await page.waitForTimeout(900);
       await page.screenshot({
-        path: join(OUT, `view-${nameOf(shot)}-${width}-${colorScheme}.png`),
+        path: join(OUTPUT_DIR, `view-${nameOf(shot)}-${width}-${colorScheme}.png`),
       });
       await context.close();
     }
@@ -101,9 +106,9 @@ const nameOf = ({ view, name }: Shot): string => `${view}-${name}`;
 
 async function main(): Promise<void> {
   const nameFilter = process.argv[2] ?? '';
-  mkdirSync(OUT, { recursive: true });
+  mkdirSync(OUTPUT_DIR, { recursive: true });
   // Pictures are made, not kept.
-  writeFileSync(join(OUT, '.gitignore'), '*\n');
+  writeFileSync(join(OUTPUT_DIR, '.gitignore'), '*\n');
   const outDir = mkdtempSync(join(tmpdir(), 'redoscope-shots-'));
   await build({ logLevel: 'error', build: { outDir, emptyOutDir: true } });
   const server = await preview({ logLevel: 'error', build: { outDir }, preview: { port: 4_190 } });
@@ -113,9 +118,9 @@ async function main(): Promise<void> {
     args: ['--no-sandbox', '--disable-gpu', '--force-color-profile=srgb'],
   });
   try {
-    const address = server.resolvedUrls?.local[0] ?? '';
+    const url = server.resolvedUrls?.local[0] ?? '';
     for (const shot of shots.filter((each) => nameOf(each).includes(nameFilter)))
-      await take(browser, address, shot);
+      await captureShot(browser, url, shot);
   } finally {
     await browser.close();
     await server.close();

@@ -5,12 +5,12 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { chromium } from '@playwright/test';
-import { aptInstall, isDebian, isMain, isRoot, onPath, run } from './programs.mjs';
+import { aptInstall, findOnPath, isDebian, isMain, isRoot, runCommand } from './programs.mjs';
 
 /** Program and Debian package: Chromium without its window, in which the journeys take a fifth less time. */
-const SHELL = 'chromium-headless-shell';
-const names = ['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome'];
-const usualPlaces = [
+const HEADLESS_SHELL = 'chromium-headless-shell';
+const executableNames = ['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome'];
+const commonPaths = [
   '/usr/lib/chromium/chromium',
   '/snap/bin/chromium',
   '/opt/google/chrome/chrome',
@@ -27,13 +27,16 @@ const usualPlaces = [
 export function findBrowser() {
   const override = process.env['CHROMIUM'];
   if (override) return override;
-  return onPath(names) ?? [...usualPlaces, chromium.executablePath()].find(existsSync);
+  return (
+    findOnPath(executableNames) ?? [...commonPaths, chromium.executablePath()].find(existsSync)
+  );
 }
 
-export const findTestBrowser = () => process.env['CHROMIUM'] || (onPath([SHELL]) ?? findBrowser());
+export const findTestBrowser = () =>
+  process.env['CHROMIUM'] || (findOnPath([HEADLESS_SHELL]) ?? findBrowser());
 
 /** Playwright's download needs system libraries that a minimal Linux lacks. */
-const starts = (/** @type {string} */ path) =>
+const canLaunch = (/** @type {string} */ path) =>
   process.platform !== 'linux' || spawnSync(path, ['--version']).status === 0;
 
 /**
@@ -46,14 +49,15 @@ export function ensureBrowser() {
     console.error(`CHROMIUM names ${override}, which does not exist.`);
     process.exit(1);
   }
-  if (isRoot && isDebian && !override && !onPath([SHELL])) aptInstall(['chromium', SHELL]);
+  if (isRoot && isDebian && !override && !findOnPath([HEADLESS_SHELL]))
+    aptInstall(['chromium', HEADLESS_SHELL]);
   if (!findTestBrowser()) {
     console.log('No Chromium found; installing one for the browser tests.');
-    const downloaded = run(['npx', 'playwright', 'install', 'chromium']);
+    const downloaded = runCommand(['npx', 'playwright', 'install', 'chromium']);
     if (!downloaded && isRoot && process.platform === 'linux') aptInstall(['chromium']);
   }
   const found = findTestBrowser();
-  if (!found || (found === chromium.executablePath() && !starts(found))) {
+  if (!found || (found === chromium.executablePath() && !canLaunch(found))) {
     console.error(
       'No working Chromium could be found or installed. Install Chromium or Google Chrome, or set CHROMIUM to its path, then try again.',
     );

@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url';
 
 const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 /** As `engines` in package.json says it: of these versions the first that will do, and everything newer. */
-const oldest = new Map([
+const minMinorByMajor = new Map([
   [20, 19],
   [22, 12],
 ]);
@@ -22,23 +22,23 @@ const oldest = new Map([
  */
 const packagesIn = (path) => JSON.parse(readFileSync(join(root, path), 'utf8')).packages;
 
-function upToDate() {
+function isUpToDate() {
   if (!existsSync(join(root, 'node_modules/.package-lock.json'))) return false;
-  const present = packagesIn('node_modules/.package-lock.json');
+  const installed = packagesIn('node_modules/.package-lock.json');
   return Object.entries(packagesIn('package-lock.json')).every(
     ([path, { version, optional }]) =>
-      path === '' || optional || present[path]?.version === version,
+      path === '' || optional || installed[path]?.version === version,
   );
 }
 
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-if (major <= 22 && minor < (oldest.get(major) ?? Number.POSITIVE_INFINITY)) {
+if (major <= 22 && minor < (minMinorByMajor.get(major) ?? Number.POSITIVE_INFINITY)) {
   console.error(
     `Node 20.19, or 22.12 or newer, is needed; this is ${process.versions.node}. See nodejs.org.`,
   );
   process.exit(1);
 }
-if (!upToDate()) {
+if (!isUpToDate()) {
   console.log('Installing packages …');
   const { status } = spawnSync('npm', ['ci', '--include=dev'], {
     cwd: root,

@@ -11,7 +11,7 @@ const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 const isWindows = process.platform === 'win32';
 
 /** @param {string} path @param {string} folder */
-function isIn(path, folder) {
+function isInside(path, folder) {
   const relativePath = relative(folder, path);
   // On Windows no relative way leads to another drive.
   return relativePath.split(sep)[0] !== '..' && !isAbsolute(relativePath);
@@ -42,17 +42,17 @@ function run(program, args) {
  */
 function unlinkClone() {
   const { npm_config_cache: cache, npm_config_global_prefix: prefix } = process.env;
-  if (!cache || !prefix || !existsSync(cache) || !isIn(root, realpathSync(cache))) return;
-  const place = join(prefix, isWindows ? '' : 'lib', 'node_modules', 'redoscope');
-  if (!existsSync(place) || realpathSync(place) !== root) return;
-  unlinkSync(place);
-  mkdirSync(place);
+  if (!cache || !prefix || !existsSync(cache) || !isInside(root, realpathSync(cache))) return;
+  const installPath = join(prefix, isWindows ? '' : 'lib', 'node_modules', 'redoscope');
+  if (!existsSync(installPath) || realpathSync(installPath) !== root) return;
+  unlinkSync(installPath);
+  mkdirSync(installPath);
 }
 
 /** Where somebody called npm. */
-const here = process.env['INIT_CWD'] ?? root;
+const invocationDir = process.env['INIT_CWD'] ?? root;
 
-if (!isIn(here, root) && existsSync(join(root, 'src'))) {
+if (!isInside(invocationDir, root) && existsSync(join(root, 'src'))) {
   run('node', ['scripts/setup/install.mjs']);
   run('npm', ['run', 'prepack']);
   unlinkClone();

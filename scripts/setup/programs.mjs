@@ -5,19 +5,20 @@ import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const isRoot = process.getuid?.() === 0;
-const RELEASE = '/etc/os-release';
-export const isDebian = existsSync(RELEASE) && /^ID=debian$/m.test(readFileSync(RELEASE, 'utf8'));
+const OS_RELEASE_PATH = '/etc/os-release';
+export const isDebian =
+  existsSync(OS_RELEASE_PATH) && /^ID=debian$/m.test(readFileSync(OS_RELEASE_PATH, 'utf8'));
 export const inCi = Boolean(process.env['CI']);
 
 /** @param {string[]} names */
-export const onPath = (names) =>
+export const findOnPath = (names) =>
   (process.env['PATH'] ?? '')
     .split(delimiter)
     .flatMap((folder) => names.map((name) => join(folder, name)))
     .find((path) => existsSync(path));
 
 /** @param {string[]} command */
-export function run([program = '', ...rest]) {
+export function runCommand([program = '', ...rest]) {
   console.log(`Trying: ${[program, ...rest].join(' ')}`);
   const { status } = spawnSync(program, rest, {
     stdio: ['ignore', 'inherit', 'inherit'],
@@ -28,10 +29,11 @@ export function run([program = '', ...rest]) {
 
 /**
  * @param {string[]} args
- * @param {string[]} asRoot a command prefix that gains root, if the process lacks it
+ * @param {string[]} sudoPrefix a command prefix that gains root, if the process lacks it
  */
-export function aptInstall(args, asRoot = []) {
-  if (run([...asRoot, 'apt-get', 'update'])) run([...asRoot, 'apt-get', 'install', '-y', ...args]);
+export function aptInstall(args, sudoPrefix = []) {
+  if (runCommand([...sudoPrefix, 'apt-get', 'update']))
+    runCommand([...sudoPrefix, 'apt-get', 'install', '-y', ...args]);
 }
 
 /**

@@ -11,23 +11,31 @@ const SEEDS = [1, 2, 3, 4, 5];
 const SYSTEMS = ['aurora', 'mysql'] as const;
 const TRANSACTIONS = 1_000;
 
-type Side = SystemComparison['aurora'];
+type SystemMetrics = SystemComparison['aurora'];
 
-const figure = (value: number): string =>
+const formatNumber = (value: number): string =>
   value.toLocaleString('en', { minimumSignificantDigits: 3, maximumSignificantDigits: 3 });
 
 /** The mean over all seeds, and their range. */
-function spread(values: readonly number[]): string {
+function formatMeanAndRange(values: readonly number[]): string {
   const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
-  return `${figure(mean)} (${figure(Math.min(...values))}–${figure(Math.max(...values))})`;
+  return `${formatNumber(mean)} (${formatNumber(Math.min(...values))}–${formatNumber(Math.max(...values))})`;
 }
 
-function printRow(name: string, runs: readonly SystemComparison[], of: (side: Side) => number) {
-  const cells = SYSTEMS.map((system) => spread(runs.map((run) => of(run[system]))));
+function printRow(
+  name: string,
+  runs: readonly SystemComparison[],
+  metric: (metrics: SystemMetrics) => number,
+) {
+  const cells = SYSTEMS.map((system) => formatMeanAndRange(runs.map((run) => metric(run[system]))));
   console.log(`| ${name} | ${cells.join(' | ')} |`);
 }
 
-function steady(perSecond: number, untilUs: number, changes: Partial<ClusterConfig> = {}) {
+function compareSteadyLoad(
+  perSecond: number,
+  untilUs: number,
+  changes: Partial<ClusterConfig> = {},
+) {
   const { run } = PAPER_LOAD_DEMO;
   const workload = { ...run.scenario.config.workload, perSecond };
   const scenario = { ...run.scenario, config: { ...run.scenario.config, workload, ...changes } };
@@ -35,7 +43,7 @@ function steady(perSecond: number, untilUs: number, changes: Partial<ClusterConf
 }
 
 /** Throws unless every transaction committed and the independent count finds the same I/Os. */
-function manyPages(load: { readonly sessions?: number; readonly everyMs?: number }) {
+function compareMultiPageLoad(load: { readonly sessions?: number; readonly everyMs?: number }) {
   return SEEDS.map((seed) => {
     const run = manyPagesRun({ ...load, seed, transactions: TRANSACTIONS });
     const compared = compareWithMysql(run, run.scenario.lengthUs);
@@ -50,25 +58,28 @@ function manyPages(load: { readonly sessions?: number; readonly everyMs?: number
   });
 }
 
-const ios = (side: Side): number => side.iosPerTransaction;
-const bytes = (side: Side): number => side.bytesPerTransaction;
-const p50 = (side: Side): number => side.commitUs.p50 / 1_000;
-const p99 = (side: Side): number => side.commitUs.p99 / 1_000;
+const ios = (metrics: SystemMetrics): number => metrics.iosPerTransaction;
+const bytes = (metrics: SystemMetrics): number => metrics.bytesPerTransaction;
+const p50 = (metrics: SystemMetrics): number => metrics.commitUs.p50 / 1_000;
+const p99 = (metrics: SystemMetrics): number => metrics.commitUs.p99 / 1_000;
 
 console.log('| I/Os per four-page transaction | Aurora | MySQL |');
-printRow('4 transactions at once, every 120 ms', manyPages({}), ios);
-printRow('4 at once, every 30 ms', manyPages({ everyMs: 30 }), ios);
-printRow('1 at a time, every 30 ms', manyPages({ sessions: 1, everyMs: 30 }), ios);
+printRow('4 transactions at once, every 120 ms', compareMultiPageLoad({}), ios);
+printRow('4 at once, every 30 ms', compareMultiPageLoad({ everyMs: 30 }), ios);
+printRow('1 at a time, every 30 ms', compareMultiPageLoad({ sessions: 1, everyMs: 30 }), ios);
 
 console.log('\n| One row per transaction | Aurora | MySQL |');
-const light = steady(100, seconds(20));
-printRow('Median commit at 100 per second, ms', light, p50);
-printRow('p99, ms', light, p99);
-const slowDisks = steady(100, seconds(20), { tailPpm: 10_000, tailUs: millis(20) });
+const lightLoad = compareSteadyLoad(100, seconds(20));
+printRow('Median commit at 100 per second, ms', lightLoad, p50);
+printRow('p99, ms', lightLoad, p99);
+const slowDisks = compareSteadyLoad(100, seconds(20), { tailPpm: 10_000, tailUs: millis(20) });
 printRow('p99 when 1% of disk I/Os take 20 ms longer, ms', slowDisks, p99);
-printRow('Bytes per transaction at 100 per second', light, bytes);
-printRow('I/Os per transaction at 100 per second', light, ios);
-printRow('at 2,000 per second', steady(2_000, seconds(1)), ios);
-const paper = steady(PAPER_LOAD_DEMO.run.scenario.config.workload.perSecond, seconds(1));
-printRow('at 15,210 per second', paper, ios);
-printRow('Commits in one second, of 15,210 offered', paper, (side) => side.transactions);
+printRow('Bytes per transaction at 100 per second', lightLoad, bytes);
+printRow('I/Os per transaction at 100 per second', lightLoad, ios);
+printRow('at 2,000 per second', compareSteadyLoad(2_000, seconds(1)), ios);
+const paperLoad = compareSteadyLoad(
+  PAPER_LOAD_DEMO.run.scenario.config.workload.perSecond,
+  seconds(1),
+);
+printRow('at 15,210 per second', paperLoad, ios);
+printRow('Commits in one second, of 15,210 offered', paperLoad, (metrics) => metrics.transactions);

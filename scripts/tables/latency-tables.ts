@@ -18,7 +18,7 @@ interface LogNormal {
 }
 
 /** What each hop takes. Calibrated guesses, see `docs/model.md`. */
-export const HOPS = {
+export const HOP_LATENCIES = {
   build: { medianUs: 50, p99Us: 150 },
   sameAz: { medianUs: 120, p99Us: 350 },
   crossAz: { medianUs: 450, p99Us: 1_200 },
@@ -37,7 +37,7 @@ const FIRST_RANK = 2 ** -8;
 const LAST_RANK = 1 - 2 ** -20;
 
 /** The standard normal distribution at z ≤ 0, by its continued fraction in the far tail. */
-function normalBelow(z: number): number {
+function normalCdf(z: number): number {
   const density = Math.exp((-z * z) / 2) / Math.sqrt(2 * Math.PI);
   if (z < -3) {
     let fraction = -z;
@@ -54,31 +54,33 @@ function normalBelow(z: number): number {
 }
 
 /** How many standard deviations from the mean a rank lies: the inverse, by bisection. */
-export function deviationsAt(rank: number): number {
-  if (rank > 0.5) return -deviationsAt(1 - rank);
+export function inverseNormalCdf(rank: number): number {
+  if (rank > 0.5) return -inverseNormalCdf(1 - rank);
   let low = -8;
   let high = 0;
   for (let i = 0; i < 60; i++) {
     const middle = (low + high) / 2;
-    if (normalBelow(middle) < rank) low = middle;
+    if (normalCdf(middle) < rank) low = middle;
     else high = middle;
   }
   return (low + high) / 2;
 }
 
-export function tableOf({ medianUs, p99Us }: LogNormal): QuantileTable {
+export function buildQuantileTable({ medianUs, p99Us }: LogNormal): QuantileTable {
   const sigma = Math.log(p99Us / medianUs) / Z99;
   return Array.from({ length: QUANTILE_COUNT }, (_, index) => {
     const rank = Math.min(Math.max(quantileRankAt(index), FIRST_RANK), LAST_RANK);
-    return Math.max(1, Math.round(medianUs * Math.exp(sigma * deviationsAt(rank))));
+    return Math.max(1, Math.round(medianUs * Math.exp(sigma * inverseNormalCdf(rank))));
   });
 }
 
-function sourceText(): string {
-  const hops = Object.keys(HOPS) as readonly (keyof typeof HOPS)[];
-  const names = hops.map((name) => {
-    const steps = tableOf(HOPS[name]).map((us, index, all) => us - (all[index - 1] ?? 0));
-    return `  ${name}: rising([${steps.join(', ')}]),`;
+function generateSource(): string {
+  const hops = Object.keys(HOP_LATENCIES) as readonly (keyof typeof HOP_LATENCIES)[];
+  const entries = hops.map((name) => {
+    const deltas = buildQuantileTable(HOP_LATENCIES[name]).map(
+      (us, index, all) => us - (all[index - 1] ?? 0),
+    );
+    return `  ${name}: rising([${deltas.join(', ')}]),`;
   });
   return `import { type Quantiles, rising } from './quantiles.ts';
 
@@ -87,10 +89,10 @@ ${hops.map((name) => `  | '${name}'`).join('\n')};
 
 /** How long each kind of hop takes. Made by \`scripts/tables/latency-tables.ts\`: change that instead. */
 export const LATENCY_TABLES: Readonly<Record<TableName, Quantiles>> = {
-${names.join('\n')}
+${entries.join('\n')}
 };
 `;
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url))
-  writeFileSync('src/sim/engine/random/latency-tables.ts', sourceText());
+  writeFileSync('src/sim/engine/random/latency-tables.ts', generateSource());

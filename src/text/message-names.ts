@@ -1,5 +1,5 @@
 /** Display names of messages and timers. A message is named by a noun, a timer by what is due. */
-const NAMES: Readonly<Record<string, string>> = {
+const MESSAGE_DISPLAY_NAMES: Readonly<Record<string, string>> = {
   WRITE: 'redo batch',
   ACK: 'ack',
   READ_PAGE: 'page request',
@@ -122,5 +122,5 @@ const NAMES: Readonly<Record<string, string>> = {
 };
 
 /** A type without an entry is readable as it is: `HEALTH_CHECK` is "health check". */
-export const messageName = (type: string): string =>
-  NAMES[type] ?? type.toLowerCase().replaceAll('_', ' ');
+export const messageDisplayName = (type: string): string =>
+  MESSAGE_DISPLAY_NAMES[type] ?? type.toLowerCase().replaceAll('_', ' ');

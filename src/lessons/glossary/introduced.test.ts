@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { literally } from '../../literally.testkit.ts';
+import { escapeRegExp } from '../../literally.testkit.ts';
 import { CHAPTERS } from '../chapters/chapters.ts';
 import type { Chapter, StoryStep } from '../steps/step.ts';
 import { GLOSSARY, type GlossaryEntry, type TermKey } from './glossary.ts';
@@ -19,7 +19,7 @@ const wordsFor = (term: TermKey, step: StoryStep): readonly string[] =>
 
 /** Finds any of these words by itself, or as more than one. */
 const finder = (words: readonly string[], flags: string): RegExp =>
-  new RegExp(`(?<![\\w-])(?:${words.map(literally).join('|')})s?(?![\\w-])`, flags);
+  new RegExp(`(?<![\\w-])(?:${words.map(escapeRegExp).join('|')})s?(?![\\w-])`, flags);
 
 /** What a text says beside the words it marks: those are of the terms they are marked as. */
 const unmarked = (text: string): string =>

@@ -5,38 +5,38 @@
 import { CommanderError, type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { formatList } from '../../text/format.ts';
-import { fail, UsageError } from './option-values.ts';
-import { type CliCommand, COMMANDS, createProgram } from './program.ts';
+import { throwUsageError, UsageError } from './option-values.ts';
+import { CLI_COMMANDS, type CliCommand, createProgram } from './program.ts';
 
-const USE_COMMAND = 'Use open, run, compare, sequence, export, html, lab, fuzz, join, or list.';
-const SEE_HELP = 'See --help for the options.';
+const COMMAND_HINT = 'Use open, run, compare, sequence, export, html, lab, fuzz, join, or list.';
+const HELP_HINT = 'See --help for the options.';
 
 /** Returns the parsed command, or a message that says what is wrong with the command line. */
-export function commandFrom(argv: readonly string[]): Result<CliCommand> {
+export function parseCommandLine(argv: readonly string[]): Result<CliCommand> {
   try {
-    const { operands, options, wantsHelp } = scan(argv);
+    const { operands, options, wantsHelp } = scanArguments(argv);
     const [name, ...args] = operands;
     if (name === 'help') return ok({ name, topic: args[0] });
     if (wantsHelp) return ok({ name: 'help', topic: name });
-    if (name === undefined) return err(`Missing command. ${USE_COMMAND} See --help.`);
-    const definition = COMMANDS.find(({ command }) => command.name() === name);
-    if (definition === undefined) return err(`"${name}" is not a command. ${USE_COMMAND}`);
+    if (name === undefined) return err(`Missing command. ${COMMAND_HINT} See --help.`);
+    const definition = CLI_COMMANDS.find(({ command }) => command.name() === name);
+    if (definition === undefined) return err(`"${name}" is not a command. ${COMMAND_HINT}`);
     checkUsage(definition.command, [...options.keys()], args);
     const flags = [...options].map(([flag, value]) => (value === true ? flag : `${flag}=${value}`));
     return ok(definition.read([...flags, '--', ...args]));
   } catch (error) {
     if (error instanceof UsageError) return err(error.message);
     if (error instanceof CommanderError)
-      return err(`${error.message.replace('error: option', 'Option')}. ${SEE_HELP}`);
+      return err(`${error.message.replace('error: option', 'Option')}. ${HELP_HINT}`);
     throw error;
   }
 }
 
-function scan(argv: readonly string[]) {
+function scanArguments(argv: readonly string[]) {
   const program = createProgram().option('-h, --help');
   const options = new Map<string, string | true>();
-  const all = program.commands.flatMap((command) => command.options);
-  const optionsByFlag = new Map(all.map((option) => [`--${option.name()}`, option]));
+  const allOptions = program.commands.flatMap((command) => command.options);
+  const optionsByFlag = new Map(allOptions.map((option) => [`--${option.name()}`, option]));
   for (const [flag, option] of optionsByFlag) {
     program.addOption(new Option(option.flags));
     program.on(`option:${option.name()}`, (value?: string) => options.set(flag, value ?? true));
@@ -45,27 +45,32 @@ function scan(argv: readonly string[]) {
   for (const [index, arg] of argv.entries()) {
     if (/^-h*-$/.test(arg)) break; // "--" ends the options, even when grouped with -h.
     if (optionsByFlag.get(arg)?.required && /^-./s.test(argv[index + 1] ?? ''))
-      fail(`${arg} needs a value. If the value starts with a dash, write ${arg}=VALUE.`);
+      throwUsageError(`${arg} needs a value. If the value starts with a dash, write ${arg}=VALUE.`);
   }
   const { operands, unknown } = program.parseOptions([...argv]);
   const [flag] = unknown[0]?.split('=') ?? [];
   if (flag === undefined) return { operands, options, wantsHelp: program.opts().help };
-  if (optionsByFlag.has(flag) || flag === '--help') fail(`${flag} does not take a value.`);
-  return fail(`Unknown option '${flag}'. ${SEE_HELP}`);
+  if (optionsByFlag.has(flag) || flag === '--help')
+    throwUsageError(`${flag} does not take a value.`);
+  return throwUsageError(`Unknown option '${flag}'. ${HELP_HINT}`);
 }
 
 /** Commander makes the same checks, but its messages name neither the extra argument nor the valid options. */
 function checkUsage(command: CommandUnknownOpts, flags: string[], args: string[]): void {
   const name = command.name();
   const accepted = command.options.map((option) => `--${option.name()}`);
-  const foreign = flags.find((flag) => !accepted.includes(flag));
+  const unsupportedFlag = flags.find((flag) => !accepted.includes(flag));
   const hint = accepted.length > 0 ? ` It accepts ${formatList(accepted)}.` : '';
-  if (foreign) fail(`${name} does not accept ${foreign}.${hint}`);
+  if (unsupportedFlag) throwUsageError(`${name} does not accept ${unsupportedFlag}.${hint}`);
   const [expected] = command.registeredArguments;
   if (!expected && args.length > 0)
-    fail(`${name} takes ${hint ? 'only options' : 'no arguments'}, but got "${args[0]}".`);
+    throwUsageError(
+      `${name} takes ${hint ? 'only options' : 'no arguments'}, but got "${args[0]}".`,
+    );
   if (expected?.required && args.length === 0)
-    fail(`Missing ${expected.name()}: give ${expected.description}.`);
+    throwUsageError(`Missing ${expected.name()}: give ${expected.description}.`);
   if (!expected?.variadic && args.length > 1)
-    fail(`Expected one scenario, but got "${args[0]}" and "${args[1]}". Put links in quotes.`);
+    throwUsageError(
+      `Expected one scenario, but got "${args[0]}" and "${args[1]}". Put links in quotes.`,
+    );
 }

@@ -12,14 +12,14 @@ import {
 import { runWithStallLink } from '../../scenario/links/stall-link.ts';
 import type { Run } from '../../scenario/run.ts';
 import { ok, type Result } from '../../sim/engine/result.ts';
-import { inputFrom } from './input.ts';
-import { progressTo } from './long/progress.ts';
+import { loadScenarioInput } from './input.ts';
+import { createProgressReporter } from './long/progress.ts';
 import type { CliCommand } from './program.ts';
 
 type CompareCommand = Extract<CliCommand, { readonly name: 'compare' }>;
 
 /** What the two systems did with the same work, beside what was once measured on real ones. */
-interface Compared extends SystemComparison {
+interface CompareReport extends SystemComparison {
   readonly decides: string;
   readonly scenario: string;
   readonly seed: number;
@@ -29,28 +29,28 @@ interface Compared extends SystemComparison {
   readonly calibration: ReturnType<typeof calibrationCaveats>;
 }
 
-interface Finished {
-  readonly report: Compared;
+interface CompareOutput {
+  readonly report: CompareReport;
   /** What has to be said beside it. */
   readonly remarks: readonly string[];
 }
 
 /** Carries a run out on both systems. */
-export function compareCommand(command: CompareCommand): Result<Finished> {
-  const input = inputFrom(command.input);
+export function executeCompareCommand(command: CompareCommand): Result<CompareOutput> {
+  const input = loadScenarioInput(command.input);
   if (!input.ok) return input;
   const { run: inputRun, remarks } = input.value;
   const run: Run = { ...inputRun, seed: command.seed ?? inputRun.seed };
   const untilUs = command.untilUs ?? run.scenario.lengthUs;
   const { id: scenario } = run.scenario;
   const { seed } = run;
-  const passed = progressTo(() => untilUs);
+  const reportProgress = createProgressReporter(() => untilUs);
   const report = {
     decides: KEY_DIFFERENCE_TEXT,
     scenario,
     seed,
     untilUs,
-    ...runWithStallLink(run, () => compareWithMysql(run, untilUs, passed)),
+    ...runWithStallLink(run, () => compareWithMysql(run, untilUs, reportProgress)),
     published: PUBLISHED_IO_RESULTS,
     aboutIos: ioComparisonCaveats(run.scenario.config.engine),
     calibration: calibrationCaveats(run.scenario.config.engine),

@@ -2,21 +2,21 @@ import { existsSync, readFileSync, realpathSync, renameSync, writeFileSync } fro
 import { isRecord } from '../../scenario/plain.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
-import { NO_RUNS, type Totals } from './fuzz-report.ts';
+import { EMPTY_FUZZ_TOTALS, type FuzzTotals } from './fuzz-report.ts';
 
 /** How far fuzzing has come. */
 export interface FuzzProgress {
-  readonly totals: Totals;
+  readonly totals: FuzzTotals;
   /** The first seeds of the stretches that are done. */
   readonly done: readonly number[];
 }
 
-interface Log extends FuzzProgress {
+interface FuzzLogContents extends FuzzProgress {
   readonly engine?: number;
   readonly asked?: FuzzLogParams;
 }
 
-const FRESH: FuzzProgress = { totals: NO_RUNS, done: [] };
+const NO_PROGRESS: FuzzProgress = { totals: EMPTY_FUZZ_TOTALS, done: [] };
 
 /** What totals are of: others would be no answer. */
 interface FuzzLogParams {
@@ -29,28 +29,29 @@ interface FuzzLogParams {
 }
 
 /** On such a disk the old file is worth more than half a new one. */
-const FULL = ['ENOSPC', 'EDQUOT'];
+const DISK_FULL_CODES = ['ENOSPC', 'EDQUOT'];
 
 /** A file that remembers how far a command came, for when it is given again, with more seeds or the same. */
-export class FuzzLog {
+export class FuzzProgressLog {
   readonly #path: string;
   readonly #params: FuzzLogParams;
   /** How many seeds are done at a time: what was cut shorter than that cannot be continued. */
-  readonly #stretch: number;
+  readonly #batchSize: number;
 
-  constructor(path: string, params: FuzzLogParams, stretch: number) {
+  constructor(path: string, params: FuzzLogParams, batchSize: number) {
     this.#path = existsSync(path) ? realpathSync(path) : path;
     this.#params = params;
-    this.#stretch = stretch;
+    this.#batchSize = batchSize;
   }
 
-  #continues({ engine, asked: params }: Log): boolean {
+  #canResume({ engine, asked: params }: FuzzLogContents): boolean {
     // Logs did not always say what they are of.
     if (params === undefined) return true;
-    const now = this.#params;
-    const isSame = JSON.stringify({ ...params, to: 0 }) === JSON.stringify({ ...now, to: 0 });
-    const isLonger = params.to < now.to && (params.to - params.from + 1) % this.#stretch === 0;
-    return engine === ENGINE_VERSION && isSame && (params.to === now.to || isLonger);
+    const current = this.#params;
+    const isSame = JSON.stringify({ ...params, to: 0 }) === JSON.stringify({ ...current, to: 0 });
+    const extendsRange =
+      params.to < current.to && (params.to - params.from + 1) % this.#batchSize === 0;
+    return engine === ENGINE_VERSION && isSame && (params.to === current.to || extendsRange);
   }
 
   read(): Result<FuzzProgress> {
@@ -60,11 +61,11 @@ export class FuzzLog {
       text = readFileSync(path, 'utf8');
     } catch (error) {
       const { code, message } = error as NodeJS.ErrnoException;
-      return code === 'ENOENT' ? ok(FRESH) : err(`${path} cannot be read: ${message}.`);
+      return code === 'ENOENT' ? ok(NO_PROGRESS) : err(`${path} cannot be read: ${message}.`);
     }
-    const log = parsed(text);
+    const log = tryParseLog(text);
     if (log === null) return err(`${path} is not a fuzz log: remove it, or choose another file.`);
-    if (this.#continues(log)) return ok({ totals: log.totals, done: log.done });
+    if (this.#canResume(log)) return ok({ totals: log.totals, done: log.done });
     return err(
       `${path} was written with different options or by another version of Redoscope: choose another file.`,
     );
@@ -75,7 +76,7 @@ export class FuzzLog {
     const path = this.#path;
     const text = JSON.stringify({ engine: ENGINE_VERSION, asked: this.#params, ...progress });
     try {
-      replace(path, text);
+      replaceFile(path, text);
       return null;
     } catch (error) {
       return `${path} cannot be written: ${(error as Error).message}.`;
@@ -83,22 +84,22 @@ export class FuzzLog {
   }
 }
 
-function replace(path: string, text: string): void {
+function replaceFile(path: string, text: string): void {
   try {
     writeFileSync(`${path}.new`, text);
     renameSync(`${path}.new`, path);
   } catch (error) {
     // Some files can only be written where they are.
-    if (FULL.includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
+    if (DISK_FULL_CODES.includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
     writeFileSync(path, text);
   }
 }
 
-function parsed(text: string): Log | null {
+function tryParseLog(text: string): FuzzLogContents | null {
   try {
     const log: unknown = JSON.parse(text);
     const isLog = isRecord(log) && isRecord(log['totals']) && Array.isArray(log['done']);
-    return isLog ? (log as unknown as Log) : null;
+    return isLog ? (log as unknown as FuzzLogContents) : null;
   } catch {
     return null;
   }

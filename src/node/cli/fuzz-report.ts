@@ -7,7 +7,7 @@ import {
 } from '../../verify/fuzz/batch.ts';
 
 /** What many batches came to, added up. */
-export interface Totals {
+export interface FuzzTotals {
   readonly runs: number;
   readonly full: number;
   readonly events: number;
@@ -23,7 +23,7 @@ export interface Totals {
 
 const HISTOGRAM_BUCKETS = 40;
 
-export const NO_RUNS: Totals = {
+export const EMPTY_FUZZ_TOTALS: FuzzTotals = {
   runs: 0,
   full: 0,
   events: 0,
@@ -37,11 +37,11 @@ export const NO_RUNS: Totals = {
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 /** The totals with one batch more. */
-export function withBatch(totals: Totals, batch: FuzzBatchResult): Totals {
+export function addBatchToTotals(totals: FuzzTotals, batch: FuzzBatchResult): FuzzTotals {
   const thousands = [...totals.thousands];
   for (const events of batch.events) {
-    const at = Math.min(Math.floor(events / 1_000), HISTOGRAM_BUCKETS - 1);
-    thousands[at] = (thousands[at] ?? 0) + 1;
+    const bucket = Math.min(Math.floor(events / 1_000), HISTOGRAM_BUCKETS - 1);
+    thousands[bucket] = (thousands[bucket] ?? 0) + 1;
   }
   const counts: Record<string, number> = { ...totals.counts };
   for (const [name, count] of Object.entries(batch.counts))
@@ -53,28 +53,28 @@ export function withBatch(totals: Totals, batch: FuzzBatchResult): Totals {
     commits: totals.commits + sum(batch.commits),
     thousands,
     violations: totals.violations + batch.failed.length,
-    first: lower(totals.first, batch.failed[0] ?? null),
+    first: lowerSeedFailure(totals.first, batch.failed[0] ?? null),
     counts,
   };
 }
 
-function lower(a: FailedSeed | null, b: FailedSeed | null): FailedSeed | null {
+function lowerSeedFailure(a: FailedSeed | null, b: FailedSeed | null): FailedSeed | null {
   if (a === null || b === null) return a ?? b;
   return a.seed <= b.seed ? a : b;
 }
 
 /** Fuzzing as an experiment: each part is a seed. */
-export const FUZZ: Experiment<FuzzTask, FuzzBatchResult, Totals> = {
+export const FUZZ_EXPERIMENT: Experiment<FuzzTask, FuzzBatchResult, FuzzTotals> = {
   id: 'fuzz',
   jobCount: ({ from, to }) => to - from + 1,
   runBatch: (task, from, to) =>
     runFuzzBatch({ ...task, from: task.from + from - 1, to: task.from + to - 1 }),
-  initialResult: () => NO_RUNS,
-  merge: withBatch,
+  initialResult: () => EMPTY_FUZZ_TOTALS,
+  merge: addBatchToTotals,
 };
 
 /** The middle run's events, to the thousand below. */
-export function medianThousands({ thousands, runs }: Totals): number {
+export function medianEventsInThousands({ thousands, runs }: FuzzTotals): number {
   let below = 0;
   return Math.max(
     0,
@@ -86,27 +86,27 @@ export function medianThousands({ thousands, runs }: Totals): number {
 }
 
 /** Transitions and reasons that no run has come across. */
-export const neverTaken = ({ counts }: Totals): readonly string[] =>
+export const uncoveredTransitions = ({ counts }: FuzzTotals): readonly string[] =>
   Object.entries(counts)
     .filter(([, count]) => count === 0)
     .map(([name]) => name)
     .toSorted();
 
 /** The table for the documentation. */
-export function tableOf(totals: Totals): string {
+export function formatCoverageTable(totals: FuzzTotals): string {
   const rows: readonly (readonly [string, number | string])[] = [
     ['Schedules', totals.runs],
     ['Schedules with at least 20 commits and a fault that had an effect', totals.full],
     ['Events', totals.events],
     ['Commits', totals.commits],
-    ['Median events per schedule (rounded down)', medianThousands(totals) * 1_000],
+    ['Median events per schedule (rounded down)', medianEventsInThousands(totals) * 1_000],
     ['Violations', totals.violations],
     ['Transitions and refusals covered', Object.values(totals.counts).filter((n) => n > 0).length],
-    ['Not covered', neverTaken(totals).join('; ') || 'none'],
+    ['Not covered', uncoveredTransitions(totals).join('; ') || 'none'],
   ];
   return [
     '| Measure | Value |',
     '| --- | --- |',
-    ...rows.map(([what, n]) => `| ${what} | ${n} |`),
+    ...rows.map(([label, n]) => `| ${label} | ${n} |`),
   ].join('\n');
 }

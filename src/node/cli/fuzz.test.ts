@@ -6,11 +6,17 @@ import { encodeFailureLink } from '../../analysis/experiments/broken/broken-run.
 import { decodeLink } from '../../scenario/links/link.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { type FuzzTask, runFuzzBatch, shrinkFailedSeed } from '../../verify/fuzz/batch.ts';
-import { commandFrom } from './arguments.ts';
-import { fuzzQuestion } from './fuzz.ts';
-import { FuzzLog } from './fuzz-log.ts';
-import { medianThousands, NO_RUNS, neverTaken, tableOf, withBatch } from './fuzz-report.ts';
-import { runCommand } from './run.ts';
+import { parseCommandLine } from './arguments.ts';
+import { createFuzzJob } from './fuzz.ts';
+import { FuzzProgressLog } from './fuzz-log.ts';
+import {
+  addBatchToTotals,
+  EMPTY_FUZZ_TOTALS,
+  formatCoverageTable,
+  medianEventsInThousands,
+  uncoveredTransitions,
+} from './fuzz-report.ts';
+import { executeRunCommand } from './run.ts';
 
 const broken = { faults: 'network', mutations: ['three-writes'] } as const;
 
@@ -23,9 +29,9 @@ it('a failing run comes with a link that shows it, at the moment it fails', () =
   expect(opened).toMatchObject({ ok: true, value: { adjusted: [] } });
   if (!opened.ok) return;
   expect(opened.value.link.at).toEqual(failure.violation.at);
-  const command = commandFrom(['run', url]);
+  const command = parseCommandLine(['run', url]);
   if (!command.ok || command.value.name !== 'run') throw new Error('not understood');
-  const finished = runCommand(command.value);
+  const finished = executeRunCommand(command.value);
   if (!finished.ok) throw new Error(finished.problem);
   const { violations } = finished.value.report;
   expect(violations.map(({ invariant }) => invariant)).toContain(failure.violation.invariant);
@@ -35,9 +41,9 @@ it('a log goes on with the same command, and with no other', () => {
   const folder = mkdtempSync(join(tmpdir(), 'redoscope-'));
   const path = join(folder, 'log.json');
   const log = (to: number, faults = 'all') =>
-    new FuzzLog(path, { from: 1, to, faults, mutations: [] }, 40);
-  expect(log(50).read()).toEqual({ ok: true, value: { totals: NO_RUNS, done: [] } });
-  const progress = { totals: { ...NO_RUNS, runs: 40 }, done: [1] };
+    new FuzzProgressLog(path, { from: 1, to, faults, mutations: [] }, 40);
+  expect(log(50).read()).toEqual({ ok: true, value: { totals: EMPTY_FUZZ_TOTALS, done: [] } });
+  const progress = { totals: { ...EMPTY_FUZZ_TOTALS, runs: 40 }, done: [1] };
   const known = { ok: true, value: progress };
   const refused = { problem: expect.stringMatching(/was written with different options/) };
   expect(log(40).write(progress)).toBeNull();
@@ -58,11 +64,14 @@ it('a log goes on with the same command, and with no other', () => {
 
 it('totals add up batch by batch', () => {
   const batch = runFuzzBatch({ faults: 'network', mutations: [], from: 1, to: 4 });
-  const totals = withBatch(withBatch(NO_RUNS, batch), runFuzzBatch({ ...broken, from: 5, to: 6 }));
+  const totals = addBatchToTotals(
+    addBatchToTotals(EMPTY_FUZZ_TOTALS, batch),
+    runFuzzBatch({ ...broken, from: 5, to: 6 }),
+  );
   expect(totals).toMatchObject({ runs: 6, violations: 2, first: { seed: 5 } });
-  expect(medianThousands(totals)).toBeGreaterThan(0);
-  expect(neverTaken(totals)).toContain('instance: open CRASH→down');
-  expect(tableOf(totals)).toContain('| Schedules | 6 |');
+  expect(medianEventsInThousands(totals)).toBeGreaterThan(0);
+  expect(uncoveredTransitions(totals)).toContain('instance: open CRASH→down');
+  expect(formatCoverageTable(totals)).toContain('| Schedules | 6 |');
 });
 
 it.each([
@@ -72,21 +81,21 @@ it.each([
   ['fuzz --endless --seeds 1..9 --log a.json', { to: 9, log: 'a.json' }],
   ['fuzz --mutation three-writes', { mutations: ['three-writes'] }],
 ])('understands "%s"', (line, meant) => {
-  expect(commandFrom(line.split(' '))).toMatchObject({
+  expect(parseCommandLine(line.split(' '))).toMatchObject({
     ok: true,
     value: { name: 'fuzz', ...meant },
   });
 });
 
 describe('--engine', () => {
-  const parse = (line: string) => commandFrom(line.split(' '));
+  const parse = (line: string) => parseCommandLine(line.split(' '));
 
   it('reaches the workers, the shard header and the link of a failure', () => {
     const command = parse('fuzz --seeds 1 --faults network --mutation three-writes --engine 6');
     if (!command.ok || command.value.name !== 'fuzz') throw new Error('not understood');
-    const question = fuzzQuestion(command.value);
+    const question = createFuzzJob(command.value);
     expect(question.argv.slice(-2)).toEqual(['--engine', '6']);
-    const task = question.order({ from: 1, to: 1 }).setup as FuzzTask;
+    const task = question.requestFor({ from: 1, to: 1 }).setup as FuzzTask;
     expect(task.engine).toBe(6);
     const { first } = question.buildReport([runFuzzBatch(task)]) as { first: { url: string } };
     expect(decodeLink(first.url)).toMatchObject({
@@ -107,8 +116,9 @@ describe('--engine', () => {
   it('does not continue the log of another engine', () => {
     const folder = mkdtempSync(join(tmpdir(), 'redoscope-'));
     const asked = { from: 1, to: 40, faults: 'all', mutations: [] };
-    const log = (more = {}) => new FuzzLog(join(folder, 'log.json'), { ...asked, ...more }, 40);
-    expect(log({ engine: 6 }).write({ totals: NO_RUNS, done: [1] })).toBeNull();
+    const log = (more = {}) =>
+      new FuzzProgressLog(join(folder, 'log.json'), { ...asked, ...more }, 40);
+    expect(log({ engine: 6 }).write({ totals: EMPTY_FUZZ_TOTALS, done: [1] })).toBeNull();
     expect(log({ engine: 6 }).read()).toMatchObject({ ok: true, value: { done: [1] } });
     expect(log().read().ok).toBe(false);
     rmSync(folder, { recursive: true });

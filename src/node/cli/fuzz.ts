@@ -11,25 +11,25 @@ import {
   shrinkFailedSeed,
 } from '../../verify/fuzz/batch.ts';
 import { STALL_VIOLATION_ID } from '../../verify/stall-violation.ts';
-import { FuzzLog, type FuzzProgress } from './fuzz-log.ts';
+import { type FuzzProgress, FuzzProgressLog } from './fuzz-log.ts';
 import {
-  FUZZ,
-  medianThousands,
-  NO_RUNS,
-  neverTaken,
-  type Totals,
-  tableOf,
-  withBatch,
+  addBatchToTotals,
+  EMPTY_FUZZ_TOTALS,
+  FUZZ_EXPERIMENT,
+  type FuzzTotals,
+  formatCoverageTable,
+  medianEventsInThousands,
+  uncoveredTransitions,
 } from './fuzz-report.ts';
-import { onStop } from './long/on-stop.ts';
+import { listenForStop } from './long/on-stop.ts';
 import type { CliCommand } from './program.ts';
-import { type ShardedQuestion, shardedQuestion } from './shards/question.ts';
-import { carriedOut, nodeThreads } from './shards/workers.ts';
+import { createShardedJob, type ShardedJob } from './shards/question.ts';
+import { childProcessThreads, runBatchesInParallel } from './shards/workers.ts';
 
 type FuzzCommand = Extract<CliCommand, { readonly name: 'fuzz' }>;
 
 /** The first failure, made small: its link opens at the moment it shows. */
-interface First {
+interface FirstFailureReport {
   readonly seed: number;
   readonly invariant: string;
   readonly atUs: number;
@@ -39,11 +39,11 @@ interface First {
 }
 
 /** What all seeds came to, the same on every machine. */
-interface Found {
+interface FuzzSummary {
   readonly runs: number;
   readonly events: number;
   readonly violations: number;
-  readonly first: First | null;
+  readonly first: FirstFailureReport | null;
   /** Runs with at least 20 commits and a fault that mattered. */
   readonly full: number;
   readonly commits: number;
@@ -52,55 +52,55 @@ interface Found {
   readonly never: readonly string[];
 }
 
-interface FuzzReport extends Found {
+interface FuzzReport extends FuzzSummary {
   readonly wallMs: number;
 }
 
 /** Seeds that a process is given at a time: some seconds of work. */
-const STRETCH = 40;
+const SEEDS_PER_BATCH = 40;
 
 /** Tries seeds on all cores, until all are done or, without an end, until somebody stops it. */
-export async function fuzzCommand(command: FuzzCommand): Promise<Result<FuzzReport>> {
-  const begun = performance.now();
-  const task = taskOf(command);
-  const log = command.log === null ? null : new FuzzLog(command.log, task, STRETCH);
-  const saved = log?.read() ?? ok<FuzzProgress>({ totals: NO_RUNS, done: [] });
+export async function executeFuzzCommand(command: FuzzCommand): Promise<Result<FuzzReport>> {
+  const startMs = performance.now();
+  const task = toFuzzTask(command);
+  const log = command.log === null ? null : new FuzzProgressLog(command.log, task, SEEDS_PER_BATCH);
+  const saved = log?.read() ?? ok<FuzzProgress>({ totals: EMPTY_FUZZ_TOTALS, done: [] });
   if (!saved.ok) return saved;
   let { totals } = saved.value;
   const done = new Set(saved.value.done);
-  const written = (): string | null => log?.write({ totals, done: [...done] }) ?? null;
-  let problem = written();
+  const saveProgress = (): string | null => log?.write({ totals, done: [...done] }) ?? null;
+  let problem = saveProgress();
   if (problem !== null) return err(problem);
-  const stop = onStop();
-  const died = await carriedOut(
-    stretchesOf(task, new Set(done)),
-    nodeThreads(command.workers),
+  const stop = listenForStop();
+  const crashedRequest = await runBatchesInParallel(
+    pendingBatches(task, new Set(done)),
+    childProcessThreads(command.workers),
     ({ data }, { from }) => {
       const batch = data as FuzzBatchResult;
-      totals = withBatch(totals, batch);
+      totals = addBatchToTotals(totals, batch);
       done.add(task.from + from - 1);
-      for (const remark of failedIn(task, batch)) console.error(remark);
-      console.error(lineOf(totals, performance.now() - begun));
-      problem ??= written();
+      for (const remark of describeFailures(task, batch)) console.error(remark);
+      console.error(formatProgressLine(totals, performance.now() - startMs));
+      problem ??= saveProgress();
       return problem === null;
     },
     stop.signal,
   );
   await stop.release();
-  if (died !== null) {
-    const [from, to] = [died.from, died.to].map((part) => task.from + part - 1);
+  if (crashedRequest !== null) {
+    const [from, to] = [crashedRequest.from, crashedRequest.to].map((part) => task.from + part - 1);
     problem = `A worker process crashed while running seeds ${from} to ${to}.`;
   }
   if (problem !== null) return err(problem);
-  if (command.table) console.error(tableOf(totals));
-  const { runs, events, violations, first, ...rest } = reportOf(task, totals);
-  const wallMs = Math.round(performance.now() - begun);
+  if (command.table) console.error(formatCoverageTable(totals));
+  const { runs, events, violations, first, ...rest } = summarizeTotals(task, totals);
+  const wallMs = Math.round(performance.now() - startMs);
   return ok({ runs, events, violations, first, wallMs, ...rest });
 }
 
 /** The same as something that many machines can share. */
-export function fuzzQuestion(command: FuzzCommand, engine = ENGINE_VERSION): ShardedQuestion {
-  const setup: FuzzTask = { engine, ...taskOf(command) };
+export function createFuzzJob(command: FuzzCommand, engine = ENGINE_VERSION): ShardedJob {
+  const setup: FuzzTask = { engine, ...toFuzzTask(command) };
   const { from, to, faults, mutations, shows } = setup;
   const words = [
     'fuzz',
@@ -110,53 +110,61 @@ export function fuzzQuestion(command: FuzzCommand, engine = ENGINE_VERSION): Sha
     ...(shows === undefined ? ['--faults', faults] : []),
     ...(command.engine === undefined ? [] : ['--engine', String(command.engine)]),
   ];
-  const report = (totals: Totals): Found => reportOf(setup, totals);
-  const remarks = (batch: FuzzBatchResult): readonly string[] => failedIn(setup, batch);
-  return shardedQuestion(words, { experiment: FUZZ, setup, report, remarks });
+  const report = (totals: FuzzTotals): FuzzSummary => summarizeTotals(setup, totals);
+  const remarks = (batch: FuzzBatchResult): readonly string[] => describeFailures(setup, batch);
+  return createShardedJob(words, { experiment: FUZZ_EXPERIMENT, setup, report, remarks });
 }
 
-const taskOf = ({ from, to, faults, mutations, shows, engine }: FuzzCommand): FuzzTask => ({
+const toFuzzTask = ({ from, to, faults, mutations, shows, engine }: FuzzCommand): FuzzTask => ({
   ...{ from, to, faults, mutations },
   ...(shows && { shows }),
   ...(engine && { engine }),
 });
 
 /** Whoever asks next is given the next stretch. */
-function* stretchesOf(task: FuzzTask, before: ReadonlySet<number>): Generator<BatchRequest> {
-  const size = FUZZ.jobCount(task);
-  for (let from = 1; from <= size; from += STRETCH)
-    if (!before.has(task.from + from - 1))
-      yield { experiment: FUZZ.id, setup: task, from, to: Math.min(size, from + STRETCH - 1) };
+function* pendingBatches(task: FuzzTask, completed: ReadonlySet<number>): Generator<BatchRequest> {
+  const size = FUZZ_EXPERIMENT.jobCount(task);
+  for (let from = 1; from <= size; from += SEEDS_PER_BATCH)
+    if (!completed.has(task.from + from - 1))
+      yield {
+        experiment: FUZZ_EXPERIMENT.id,
+        setup: task,
+        from,
+        to: Math.min(size, from + SEEDS_PER_BATCH - 1),
+      };
 }
 
-const failedIn = (task: FuzzTask, { failed }: FuzzBatchResult): readonly string[] =>
+const describeFailures = (task: FuzzTask, { failed }: FuzzBatchResult): readonly string[] =>
   failed.map(({ profile, seed, violation }) => {
     const line = `${profile} ${seed}: ${violation.invariant}, ${violation.says}`;
     if (violation.invariant !== STALL_VIOLATION_ID) return line;
     return `${line}\n${encodeFailureLink({ schedule: scheduleForSeed(task, seed), violation })}`;
   });
 
-const reportOf = (task: FuzzTask, totals: Totals): Found => ({
+const summarizeTotals = (task: FuzzTask, totals: FuzzTotals): FuzzSummary => ({
   runs: totals.runs,
   events: totals.events,
   violations: totals.violations,
-  first: totals.first === null ? null : shown(task, totals.first),
+  first: totals.first === null ? null : reportFirstFailure(task, totals.first),
   full: totals.full,
   commits: totals.commits,
-  medianEvents: medianThousands(totals) * 1_000,
-  never: neverTaken(totals),
+  medianEvents: medianEventsInThousands(totals) * 1_000,
+  never: uncoveredTransitions(totals),
 });
 
-function lineOf({ runs, events, violations, first }: Totals, wallMs: number): string {
-  const pace = Math.round((events * 1_000) / Math.max(wallMs, 1));
-  const found =
+function formatProgressLine(
+  { runs, events, violations, first }: FuzzTotals,
+  wallMs: number,
+): string {
+  const eventsPerSecond = Math.round((events * 1_000) / Math.max(wallMs, 1));
+  const firstFailureText =
     first === null
       ? ''
       : ` (first: ${first.violation.invariant}, profile ${first.profile}, seed ${first.seed})`;
-  return `${formatCount(runs, 'run')}, ${formatCount(events, 'event')}, ${formatNumber(pace)} events/s, ${formatCount(violations, 'violation')}${found}`;
+  return `${formatCount(runs, 'run')}, ${formatCount(events, 'event')}, ${formatNumber(eventsPerSecond)} events/s, ${formatCount(violations, 'violation')}${firstFailureText}`;
 }
 
-function shown(task: FuzzTask, failed: FailedSeed): First {
+function reportFirstFailure(task: FuzzTask, failed: FailedSeed): FirstFailureReport {
   const failure = shrinkFailedSeed(task, failed);
   const { invariant, at, says } = failure.violation;
   return {

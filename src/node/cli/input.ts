@@ -12,7 +12,7 @@ import type { Run } from '../../scenario/run.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 
 /** A run to carry out, and what has to be said about how it was read. */
-export interface Input extends SavedViewState {
+export interface ScenarioInput extends SavedViewState {
   readonly run: Run;
   /** What the laboratory is asked about it; '' for nothing. */
   readonly lab: string;
@@ -20,22 +20,22 @@ export interface Input extends SavedViewState {
 }
 
 /** The run that a word on the command line means: a preset, a link, or a scenario file. */
-export function inputFrom(source: string): Result<Input> {
+export function loadScenarioInput(source: string): Result<ScenarioInput> {
   const opening = findPresetRun(source);
   if (opening !== undefined) {
     return ok({ ...opening, rateUs: null, page: null, lab: '', remarks: [] });
   }
-  if (existsSync(source)) return fromFile(source);
-  if (source.includes('#') || findLinkInText(source) !== '') return fromLink(source);
+  if (existsSync(source)) return loadFromFile(source);
+  if (source.includes('#') || findLinkInText(source) !== '') return loadFromLink(source);
   if (/^https?:/.test(source))
     return err(`The link ${source} does not describe a run: the part after "#" is missing.`);
-  return fromFile(source);
+  return loadFromFile(source);
 }
 
-function fromLink(source: string): Result<Input> {
-  const opened = decodeLink(source);
-  if (!opened.ok) return opened;
-  const { link, adjusted, madeWith } = opened.value;
+function loadFromLink(source: string): Result<ScenarioInput> {
+  const parsed = decodeLink(source);
+  if (!parsed.ok) return parsed;
+  const { link, adjusted, madeWith } = parsed.value;
   const { run, at, ui } = link;
   const lab = String(ui['lab'] ?? '');
   const rateUs = typeof ui['rate'] === 'number' ? ui['rate'] : null;
@@ -46,28 +46,28 @@ function fromLink(source: string): Result<Input> {
   return ok({ run, at, rateUs, page, lab, remarks: collectLoadWarnings(adjusted, madeWith) });
 }
 
-function fromFile(path: string): Result<Input> {
+function loadFromFile(path: string): Result<ScenarioInput> {
   if (!existsSync(path)) {
     const presets = formatTruncatedList(PRESETS.map(({ id }) => id));
     return err(`No file or preset is named "${path}". Presets: ${presets}.`);
   }
-  const file = textOf(path);
+  const file = readScenarioText(path);
   if (file === null)
     return err(`${path} cannot be read: it is a directory, or permission was denied.`);
-  const opened = parseScenarioFile(file.text);
-  if (!opened.ok) return err(`${path}: ${opened.problem}`);
-  const { adjusted, madeWith, ...input } = opened.value;
+  const parsed = parseScenarioFile(file.text);
+  if (!parsed.ok) return err(`${path}: ${parsed.problem}`);
+  const { adjusted, madeWith, ...input } = parsed.value;
   return ok({ ...input, remarks: collectLoadWarnings([...file.adjusted, ...adjusted], madeWith) });
 }
 
 /** No more of it than a scenario could be: a pipe may have no end. */
-function textOf(path: string): ReturnType<typeof decodeFileText> | null {
+function readScenarioText(path: string): ReturnType<typeof decodeFileText> | null {
   try {
     const bytes = new Uint8Array(MAX_FILE_BYTES);
     const file = openSync(path, 'r');
     let length = 0;
-    for (let read = -1; read !== 0; length += read)
-      read = readSync(file, bytes, length, MAX_FILE_BYTES - length, null);
+    for (let bytesRead = -1; bytesRead !== 0; length += bytesRead)
+      bytesRead = readSync(file, bytes, length, MAX_FILE_BYTES - length, null);
     closeSync(file);
     return decodeFileText(bytes.subarray(0, length));
   } catch {

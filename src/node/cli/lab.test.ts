@@ -5,14 +5,14 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { runExperimentBatch } from '../../analysis/experiments/experiments.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
-import { labCommand } from './lab.ts';
-import { questionIn } from './question-of.ts';
-import { joinCommand } from './shards/join.ts';
-import { headerOf, printLine } from './shards/results-file.ts';
+import { executeLabCommand } from './lab.ts';
+import { jobFromArgv } from './question-of.ts';
+import { executeJoinCommand } from './shards/join.ts';
+import { createResultsHeader, formatResultsLine } from './shards/results-file.ts';
 import { SINGLE_SHARD, shardPieces } from './shards/shard.ts';
 
 const ask = (input: string, asked: string) =>
-  labCommand({ name: 'lab', input, ask: asked, workers: null, share: null });
+  executeLabCommand({ name: 'lab', input, ask: asked, workers: null, share: null });
 
 it.each(['which', 'constructor', 'toString'])('has no question "%s"', async (question) => {
   expect(await ask('first-write', question)).toEqual({
@@ -33,19 +33,19 @@ it('says what of a link it could not take as it was', async () => {
 it('joins the results of an older engine as its answer, and says when some are missing', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'redoscope-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const question = questionIn(['lab', 'first-write', '--ask', 'rules?of=4/6&runs=20&ms=10'], 4);
+  const question = jobFromArgv(['lab', 'first-write', '--ask', 'rules?of=4/6&runs=20&ms=10'], 4);
   if (!question.ok) throw new Error(question.problem);
-  const { argv, size, order } = question.value;
+  const { argv, size, requestFor } = question.value;
   const lines = [...shardPieces(size, SINGLE_SHARD)].map((piece) => ({
     ...piece,
     cpuMs: 1,
-    batch: runExperimentBatch(order(piece)),
+    batch: runExperimentBatch(requestFor(piece)),
   }));
   const joined = (from: number) => {
     const path = join(folder, 'results.jsonl');
-    const header = { ...headerOf(argv, SINGLE_SHARD), engine: 4 };
-    writeFileSync(path, [header, ...lines.slice(from)].map(printLine).join(''));
-    return joinCommand([path], questionIn);
+    const header = { ...createResultsHeader(argv, SINGLE_SHARD), engine: 4 };
+    writeFileSync(path, [header, ...lines.slice(from)].map(formatResultsLine).join(''));
+    return executeJoinCommand([path], jobFromArgv);
   };
   const check = { says: expect.stringContaining('older engine') };
   expect(await joined(0)).toMatchObject({ value: { isComplete: true, report: { check } } });
@@ -56,6 +56,6 @@ it('refuses a setting that it cannot take, but joins results that passed over it
   const words = ['lab', 'first-write', '--ask', 'quorum?node=45d'];
   const refused = { ok: false, problem: expect.stringContaining('"node" must be one of 30d, ') };
   expect(await ask('first-write', 'quorum?node=45d')).toEqual(refused);
-  expect(questionIn(words)).toEqual(refused);
-  expect(questionIn(words, 4).ok).toBe(true);
+  expect(jobFromArgv(words)).toEqual(refused);
+  expect(jobFromArgv(words, 4).ok).toBe(true);
 });

@@ -41,10 +41,10 @@ import { findPresetRun } from '../../scenario/openings.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { EngineVersion } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
-import { inputFrom } from './input.ts';
+import { loadScenarioInput } from './input.ts';
 import type { CliCommand } from './program.ts';
-import { type ExperimentSpec, type ShardedQuestion, shardedQuestion } from './shards/question.ts';
-import { nodeThreads } from './shards/workers.ts';
+import { createShardedJob, type ExperimentSpec, type ShardedJob } from './shards/question.ts';
+import { childProcessThreads } from './shards/workers.ts';
 
 type LabCommand = Extract<CliCommand, { readonly name: 'lab' }>;
 
@@ -89,7 +89,7 @@ function sweepSpec(sweep: SweepExperiment, { settings }: LabRequest) {
   return { experiment: sweep, setup, report };
 }
 
-async function resultOf<Setup, Batch, Result>(
+async function runOnWorkers<Setup, Batch, Result>(
   experiment: Experiment<Setup, Batch, Result>,
   setup: Setup,
   workers: number | null,
@@ -97,7 +97,7 @@ async function resultOf<Setup, Batch, Result>(
   const { result, stall } = await runExperiment(
     experiment,
     setup,
-    nodeThreads(workers),
+    childProcessThreads(workers),
     printProgress,
   );
   if (stall) throw new StalledRunError(stall);
@@ -108,25 +108,29 @@ async function runAndReport<Setup, Batch, Result>(
   { experiment, setup, report }: ExperimentSpec<Setup, Batch, Result>,
   workers: number | null,
 ): Promise<unknown> {
-  const result = await resultOf(experiment, setup, workers);
+  const result = await runOnWorkers(experiment, setup, workers);
   return result && report(result);
 }
 
-const QUESTIONS: Readonly<Record<string, ExperimentRunner>> = {
+const EXPERIMENT_RUNNERS: Readonly<Record<string, ExperimentRunner>> = {
   rules: (request) => runAndReport(rulesSpec(request), request.workers),
   broken: async ({ run, settings, workers }) => {
     const { engine } = run.scenario.config;
     const { id: rule } = mutationFromSettings(settings);
-    const search = await resultOf(FIND_VIOLATIONS_EXPERIMENT, { rule, engine }, workers);
+    const search = await runOnWorkers(FIND_VIOLATIONS_EXPERIMENT, { rule, engine }, workers);
     if (search === null) return null;
     const { seeds, events, failed, stall } = search;
     if (stall) console.error(`Skipped: ${stall.message}\n${stall.link}`);
-    const tried = { rule, seeds, events, failed };
-    if (failed.length === 0) return tried;
+    const searchSummary = { rule, seeds, events, failed };
+    if (failed.length === 0) return searchSummary;
     const setup = { rule, engine, seeds: failed };
-    const story = await resultOf(SHRINK_FAILURES_EXPERIMENT, setup, workers);
+    const counterexample = await runOnWorkers(SHRINK_FAILURES_EXPERIMENT, setup, workers);
     return (
-      story && { ...tried, ...buildCounterexampleReport(story), check: BROKEN_RULE_CROSS_CHECK }
+      counterexample && {
+        ...searchSummary,
+        ...buildCounterexampleReport(counterexample),
+        check: BROKEN_RULE_CROSS_CHECK,
+      }
     );
   },
   quorum: (request) => runAndReport(quorumSpec(request), request.workers),
@@ -139,57 +143,70 @@ const QUESTIONS: Readonly<Record<string, ExperimentRunner>> = {
 };
 
 /** Asks the laboratory what the page would ask it about the same link or file. */
-export async function labCommand(command: LabCommand): Promise<Result<unknown>> {
-  const read = readLab(command);
-  if (!read.ok) return read;
-  const found = await read.value.runner(read.value.request);
-  return found ? ok(found) : err('The worker processes failed.');
+export async function executeLabCommand(command: LabCommand): Promise<Result<unknown>> {
+  const resolved = resolveLabCommand(command);
+  if (!resolved.ok) return resolved;
+  const report = await resolved.value.runner(resolved.value.request);
+  return report ? ok(report) : err('The worker processes failed.');
 }
 
-const playedBy = (run: Run, engine: EngineVersion): Run => ({
+const withEngineVersion = (run: Run, engine: EngineVersion): Run => ({
   ...run,
   scenario: { ...run.scenario, config: { ...run.scenario.config, engine } },
 });
 
 /** The same as something that many machines can share. Results of an older engine meant a preset as that played it. */
-export function labQuestion(command: LabCommand, older?: EngineVersion): Result<ShardedQuestion> {
-  const read = readLab(command, older !== undefined);
-  if (!read.ok) return read;
-  const { question: experiment, request } = read.value;
+export function createLabJob(command: LabCommand, olderEngine?: EngineVersion): Result<ShardedJob> {
+  const resolved = resolveLabCommand(command, olderEngine !== undefined);
+  if (!resolved.ok) return resolved;
+  const { experimentId, request } = resolved.value;
   const { run, settings } = request;
   // Other machines need not have the file, and need not be told of a preset.
   const input = findPresetRun(command.input)
     ? command.input
     : encodeLink({ run, at: null, play: false, title: '', ui: {} });
   if (isPartialLink(input)) return err('This run is too large to record in a results file.');
-  const words = ['lab', input, '--ask', formatExperimentQuery({ experiment, settings })];
-  const meant = older && older < run.scenario.config.engine ? playedBy(run, older) : run;
-  if (experiment === 'rules')
-    return ok(shardedQuestion(words, rulesSpec({ ...request, run: meant })));
-  if (experiment === 'quorum') return ok(shardedQuestion(words, quorumSpec(request)));
-  const sweep = SWEEPS.find(({ id }) => id === experiment);
-  if (sweep) return ok(shardedQuestion(words, sweepSpec(sweep, request)));
+  const words = [
+    'lab',
+    input,
+    '--ask',
+    formatExperimentQuery({ experiment: experimentId, settings }),
+  ];
+  const effectiveRun =
+    olderEngine && olderEngine < run.scenario.config.engine
+      ? withEngineVersion(run, olderEngine)
+      : run;
+  if (experimentId === 'rules')
+    return ok(createShardedJob(words, rulesSpec({ ...request, run: effectiveRun })));
+  if (experimentId === 'quorum') return ok(createShardedJob(words, quorumSpec(request)));
+  const sweep = SWEEPS.find(({ id }) => id === experimentId);
+  if (sweep) return ok(createShardedJob(words, sweepSpec(sweep, request)));
   return err(
-    `"${experiment}" stops as soon as it finds enough failures, so it cannot be used with --results or --shard.`,
+    `"${experimentId}" stops as soon as it finds enough failures, so it cannot be used with --results or --shard.`,
   );
 }
 
-interface Read {
-  readonly question: string;
+interface ResolvedLabCommand {
+  readonly experimentId: string;
   readonly runner: ExperimentRunner;
   readonly request: LabRequest;
 }
 
 /** `isJoining`: results that are there already passed over what could not be taken, and are joined as they are. */
-function readLab({ input: source, ask, workers }: LabCommand, isJoining = false): Result<Read> {
-  const input = inputFrom(source);
+function resolveLabCommand(
+  { input: source, ask, workers }: LabCommand,
+  isJoining = false,
+): Result<ResolvedLabCommand> {
+  const input = loadScenarioInput(source);
   if (!input.ok) return input;
   const { run, lab, remarks } = input.value;
   for (const remark of remarks) console.error(remark);
   const text = ask ?? (lab || 'rules');
   const { experiment, settings } = parseExperimentQuery(text);
-  const runner = Object.hasOwn(QUESTIONS, experiment) ? QUESTIONS[experiment] : undefined;
+  const runner = Object.hasOwn(EXPERIMENT_RUNNERS, experiment)
+    ? EXPERIMENT_RUNNERS[experiment]
+    : undefined;
   const problems = validateExperimentQuery(text);
   if (!runner || (problems.length > 0 && !isJoining)) return err(problems.join('\n'));
-  return ok({ question: experiment, runner, request: { run, settings, workers } });
+  return ok({ experimentId: experiment, runner, request: { run, settings, workers } });
 }

@@ -5,14 +5,14 @@ import { INVARIANTS } from '../../verify/invariants/catalogue.ts';
 import { LIVENESS_PROPERTIES } from '../../verify/invariants/liveness.ts';
 
 /** Something that can be named on the command line. */
-interface Listed {
+interface ListEntry {
   readonly id: string;
   readonly title: string;
   readonly says: string;
 }
 
 /** What there is to name. */
-export function list(): Readonly<Record<string, readonly Listed[]>> {
+export function executeListCommand(): Readonly<Record<string, readonly ListEntry[]>> {
   const presets = PRESETS.map(({ id, title, says }) => ({ id, title, says }));
   const mutations = PROTOCOL_MUTATIONS.map(({ id, title, says }) => ({ id, title, says }));
   const faults = FAULT_PROFILES.map(({ id, title, says }) => ({ id, title, says }));

@@ -6,9 +6,9 @@ import {
 } from '../../sim/aurora/settings/mutation-list.ts';
 import { runSchedule } from '../../verify/fuzz/carry-out.ts';
 import type { FuzzSchedule } from '../../verify/fuzz/schedule.ts';
-import { commandFrom } from './arguments.ts';
+import { parseCommandLine } from './arguments.ts';
 import CAUGHT from './mutations.json' with { type: 'json' };
-import { runCommand } from './run.ts';
+import { executeRunCommand } from './run.ts';
 
 const named = (id: string): ProtocolMutation | undefined =>
   PROTOCOL_MUTATIONS.find((each) => each.id === id);
@@ -27,9 +27,9 @@ function scheduleIn(link: string, healedUs: number | null): FuzzSchedule {
 
 /** The invariants that a link's run breaks when it is opened. */
 function brokenBy(url: string): readonly string[] {
-  const command = commandFrom(['run', url]);
+  const command = parseCommandLine(['run', url]);
   if (!command.ok || command.value.name !== 'run') throw new Error('The link is not understood.');
-  const finished = runCommand(command.value);
+  const finished = executeRunCommand(command.value);
   if (!finished.ok) throw new Error(finished.problem);
   return finished.value.report.violations.map(({ invariant }) => invariant);
 }

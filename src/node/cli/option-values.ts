@@ -19,66 +19,71 @@ export const MAX_SEED = 0xffff_ffff;
 /** An invalid command line. The message is shown to the user. */
 export class UsageError extends Error {}
 
-export function fail(message: string): never {
+export function throwUsageError(message: string): never {
   throw new UsageError(message);
 }
 
 export const valueOrThrow = <T>(result: Result<T>, prefix = ''): T =>
-  result.ok ? result.value : fail(prefix + result.problem);
+  result.ok ? result.value : throwUsageError(prefix + result.problem);
 
 const integerParser =
   (flag: string, max: number) =>
   (text: string): number =>
     /^\d+$/.test(text) && text.length <= String(max).length && Number(text) <= max
       ? Number(text)
-      : fail(`${flag} takes a whole number from 0 to ${max}, not "${text}".`);
+      : throwUsageError(`${flag} takes a whole number from 0 to ${max}, not "${text}".`);
 
-export const seed = integerParser('--seed', MAX_SEED);
-export const port = integerParser('--port', 65_535);
+export const parseSeed = integerParser('--seed', MAX_SEED);
+export const parsePort = integerParser('--port', 65_535);
 
-export const txn = (text: string): number =>
-  /^\d{1,15}$/.test(text) ? Number(text) : fail(`--txn takes a whole number, not "${text}".`);
+export const parseTxnId = (text: string): number =>
+  /^\d{1,15}$/.test(text)
+    ? Number(text)
+    : throwUsageError(`--txn takes a whole number, not "${text}".`);
 
-export const file = (flag: string) => (text: string) =>
-  text || fail(`${flag} needs the name of a file to write.`);
+export const filePathParser = (flag: string) => (text: string) =>
+  text || throwUsageError(`${flag} needs the name of a file to write.`);
 
-export const position = (flag: string) => (text: string) =>
+export const positionParser = (flag: string) => (text: string) =>
   valueOrThrow(parsePosition(text), `${flag}: `);
 
-export const time = (flag: string) => (text: string) => {
-  const { timeUs, n } = position(flag)(text);
+export const timeParser = (flag: string) => (text: string) => {
+  const { timeUs, n } = positionParser(flag)(text);
   if (n === endOfInstant(timeUs).n) return timeUs;
-  return fail(`${flag} takes a time without an event number, like 50ms.`);
+  return throwUsageError(`${flag} takes a time without an event number, like 50ms.`);
 };
 
-export function engine(text: string): EngineVersion {
+export function parseEngineVersion(text: string): EngineVersion {
   const version = supportedEngineVersion(Number(text));
   if (text === String(version)) return version;
-  return fail(
+  return throwUsageError(
     `--engine takes a version from ${supportedEngineVersion(0)} to ${ENGINE_VERSION}, not "${text}".`,
   );
 }
 
-export function seeds(text: string): { readonly from: number; readonly to: number } {
+export function parseSeedRange(text: string): { readonly from: number; readonly to: number } {
   const [, first = '', last = first] = /^(\d{1,10})(?:\.\.(\d{1,10}))?$/.exec(text) ?? [];
   const [from, to] = [Number(first), Number(last)];
   if (first !== '' && from <= to && to <= MAX_SEED) return { from, to };
-  return fail(`--seeds takes a range like 1..1000, not "${text}".`);
+  return throwUsageError(`--seeds takes a range like 1..1000, not "${text}".`);
 }
 
-const ids = (items: readonly { id: string }[]): string => items.map(({ id }) => id).join(', ');
+const formatIds = (items: readonly { id: string }[]): string =>
+  items.map(({ id }) => id).join(', ');
 
-export const faults = (text: string): string =>
+export const parseFaultProfile = (text: string): string =>
   text === 'all' || findFaultProfile(text)
     ? text
-    : fail(`Unknown fault profile "${text}". Use "all" or one of: ${ids(FAULT_PROFILES)}.`);
+    : throwUsageError(
+        `Unknown fault profile "${text}". Use "all" or one of: ${formatIds(FAULT_PROFILES)}.`,
+      );
 
-export const mutation = (text: string): MutationName =>
+export const parseMutationName = (text: string): MutationName =>
   PROTOCOL_MUTATIONS.find(({ id }) => id === text)?.id ??
-  fail(`Unknown mutation "${text}". Use one of: ${ids(PROTOCOL_MUTATIONS)}.`);
+  throwUsageError(`Unknown mutation "${text}". Use one of: ${formatIds(PROTOCOL_MUTATIONS)}.`);
 
 /** Without --faults, a mutation is fuzzed under the profile that exposes it soonest. */
-export function fuzzTarget(
+export function resolveFuzzTarget(
   faults?: string,
   mutation?: MutationName,
 ): Omit<FuzzTask, 'from' | 'to'> {
@@ -89,11 +94,11 @@ export function fuzzTarget(
   };
 }
 
-export const tool = (text: string | undefined): TraceViewer =>
+export const parseExportFormat = (text: string | undefined): TraceViewer =>
   Object.entries(TRACE_VIEWERS).find(([id]) => id === text)?.[1] ??
-  fail('Specify a format: --as perfetto or --as shiviz.');
+  throwUsageError('Specify a format: --as perfetto or --as shiviz.');
 
-export function subject(options: {
+export function parseSequenceSubject(options: {
   txn?: number;
   from?: Micros;
   to?: Micros;
@@ -101,8 +106,12 @@ export function subject(options: {
   const { txn, from, to } = options;
   if (txn !== undefined) {
     if (from === undefined && to === undefined) return { kind: 'transaction', txn };
-    fail('Use either --txn for a transaction, or --from and --to for a time range, but not both.');
+    throwUsageError(
+      'Use either --txn for a transaction, or --from and --to for a time range, but not both.',
+    );
   }
   if (from !== undefined && to !== undefined) return { kind: 'range', fromUs: from, toUs: to };
-  return fail('Specify a transaction (--txn 9) or a time range (--from 10ms --to 20ms).');
+  return throwUsageError(
+    'Specify a transaction (--txn 9) or a time range (--from 10ms --to 20ms).',
+  );
 }

@@ -3,18 +3,18 @@ import { createWorld } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import { progressTo } from './long/progress.ts';
+import { createProgressReporter } from './long/progress.ts';
 
 /** The events of a run up to a time that may change on the way. */
-export function* playedUntil(run: Run, untilUs: () => Micros): Generator<AuroraEvent> {
+export function* simulateUntil(run: Run, untilUs: () => Micros): Generator<AuroraEvent> {
   const world = createWorld(run);
-  const passed = progressTo(untilUs);
+  const reportProgress = createProgressReporter(untilUs);
   const step = () => world.step();
   for (;;) {
     const nextUs = world.nextUs();
     const event = nextUs === null || nextUs > untilUs() ? null : runWithStallLink(run, step);
     if (event === null) return;
-    passed(event);
+    reportProgress(event);
     yield event;
   }
 }

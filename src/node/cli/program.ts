@@ -1,17 +1,17 @@
 /** The commands and options of the CLI, with their help text. */
 import { Command, type OptionValues } from '@commander-js/extra-typings';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
-import * as parse from './option-values.ts';
-import { spreadFrom } from './shards/spread.ts';
-import { WORKER } from './shards/workers.ts';
+import * as values from './option-values.ts';
+import { parseParallelOptions } from './shards/spread.ts';
+import { WORKER_COMMAND } from './shards/workers.ts';
 
 /** A parsed and validated command line. An option that was not given is usually null. */
 export type CliCommand =
-  | ReturnType<(typeof COMMANDS)[number]['read']>
+  | ReturnType<(typeof CLI_COMMANDS)[number]['read']>
   | { readonly name: 'help'; readonly topic: string | undefined };
 
 /** Pairs a command with the function that turns its options and arguments into a `CliCommand`. */
-function define<Args extends unknown[], Options extends OptionValues, const Parsed>(
+function defineCommand<Args extends unknown[], Options extends OptionValues, const Parsed>(
   command: Command<Args, Options>,
   example: string,
   toCommand: (options: Options, ...args: Args) => Parsed,
@@ -26,157 +26,206 @@ function define<Args extends unknown[], Options extends OptionValues, const Pars
   return { command, read };
 }
 
-const SCENARIO = ['<scenario>', 'a file, a link, or a preset name'] as const;
-const SEED = ['--seed <number>', "random seed (default: the scenario's)", parse.seed] as const;
-const UNTIL = [
+const SCENARIO_ARGUMENT = ['<scenario>', 'a file, a link, or a preset name'] as const;
+const SEED_OPTION = [
+  '--seed <number>',
+  "random seed (default: the scenario's)",
+  values.parseSeed,
+] as const;
+const UNTIL_OPTION = [
   '--until <time>',
   "when to stop (default: the scenario's end)",
-  parse.time('--until'),
+  values.timeParser('--until'),
 ] as const;
-const OUT = [
+const OUT_OPTION = [
   '--out <file>',
   'file to write (default: standard output)',
-  parse.file('--out'),
+  values.filePathParser('--out'),
 ] as const;
-const WORKERS = ['--workers <count>', 'worker processes (default: one per core)'] as const;
-const RESULTS = [
+const WORKERS_OPTION = ['--workers <count>', 'worker processes (default: one per core)'] as const;
+const RESULTS_OPTION = [
   '--results <file>',
   'write raw results for "join" instead of a report, and exit with 0 even if there are violations',
 ] as const;
-const SHARD = ['--shard <i/n>', 'with --results, run only shard i of n, like 3/100'] as const;
+const SHARD_OPTION = [
+  '--shard <i/n>',
+  'with --results, run only shard i of n, like 3/100',
+] as const;
 
-export const COMMANDS = [
-  define(
+export const CLI_COMMANDS = [
+  defineCommand(
     new Command('open')
       .description('Serve the app on localhost and print its URL. Stop with Ctrl+C.')
       .option(
         '--port <number>',
         'TCP port; 0 picks a free one (default: 4173 if free)',
-        parse.port,
+        values.parsePort,
       ),
     '--port 8080',
     ({ port = null }) => ({ name: 'open', port }),
   ),
-  define(
+  defineCommand(
     new Command('run')
       .description('Run a scenario and check every invariant after every event.')
-      .argument(...SCENARIO)
-      .option(...UNTIL)
-      .option(...SEED)
-      .option('--trace <file>', 'write every event to a file, as JSON lines', parse.file('--trace'))
+      .argument(...SCENARIO_ARGUMENT)
+      .option(...UNTIL_OPTION)
+      .option(...SEED_OPTION)
+      .option(
+        '--trace <file>',
+        'write every event to a file, as JSON lines',
+        values.filePathParser('--trace'),
+      )
       .option('--engine-only', 'skip the invariant checks')
-      .option('--engine <version>', "simulator version (default: the scenario's)", parse.engine),
+      .option(
+        '--engine <version>',
+        "simulator version (default: the scenario's)",
+        values.parseEngineVersion,
+      ),
     'first-write --until 20ms',
     ({ until: untilUs = null, seed = null, trace = null, engineOnly = false, engine }, input) => {
       return { name: 'run', input, untilUs, seed, trace, engineOnly, ...(engine && { engine }) };
     },
   ),
-  define(
+  defineCommand(
     new Command('compare')
       .description('Run one workload on Aurora and on mirrored MySQL, and count what each writes.')
-      .argument(...SCENARIO)
-      .option(...UNTIL)
-      .option(...SEED),
+      .argument(...SCENARIO_ARGUMENT)
+      .option(...UNTIL_OPTION)
+      .option(...SEED_OPTION),
     'first-write --until 100ms',
     ({ until = null, seed = null }, input) => ({ name: 'compare', input, untilUs: until, seed }),
   ),
-  define(
+  defineCommand(
     new Command('sequence')
       .description('Print a Mermaid sequence diagram of a transaction or a time range.')
-      .argument(...SCENARIO)
-      .option('--txn <id>', 'transaction to draw', parse.txn)
-      .option('--from <time>', 'start of the range to draw, instead of --txn', parse.time('--from'))
-      .option('--to <time>', 'end of the range; required with --from', parse.time('--to'))
-      .option(...SEED),
+      .argument(...SCENARIO_ARGUMENT)
+      .option('--txn <id>', 'transaction to draw', values.parseTxnId)
+      .option(
+        '--from <time>',
+        'start of the range to draw, instead of --txn',
+        values.timeParser('--from'),
+      )
+      .option('--to <time>', 'end of the range; required with --from', values.timeParser('--to'))
+      .option(...SEED_OPTION),
     'first-write --txn 9',
     ({ seed = null, ...options }, input) => {
-      return { name: 'sequence', input, seed, subject: parse.subject(options) };
+      return { name: 'sequence', input, seed, subject: values.parseSequenceSubject(options) };
     },
   ),
-  define(
+  defineCommand(
     new Command('export')
       .description('Export events and messages as a Perfetto trace or a ShiViz log.')
-      .argument(...SCENARIO)
+      .argument(...SCENARIO_ARGUMENT)
       .option('--as <format>', 'perfetto or shiviz (required)')
-      .option('--from <time>', 'start of the range (default: 0ms)', parse.time('--from'))
-      .option('--to <time>', "end of the range (default: the scenario's end)", parse.time('--to'))
-      .option(...SEED)
-      .option(...OUT),
+      .option('--from <time>', 'start of the range (default: 0ms)', values.timeParser('--from'))
+      .option(
+        '--to <time>',
+        "end of the range (default: the scenario's end)",
+        values.timeParser('--to'),
+      )
+      .option(...SEED_OPTION)
+      .option(...OUT_OPTION),
     'first-write --as shiviz --to 20ms',
     ({ as, seed = null, from = null, to = null, out = null }, input) => {
-      return { name: 'export', input, tool: parse.tool(as), seed, fromUs: from, toUs: to, out };
+      return {
+        name: 'export',
+        input,
+        tool: values.parseExportFormat(as),
+        seed,
+        fromUs: from,
+        toUs: to,
+        out,
+      };
     },
   ),
-  define(
+  defineCommand(
     new Command('html')
       .description('Write a single HTML file that plays the run offline.')
-      .argument(...SCENARIO)
-      .option('--at <time>', "opening position (default: the scenario's)", parse.position('--at'))
-      .option(...OUT)
-      .option(...SEED),
+      .argument(...SCENARIO_ARGUMENT)
+      .option(
+        '--at <time>',
+        "opening position (default: the scenario's)",
+        values.positionParser('--at'),
+      )
+      .option(...OUT_OPTION)
+      .option(...SEED_OPTION),
     'failover --at 205ms --out failover.html',
     ({ seed = null, at = null, out = null }, input) => ({ name: 'html', input, seed, at, out }),
   ),
-  define(
+  defineCommand(
     new Command('lab')
       .description('Run a Lab experiment, with the same results as in the app.')
-      .argument(...SCENARIO)
+      .argument(...SCENARIO_ARGUMENT)
       .option(
         '--ask <query>',
         "rules, quorum, broken, recovery, or throughput, with optional settings in URL query form (default: the scenario's experiment, or rules)",
       )
-      .option(...SHARD)
-      .option(...RESULTS)
-      .option(...WORKERS),
+      .option(...SHARD_OPTION)
+      .option(...RESULTS_OPTION)
+      .option(...WORKERS_OPTION),
     'first-write --ask "rules?of=4/6,2/3&runs=20&ms=50"',
     ({ ask = null, ...options }, input) => {
-      return { name: 'lab', input, ask, ...parse.valueOrThrow(spreadFrom(options)) };
+      return { name: 'lab', input, ask, ...values.valueOrThrow(parseParallelOptions(options)) };
     },
   ),
-  define(
+  defineCommand(
     new Command('fuzz')
       .description('Run random fault schedules and report invariant violations.')
-      .option('--seeds <range>', 'one seed or an inclusive range (default: 1..1000)', parse.seeds)
+      .option(
+        '--seeds <range>',
+        'one seed or an inclusive range (default: 1..1000)',
+        values.parseSeedRange,
+      )
       .option('--endless', 'without --seeds, run until stopped')
       .option(
         '--faults <profile>',
         'a fault profile from "list" (default: all, or the best profile for --mutation)',
-        parse.faults,
+        values.parseFaultProfile,
       )
-      .option('--mutation <name>', 'a deliberate protocol bug from "list"', parse.mutation)
-      .option('--engine <version>', `simulator version (default: ${ENGINE_VERSION})`, parse.engine)
+      .option(
+        '--mutation <name>',
+        'a deliberate protocol bug from "list"',
+        values.parseMutationName,
+      )
+      .option(
+        '--engine <version>',
+        `simulator version (default: ${ENGINE_VERSION})`,
+        values.parseEngineVersion,
+      )
       .option('--log <file>', 'save progress to a file, so that a rerun resumes')
       .option('--table', 'also print a coverage table to standard error')
-      .option(...SHARD)
-      .option(...RESULTS)
-      .option(...WORKERS),
+      .option(...SHARD_OPTION)
+      .option(...RESULTS_OPTION)
+      .option(...WORKERS_OPTION),
     '--seeds 1..20 --faults writer-crash',
     ({ seeds, endless, faults, mutation, engine = ENGINE_VERSION, ...options }) => ({
       name: 'fuzz',
-      ...(seeds ?? { from: 1, to: endless ? parse.MAX_SEED : 1_000 }),
-      ...parse.fuzzTarget(faults, mutation),
+      ...(seeds ?? { from: 1, to: endless ? values.MAX_SEED : 1_000 }),
+      ...values.resolveFuzzTarget(faults, mutation),
       ...(engine !== ENGINE_VERSION && { engine }),
       log: options.log ?? null,
       table: options.table ?? false,
-      ...parse.valueOrThrow(spreadFrom(options)),
+      ...values.valueOrThrow(parseParallelOptions(options)),
     }),
   ),
-  define(
+  defineCommand(
     new Command('join')
       .description('Combine the results of lab or fuzz shards into one report.')
       .argument('<files...>', 'the files written by --results'),
     'results/*.jsonl',
     (_, files) => ({ name: 'join', files }),
   ),
-  define(
+  defineCommand(
     new Command('list').description('List the presets, fault profiles, mutations, and invariants.'),
     '',
     () => ({ name: 'list' }),
   ),
-  define(new Command(WORKER).argument('[ignored...]'), '', (_, _ignored) => ({ name: WORKER })),
+  defineCommand(new Command(WORKER_COMMAND).argument('[ignored...]'), '', (_, _ignored) => ({
+    name: WORKER_COMMAND,
+  })),
 ] as const;
 
-const OVERVIEW = `
+const HELP_FOOTER = `
 Example:
   redoscope run first-write --until 20ms
 
@@ -193,12 +242,12 @@ export function createProgram() {
     .description("Simulate Amazon Aurora's distributed storage, deterministically.")
     .usage('<command> [options]')
     .helpCommand('help [command]', 'Show the options of a command, with an example.')
-    .addHelpText('after', OVERVIEW)
+    .addHelpText('after', HELP_FOOTER)
     .configureHelp({ subcommandTerm: (command) => command.name() })
     .configureOutput({ outputError: () => undefined })
     .exitOverride();
-  for (const { command } of COMMANDS)
-    program.addCommand(command, { hidden: command.name() === WORKER });
+  for (const { command } of CLI_COMMANDS)
+    program.addCommand(command, { hidden: command.name() === WORKER_COMMAND });
   return program;
 }
 

@@ -17,10 +17,10 @@ import {
   olderEngineNotice,
 } from '../../verify/older-engine-faults.ts';
 import { stallToViolation } from '../../verify/stall-violation.ts';
-import { inputFrom } from './input.ts';
-import { progressTo } from './long/progress.ts';
+import { loadScenarioInput } from './input.ts';
+import { createProgressReporter } from './long/progress.ts';
 import type { CliCommand } from './program.ts';
-import { openTrace, type TraceFile } from './trace-file.ts';
+import { openTraceFile, type TraceFileWriter } from './trace-file.ts';
 
 type RunCommand = Extract<CliCommand, { readonly name: 'run' }>;
 
@@ -49,49 +49,50 @@ export interface RunReport {
 }
 
 /** A report, and what has to be said beside it. */
-export interface Finished {
+export interface RunCommandOutput {
   readonly report: RunReport;
   readonly remarks: readonly string[];
 }
 
 /** Carries a run out from its beginning. */
-export function runCommand(command: RunCommand): Result<Finished> {
-  const input = inputFrom(command.input);
+export function executeRunCommand(command: RunCommand): Result<RunCommandOutput> {
+  const input = loadScenarioInput(command.input);
   if (!input.ok) return input;
   const { run: inputRun } = input.value;
-  const played = command.engine === undefined ? inputRun : withEngine(inputRun, command.engine);
-  const run: Run = { ...played, seed: command.seed ?? inputRun.seed };
+  const versionedRun =
+    command.engine === undefined ? inputRun : withEngine(inputRun, command.engine);
+  const run: Run = { ...versionedRun, seed: command.seed ?? inputRun.seed };
   const untilUs = command.untilUs ?? run.scenario.lengthUs;
-  const trace = command.trace === null ? ok(null) : openTrace(command.trace, run);
+  const trace = command.trace === null ? ok(null) : openTraceFile(command.trace, run);
   if (!trace.ok) return trace;
-  const { report, stall, fault } = carriedOut(run, untilUs, trace.value, command.engineOnly);
+  const { report, stall, fault } = simulateRun(run, untilUs, trace.value, command.engineOnly);
   trace.value?.close();
-  const offer = `Add --engine ${ENGINE_VERSION} to replay it with the current engine.`;
+  const engineHint = `Add --engine ${ENGINE_VERSION} to replay it with the current engine.`;
   const remarks = [
     ...input.value.remarks,
-    ...(fault ? [`${olderEngineNotice(fault)} ${offer}`] : []),
+    ...(fault ? [`${olderEngineNotice(fault)} ${engineHint}`] : []),
   ];
   if (stall === null) return ok({ report, remarks });
   const { message, link } = createStallReport(stall, run);
   return ok({ report, remarks: [...remarks, message, link] });
 }
 
-function carriedOut(
+function simulateRun(
   run: Run,
   untilUs: number,
-  trace: TraceFile | null,
+  trace: TraceFileWriter | null,
   engineOnly: boolean,
 ): {
   readonly report: RunReport;
   readonly stall: StallError | null;
   readonly fault: OlderEngineFault | null;
 } {
-  const begun = performance.now();
+  const startMs = performance.now();
   const timeline = createTimeline(run);
   const checker = engineOnly ? null : new InvariantChecker(timeline.kernel);
   const faults = new OlderEngineFaultDetector();
   const usage = new UsageMeter();
-  const passed = progressTo(() => untilUs);
+  const reportProgress = createProgressReporter(() => untilUs);
   let messages = 0;
   let commits = 0;
   let stall: StallError | null = null;
@@ -106,15 +107,15 @@ function carriedOut(
     if (event === null) break;
     // What stays within one host takes no time, and is no message to anybody who watches a network.
     messages += event.sent.filter(({ atUs, sentUs }) => atUs > sentUs).length;
-    commits += commitsIn(event.notes);
+    commits += countCommits(event.notes);
     usage.read(event);
     trace?.add(event);
     checker?.observe(event, timeline.kernel);
     faults.observe(event, timeline.kernel);
-    passed(event);
+    reportProgress(event);
   }
   checker?.runPeriodicChecks();
-  const wallMs = performance.now() - begun;
+  const wallMs = performance.now() - startMs;
   const { volume, groups, instances } = buildClusterView(timeline.kernel);
   const volumeBytes = billedVolumeBytes(usage, groups.length, run.scenario.config);
   const cluster = { usage, untilUs, volumeBytes, instances: instances.length };
@@ -134,7 +135,7 @@ function carriedOut(
     billed: {
       writeIos: usage.writeIos,
       readIos: usage.readIos,
-      monthInDollars: { standard: cents(standard), optimized: cents(optimized) },
+      monthInDollars: { standard: roundToCents(standard), optimized: roundToCents(optimized) },
     },
     violations: [...(checker?.violations ?? []), ...stalls],
     wallMs: Math.round(wallMs * 10) / 10,
@@ -152,7 +153,7 @@ function stepOrStall(timeline: ReturnType<typeof createTimeline>) {
   }
 }
 
-const commitsIn = (notes: readonly AuroraNote[]): number =>
+const countCommits = (notes: readonly AuroraNote[]): number =>
   notes.filter(({ type }) => type === 'commit-returned').length;
 
-const cents = (dollars: number): number => Math.round(dollars * 100) / 100;
+const roundToCents = (dollars: number): number => Math.round(dollars * 100) / 100;

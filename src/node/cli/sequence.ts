@@ -7,53 +7,57 @@ import {
 import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant, millis, type Position, START_POSITION } from '../../sim/engine/time.ts';
-import { inputFrom } from './input.ts';
-import { playedUntil } from './played.ts';
+import { loadScenarioInput } from './input.ts';
+import { simulateUntil } from './played.ts';
 import type { CliCommand } from './program.ts';
 
 type SequenceCommand = Extract<CliCommand, { readonly name: 'sequence' }>;
 
 /** Long enough after a commit for gossip to fill what a copy missed. */
-const AFTER_US = millis(200);
+const GOSSIP_WINDOW_US = millis(200);
 
 /** A diagram, and what has to be said beside it. */
-export interface Drawn {
+export interface SequenceCommandOutput {
   readonly diagram: string;
   readonly remarks: readonly string[];
 }
 
 /** Plays a run as far as a diagram needs it, and draws that. */
-export function sequenceCommand({ input, seed, subject }: SequenceCommand): Result<Drawn> {
-  const opened = inputFrom(input);
-  if (!opened.ok) return opened;
-  const { run: inputRun, remarks } = opened.value;
+export function executeSequenceCommand({
+  input,
+  seed,
+  subject,
+}: SequenceCommand): Result<SequenceCommandOutput> {
+  const loaded = loadScenarioInput(input);
+  if (!loaded.ok) return loaded;
+  const { run: inputRun, remarks } = loaded.value;
   const run: Run = { ...inputRun, seed: seed ?? inputRun.seed };
-  const { events, at } = played(run, subject);
+  const { events, at } = collectDiagramEvents(run, subject);
   const link = encodeLink({ run, at, play: false, title: '', ui: {} });
   const diagram = buildSequenceDiagram(events, run, link, subject);
   return diagram.ok ? ok({ diagram: diagram.value, remarks }) : diagram;
 }
 
 /** The events that a diagram may need, and the moment that its link opens at. */
-interface Played {
+interface DiagramEvents {
   readonly events: readonly AuroraEvent[];
   readonly at: Position;
 }
 
-function played(run: Run, subject: SequenceDiagramScope): Played {
+function collectDiagramEvents(run: Run, subject: SequenceDiagramScope): DiagramEvents {
   const events: AuroraEvent[] = [];
   if (subject.kind === 'range') {
-    for (const event of playedUntil(run, () => subject.toUs))
+    for (const event of simulateUntil(run, () => subject.toUs))
       if (event.timeUs >= subject.fromUs) events.push(event);
     return { events, at: endOfInstant(subject.fromUs) };
   }
   let at = START_POSITION;
   let untilUs = run.scenario.lengthUs;
-  for (const event of playedUntil(run, () => untilUs)) {
+  for (const event of simulateUntil(run, () => untilUs)) {
     events.push(event);
     if (!returnsCommitOf(event, subject.txn)) continue;
     at = { timeUs: event.timeUs, n: event.n };
-    untilUs = event.timeUs + AFTER_US;
+    untilUs = event.timeUs + GOSSIP_WINDOW_US;
   }
   return { events, at };
 }

@@ -12,25 +12,25 @@ import { millis, seconds } from '../../sim/engine/time.ts';
 import { FAULT_PROFILES } from '../../verify/fuzz/profiles/profiles.ts';
 import { INVARIANTS } from '../../verify/invariants/catalogue.ts';
 import { LIVENESS_PROPERTIES } from '../../verify/invariants/liveness.ts';
-import { commandFrom } from './arguments.ts';
-import { compareCommand } from './compare.ts';
-import { exportCommand } from './export.ts';
-import { inputFrom } from './input.ts';
-import { list } from './list.ts';
+import { parseCommandLine } from './arguments.ts';
+import { executeCompareCommand } from './compare.ts';
+import { executeExportCommand } from './export.ts';
+import { loadScenarioInput } from './input.ts';
+import { executeListCommand } from './list.ts';
 import { createProgram, printHelp } from './program.ts';
-import { type RunReport, runCommand } from './run.ts';
-import { sequenceCommand } from './sequence.ts';
+import { executeRunCommand, type RunReport } from './run.ts';
+import { executeSequenceCommand } from './sequence.ts';
 
 const asked = (line: string) => {
-  const command = commandFrom(line === '' ? [] : line.split(' '));
+  const command = parseCommandLine(line === '' ? [] : line.split(' '));
   return command.ok ? command.value : command.problem;
 };
 
 /** What a command line comes to: a report, or the sentence that refuses it. */
 function reported(...words: readonly string[]): RunReport | string {
-  const command = commandFrom(['run', ...words]);
+  const command = parseCommandLine(['run', ...words]);
   if (!command.ok || command.value.name !== 'run') return command.ok ? '' : command.problem;
-  const finished = runCommand(command.value);
+  const finished = executeRunCommand(command.value);
   return finished.ok ? finished.value.report : finished.problem;
 }
 
@@ -184,7 +184,7 @@ describe('the command line', () => {
   );
 
   it('lists what can be named', () => {
-    const { presets, faults, mutations, invariants } = list();
+    const { presets, faults, mutations, invariants } = executeListCommand();
     expect(presets).toHaveLength(PRESETS.length);
     expect(faults).toHaveLength(FAULT_PROFILES.length);
     expect(mutations).toHaveLength(PROTOCOL_MUTATIONS.length);
@@ -249,12 +249,12 @@ it.each([
   ],
   [null, 'http://localhost:4173/#v1.j.eyJzYyI6InF1aWV0Iiwic2VlZCI6MSwiZXYiOjN9'],
 ])('finds where Redoscope is published, %s, in %s', (page, link) => {
-  expect(inputFrom(link)).toMatchObject({ ok: true, value: { page } });
+  expect(loadScenarioInput(link)).toMatchObject({ ok: true, value: { page } });
 });
 
 describe('a comparison from the command line', () => {
   it('reports both sides beside what was published', () => {
-    const compared = compareCommand({
+    const compared = executeCompareCommand({
       name: 'compare',
       input: 'first-write',
       untilUs: millis(100),
@@ -280,7 +280,7 @@ describe('a comparison from the command line', () => {
   });
 
   it('says what it cannot read', () => {
-    const compared = compareCommand({
+    const compared = executeCompareCommand({
       name: 'compare',
       input: 'no-such',
       untilUs: null,
@@ -292,7 +292,7 @@ describe('a comparison from the command line', () => {
 
 describe('a sequence diagram from the command line', () => {
   const draw = (input: string, subject: SequenceDiagramScope) =>
-    sequenceCommand({ name: 'sequence', input, seed: null, subject });
+    executeSequenceCommand({ name: 'sequence', input, seed: null, subject });
 
   it('is of a transaction, with a link to the moment it is answered in', () => {
     const drawn = draw('first-write', { kind: 'transaction', txn: 9 });
@@ -322,9 +322,9 @@ describe('a sequence diagram from the command line', () => {
 
 describe('a run for another tool', () => {
   const exported = (line: string) => {
-    const command = commandFrom(`export ${line}`.split(' '));
+    const command = parseCommandLine(`export ${line}`.split(' '));
     if (!command.ok || command.value.name !== 'export') throw new Error('no export');
-    const made = exportCommand(command.value);
+    const made = executeExportCommand(command.value);
     return made.ok ? made.value : made.problem;
   };
 

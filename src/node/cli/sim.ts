@@ -2,165 +2,175 @@
 /** The command line: the engine of the page, without the page. */
 import '../../scenario/load-all-modules.ts';
 import { StalledRunError } from '../../scenario/links/stall-link.ts';
-import { commandFrom } from './arguments.ts';
-import { compareCommand } from './compare.ts';
-import { exportCommand } from './export.ts';
-import { fuzzCommand } from './fuzz.ts';
-import { labCommand } from './lab.ts';
-import { list } from './list.ts';
-import { htmlCommand } from './page/html.ts';
-import { openCommand } from './page/open.ts';
+import { parseCommandLine } from './arguments.ts';
+import { executeCompareCommand } from './compare.ts';
+import { executeExportCommand } from './export.ts';
+import { executeFuzzCommand } from './fuzz.ts';
+import { executeLabCommand } from './lab.ts';
+import { executeListCommand } from './list.ts';
+import { executeHtmlCommand } from './page/html.ts';
+import { executeOpenCommand } from './page/open.ts';
 import { type CliCommand, printHelp } from './program.ts';
-import { questionIn, questionOf } from './question-of.ts';
-import { runCommand } from './run.ts';
-import { sequenceCommand } from './sequence.ts';
-import { joinCommand } from './shards/join.ts';
-import { type Share, shareCommand } from './shards/share.ts';
-import { work } from './shards/workers.ts';
+import { jobFromArgv, jobFromCommand } from './question-of.ts';
+import { executeRunCommand } from './run.ts';
+import { executeSequenceCommand } from './sequence.ts';
+import { executeJoinCommand } from './shards/join.ts';
+import { runShard, type ShardAssignment } from './shards/share.ts';
+import { serveWorkerRequests } from './shards/workers.ts';
 
 const EXIT_OK = 0;
-const VIOLATED = 1;
-const REFUSED = 2;
+const EXIT_VIOLATION = 1;
+const EXIT_ERROR = 2;
 
-const print = (value: unknown): void => console.log(JSON.stringify(value, null, 2));
+const printJson = (value: unknown): void => console.log(JSON.stringify(value, null, 2));
 
 async function main(argv: readonly string[]): Promise<number> {
   // As old as the oldest that will do, near enough.
   if (!('with' in Array.prototype))
-    return refuse(`Redoscope needs Node 20.19+ or 22.12+, but this is ${process.versions.node}.`);
-  const command = commandFrom(argv);
+    return reportError(
+      `Redoscope needs Node 20.19+ or 22.12+, but this is ${process.versions.node}.`,
+    );
+  const command = parseCommandLine(argv);
   try {
-    return command.ok ? await carriedOut(command.value) : refuse(command.problem);
+    return command.ok ? await dispatchCommand(command.value) : reportError(command.problem);
   } catch (error) {
     if (error instanceof StalledRunError) {
       console.error(`${error.message}\n${error.link}`);
-      return VIOLATED;
+      return EXIT_VIOLATION;
     }
     // A full disk has a sentence of its own. Anything else is a fault of this program, and is told whole.
-    if (error instanceof Error && 'syscall' in error) return refuse(`${error.message}.`);
+    if (error instanceof Error && 'syscall' in error) return reportError(`${error.message}.`);
     console.error(error);
-    return REFUSED;
+    return EXIT_ERROR;
   }
 }
 
-function carriedOut(command: CliCommand): number | Promise<number> {
+function dispatchCommand(command: CliCommand): number | Promise<number> {
   switch (command.name) {
     case 'help':
       printHelp(command.topic);
       return EXIT_OK;
     case 'list':
-      print(list());
+      printJson(executeListCommand());
       return EXIT_OK;
     case 'open':
-      return open(command);
+      return handleOpen(command);
     case 'compare': {
-      const compared = compareCommand(command);
-      if (!compared.ok) return refuse(compared.problem);
-      for (const remark of compared.value.remarks) console.error(remark);
-      print(compared.value.report);
+      const result = executeCompareCommand(command);
+      if (!result.ok) return reportError(result.problem);
+      for (const remark of result.value.remarks) console.error(remark);
+      printJson(result.value.report);
       return EXIT_OK;
     }
     case 'worker':
-      work();
+      serveWorkerRequests();
       return EXIT_OK;
     case 'lab':
-      return lab(command);
+      return handleLab(command);
     case 'fuzz':
-      return fuzz(command);
+      return handleFuzz(command);
     case 'join':
-      return joined(command);
+      return handleJoin(command);
     case 'sequence':
-      return sequence(command);
+      return handleSequence(command);
     case 'export':
-      return handOver(exportCommand(command), command.out);
+      return printExport(executeExportCommand(command), command.out);
     case 'html':
-      return handOver(htmlCommand(command), command.out);
+      return printExport(executeHtmlCommand(command), command.out);
     case 'run': {
-      const finished = runCommand(command);
-      if (!finished.ok) return refuse(finished.problem);
-      for (const remark of finished.value.remarks) console.error(remark);
-      print(finished.value.report);
-      return finished.value.report.violations.length > 0 ? VIOLATED : EXIT_OK;
+      const result = executeRunCommand(command);
+      if (!result.ok) return reportError(result.problem);
+      for (const remark of result.value.remarks) console.error(remark);
+      printJson(result.value.report);
+      return result.value.report.violations.length > 0 ? EXIT_VIOLATION : EXIT_OK;
     }
   }
 }
 
-async function open(command: Extract<CliCommand, { readonly name: 'open' }>): Promise<number> {
-  const address = await openCommand(command);
-  if (!address.ok) return refuse(address.problem);
+async function handleOpen(
+  command: Extract<CliCommand, { readonly name: 'open' }>,
+): Promise<number> {
+  const address = await executeOpenCommand(command);
+  if (!address.ok) return reportError(address.problem);
   console.log(address.value);
   return EXIT_OK;
 }
 
-function sequence(command: Extract<CliCommand, { readonly name: 'sequence' }>): number {
-  const drawn = sequenceCommand(command);
-  if (!drawn.ok) return refuse(drawn.problem);
-  for (const remark of drawn.value.remarks) console.error(remark);
-  process.stdout.write(drawn.value.diagram);
+function handleSequence(command: Extract<CliCommand, { readonly name: 'sequence' }>): number {
+  const result = executeSequenceCommand(command);
+  if (!result.ok) return reportError(result.problem);
+  for (const remark of result.value.remarks) console.error(remark);
+  process.stdout.write(result.value.diagram);
   return EXIT_OK;
 }
 
 /** Prints what is not in a file already. */
-function handOver(made: ReturnType<typeof exportCommand>, out: string | null): number {
-  if (!made.ok) return refuse(made.problem);
-  const { file, remarks } = made.value;
+function printExport(result: ReturnType<typeof executeExportCommand>, out: string | null): number {
+  if (!result.ok) return reportError(result.problem);
+  const { file, remarks } = result.value;
   for (const remark of remarks) console.error(remark);
   if (out !== null) return EXIT_OK;
   if (typeof file !== 'string' && process.stdout.isTTY)
-    return refuse('The output is binary: write it to a file with --out.');
+    return reportError('The output is binary: write it to a file with --out.');
   process.stdout.write(file);
   return EXIT_OK;
 }
 
-async function lab(command: Extract<CliCommand, { readonly name: 'lab' }>): Promise<number> {
-  if (command.share !== null) return share(command, command.share);
-  const result = await labCommand(command);
-  if (!result.ok) return refuse(result.problem);
-  print(result.value);
+async function handleLab(command: Extract<CliCommand, { readonly name: 'lab' }>): Promise<number> {
+  if (command.share !== null) return handleShard(command, command.share);
+  const result = await executeLabCommand(command);
+  if (!result.ok) return reportError(result.problem);
+  printJson(result.value);
   return EXIT_OK;
 }
 
-async function fuzz(command: Extract<CliCommand, { readonly name: 'fuzz' }>): Promise<number> {
-  if (command.share !== null) return share(command, command.share);
-  const report = await fuzzCommand(command);
-  if (!report.ok) return refuse(report.problem);
-  print(report.value);
-  return report.value.violations > 0 ? VIOLATED : EXIT_OK;
+async function handleFuzz(
+  command: Extract<CliCommand, { readonly name: 'fuzz' }>,
+): Promise<number> {
+  if (command.share !== null) return handleShard(command, command.share);
+  const report = await executeFuzzCommand(command);
+  if (!report.ok) return reportError(report.problem);
+  printJson(report.value);
+  return report.value.violations > 0 ? EXIT_VIOLATION : EXIT_OK;
 }
 
-type Shareable = Extract<CliCommand, { readonly name: 'lab' | 'fuzz' }>;
+type ShardableCommand = Extract<CliCommand, { readonly name: 'lab' | 'fuzz' }>;
 
-async function share(command: Shareable, part: Share): Promise<number> {
-  const question = questionOf(command);
-  if (!question.ok) return refuse(question.problem);
-  const shared = await shareCommand(question.value, part, command.workers);
-  return shared.ok ? EXIT_OK : refuse(shared.problem);
+async function handleShard(command: ShardableCommand, target: ShardAssignment): Promise<number> {
+  const job = jobFromCommand(command);
+  if (!job.ok) return reportError(job.problem);
+  const result = await runShard(job.value, target, command.workers);
+  return result.ok ? EXIT_OK : reportError(result.problem);
 }
 
-async function joined({ files }: Extract<CliCommand, { readonly name: 'join' }>): Promise<number> {
-  const all = await joinCommand(files, questionIn);
-  if (!all.ok) return refuse(all.problem);
-  const { report, remarks, isComplete } = all.value;
+async function handleJoin({
+  files,
+}: Extract<CliCommand, { readonly name: 'join' }>): Promise<number> {
+  const result = await executeJoinCommand(files, jobFromArgv);
+  if (!result.ok) return reportError(result.problem);
+  const { report, remarks, isComplete } = result.value;
   for (const remark of remarks) console.error(remark);
-  print(report);
-  if ((report as { readonly violations?: number }).violations) return VIOLATED;
-  return isComplete ? EXIT_OK : REFUSED;
+  printJson(report);
+  if ((report as { readonly violations?: number }).violations) return EXIT_VIOLATION;
+  return isComplete ? EXIT_OK : EXIT_ERROR;
 }
 
 /** Of a line that repeats a long word, so much is told at either end. */
-const END_LENGTH = 500;
+const KEPT_CHARS_PER_END = 500;
 
-const shortened = (line: string): string =>
-  line.length > 2 * END_LENGTH ? `${line.slice(0, END_LENGTH)}…${line.slice(-END_LENGTH)}` : line;
+const truncateMiddle = (line: string): string =>
+  line.length > 2 * KEPT_CHARS_PER_END
+    ? `${line.slice(0, KEPT_CHARS_PER_END)}…${line.slice(-KEPT_CHARS_PER_END)}`
+    : line;
 
-function refuse(problem: string): number {
-  console.error(problem.split('\n').map(shortened).join('\n'));
-  return REFUSED;
+function reportError(problem: string): number {
+  console.error(problem.split('\n').map(truncateMiddle).join('\n'));
+  return EXIT_ERROR;
 }
 
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   // Whoever reads this may have seen enough, as `head` has.
   if (error.code === 'EPIPE') process.exit();
-  process.exit(refuse(`Cannot write the output: ${error.message}.`));
+  process.exit(reportError(`Cannot write the output: ${error.message}.`));
 });
 process.exitCode = await main(process.argv.slice(2));

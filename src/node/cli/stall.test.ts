@@ -11,7 +11,7 @@ import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import type { Run } from '../../scenario/run.ts';
 import { fuzzTargetForMutation } from '../../verify/fuzz/aims.ts';
 import { runFuzzBatch, scheduleForSeed } from '../../verify/fuzz/batch.ts';
-import { bundledProgram } from './long/program.testkit.ts';
+import { bundledCliPath } from './long/program.testkit.ts';
 
 const RULE = '2017-eviction-as-printed';
 const TASK = { ...fuzzTargetForMutation(RULE), mutations: [RULE] } as const;
@@ -31,7 +31,7 @@ const stallingLink = (): string =>
   encodeLink({ run: stallingRun(), at: null, play: false, title: '', ui: {} });
 
 function sim(...words: readonly string[]) {
-  const args = [bundledProgram(), ...words];
+  const args = [bundledCliPath(), ...words];
   return spawnSync(process.execPath, args, { encoding: 'utf8' });
 }
 

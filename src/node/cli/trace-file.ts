@@ -5,17 +5,17 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 
 /** Lines gathered before they are written: one system call for each would take most of the time. */
-const GATHERED = 1_000;
+const MAX_BUFFERED_LINES = 1_000;
 
 /** A trace being written, one event after another. */
-export interface TraceFile {
+export interface TraceFileWriter {
   add(event: AuroraEvent): void;
   close(): void;
 }
 
 /** Begins a trace file, replacing what is there. */
-export function openTrace(path: string, run: Run): Result<TraceFile> {
-  const file = opened(path);
+export function openTraceFile(path: string, run: Run): Result<TraceFileWriter> {
+  const file = tryOpenForWriting(path);
   if (file === null) return err(`The trace file "${path}" cannot be written.`);
   let lines = [formatTraceHeader(run)];
   const flush = (): void => {
@@ -26,7 +26,7 @@ export function openTrace(path: string, run: Run): Result<TraceFile> {
   return ok({
     add(event) {
       lines.push(formatTraceLine(event));
-      if (lines.length >= GATHERED) flush();
+      if (lines.length >= MAX_BUFFERED_LINES) flush();
     },
     close() {
       flush();
@@ -35,7 +35,7 @@ export function openTrace(path: string, run: Run): Result<TraceFile> {
   });
 }
 
-function opened(path: string): number | null {
+function tryOpenForWriting(path: string): number | null {
   try {
     return openSync(path, 'w');
   } catch {

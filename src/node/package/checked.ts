@@ -5,7 +5,7 @@ import { InvariantChecker } from '../../verify/checker.ts';
 import type { Violation } from '../../verify/invariants/invariant.ts';
 
 /** Plays a run once more, up to a position, with every invariant looking on. */
-export function checkedUpTo(run: Run, to: Position): readonly Violation[] {
+export function checkInvariantsUpTo(run: Run, to: Position): readonly Violation[] {
   const world = createWorld(run);
   const checker = new InvariantChecker(world);
   while (world.hasEventBy(to)) {

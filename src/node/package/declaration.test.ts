@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { PROTOCOL_MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
 import { INTEGER_MAX_VALUES } from '../../sim/database/statements/column-type.ts';
-import { declarationOf } from './declaration.testkit.ts';
+import { generateDeclarationFile } from './declaration.testkit.ts';
 
 const oneOf = (names: readonly string[]): string => names.map((name) => `'${name}'`).join(' | ');
 
 it('the types that programs see are those that were promised', async () => {
-  const declaration = declarationOf('src/node/package/redoscope.ts', {
+  const declaration = generateDeclarationFile('src/node/package/redoscope.ts', {
     MutationName: oneOf(PROTOCOL_MUTATIONS.map(({ id }) => id)),
     WholeKind: oneOf(Object.keys(INTEGER_MAX_VALUES)),
   });

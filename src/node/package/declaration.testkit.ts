@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { parseSync } from 'vite';
 
-interface Node {
+interface AstNode {
   readonly type: string;
   readonly start: number;
   readonly end: number;
@@ -11,7 +11,7 @@ interface Node {
 }
 
 /** A name in another file: what an import or a re-export leads to. */
-interface Elsewhere {
+interface ImportedName {
   readonly path: string;
   readonly name: string;
 }
@@ -23,59 +23,65 @@ interface Declaration {
 }
 
 /** What a file declares at its top, and where its other names come from. */
-interface Module {
+interface ParsedModule {
   readonly declarations: ReadonlyMap<string, Declaration>;
-  readonly others: ReadonlyMap<string, Elsewhere>;
+  readonly imports: ReadonlyMap<string, ImportedName>;
   readonly exported: readonly string[];
 }
 
-const isNode = (value: unknown): value is Node =>
+const isNode = (value: unknown): value is AstNode =>
   typeof value === 'object' && value !== null && 'type' in value;
-const nodesIn = (value: unknown): readonly Node[] =>
+const nodesIn = (value: unknown): readonly AstNode[] =>
   (Array.isArray(value) ? value : [value]).filter(isNode);
 const nameOf = (node: unknown): string => (isNode(node) ? String(node['name']) : '');
 
 /** Where a type names another. */
-const NAMING: Readonly<Record<string, string>> = {
+const TYPE_NAME_FIELDS: Readonly<Record<string, string>> = {
   TSTypeReference: 'typeName',
   TSTypeQuery: 'exprName',
   TSInterfaceHeritage: 'expression',
 };
 
-function usedIn(node: Node): readonly string[] {
-  const key = NAMING[node.type];
+function referencedTypes(node: AstNode): readonly string[] {
+  const key = TYPE_NAME_FIELDS[node.type];
   const direct = key === undefined ? [] : [nameOf(node[key])];
-  return [...direct, ...Object.values(node).flatMap(nodesIn).flatMap(usedIn)];
+  return [...direct, ...Object.values(node).flatMap(nodesIn).flatMap(referencedTypes)];
 }
 
 /** A declaration as its text, without what it does, and the types that it names. */
-function declared(source: string, { body, ...declaration }: Node): Omit<Declaration, 'comment'> {
+function toDeclaration(
+  source: string,
+  { body, ...declaration }: AstNode,
+): Omit<Declaration, 'comment'> {
   if (declaration.type !== 'FunctionDeclaration' || !isNode(body))
-    return { text: textOf(source, declaration), uses: usedIn({ ...declaration, body } as Node) };
-  const text = `declare ${textOf(source, { ...declaration, end: body.start })};`;
-  return { text, uses: usedIn(declaration as Node) };
+    return {
+      text: sourceTextOf(source, declaration),
+      uses: referencedTypes({ ...declaration, body } as AstNode),
+    };
+  const text = `declare ${sourceTextOf(source, { ...declaration, end: body.start })};`;
+  return { text, uses: referencedTypes(declaration as AstNode) };
 }
 
-const textOf = (source: string, { start, end }: Pick<Node, 'start' | 'end'>): string =>
+const sourceTextOf = (source: string, { start, end }: Pick<AstNode, 'start' | 'end'>): string =>
   source.slice(start, end).trim();
 
-const DOCUMENTATION = /\/\*\*(?:(?!\*\/).)*\*\/\s*$/s;
+const TRAILING_DOC_COMMENT = /\/\*\*(?:(?!\*\/).)*\*\/\s*$/s;
 
-function declarationsIn(source: string, body: readonly Node[]): Module['declarations'] {
+function declarationsIn(source: string, body: readonly AstNode[]): ParsedModule['declarations'] {
   const own = new Map<string, Declaration>();
   for (const [i, node] of body.entries()) {
     const exported = node['declaration'];
     const declaration = isNode(exported) ? exported : node;
     const before = source.slice(body[i - 1]?.end ?? 0, node.start);
-    const [comment = ''] = DOCUMENTATION.exec(before) ?? [];
-    const { text, uses } = declared(source, declaration);
+    const [comment = ''] = TRAILING_DOC_COMMENT.exec(before) ?? [];
+    const { text, uses } = toDeclaration(source, declaration);
     own.set(nameOf(declaration['id']), { comment, text, uses });
   }
   return own;
 }
 
-function importsIn(path: string, body: readonly Node[]): Module['others'] {
-  const others = new Map<string, Elsewhere>();
+function importsIn(path: string, body: readonly AstNode[]): ParsedModule['imports'] {
+  const others = new Map<string, ImportedName>();
   for (const { source, specifiers } of body) {
     if (!isNode(source)) continue;
     const from = posix.join(posix.dirname(path), String(source['value']));
@@ -85,25 +91,25 @@ function importsIn(path: string, body: readonly Node[]): Module['others'] {
   return others;
 }
 
-const exportsOf = ({ declaration, specifiers }: Node): readonly string[] => [
+const exportsOf = ({ declaration, specifiers }: AstNode): readonly string[] => [
   ...nodesIn(declaration).map(({ id }) => nameOf(id)),
   ...nodesIn(specifiers).flatMap(({ exported }) => (exported ? [nameOf(exported)] : [])),
 ];
 
-function read(path: string): Module {
+function parseModule(path: string): ParsedModule {
   const source = readFileSync(path, 'utf8');
-  const body = parseSync(path, source).program.body as unknown as readonly Node[];
+  const body = parseSync(path, source).program.body as unknown as readonly AstNode[];
   return {
     declarations: declarationsIn(source, body),
-    others: importsIn(path, body),
+    imports: importsIn(path, body),
     exported: body.flatMap(exportsOf),
   };
 }
 
 /** Every declaration that names lead to, each once. */
-class Collected {
-  readonly found = new Map<string, Declaration & { readonly path: string }>();
-  readonly #modules = new Map<string, Module>();
+class DeclarationCollector {
+  readonly collected = new Map<string, Declaration & { readonly path: string }>();
+  readonly #modules = new Map<string, ParsedModule>();
   readonly #computed: Readonly<Record<string, string>>;
 
   constructor(computed: Readonly<Record<string, string>>) {
@@ -111,17 +117,17 @@ class Collected {
   }
 
   add(path: string, name: string): void {
-    const module = this.#modules.get(path) ?? read(path);
+    const module = this.#modules.get(path) ?? parseModule(path);
     this.#modules.set(path, module);
-    const elsewhere = module.others.get(name);
+    const imported = module.imports.get(name);
     const declaration = module.declarations.get(name);
-    if (elsewhere) this.add(elsewhere.path, elsewhere.name);
+    if (imported) this.add(imported.path, imported.name);
     // What is declared nowhere is the language's own, or a parameter.
-    else if (declaration) this.#keep(path, name, declaration);
+    else if (declaration) this.#record(path, name, declaration);
   }
 
-  #keep(path: string, name: string, declaration: Declaration): void {
-    const existing = this.found.get(name);
+  #record(path: string, name: string, declaration: Declaration): void {
+    const existing = this.collected.get(name);
     if (existing?.path === path) return;
     if (existing) throw new Error(`${existing.path} and ${path} both declare ${name}: rename one.`);
     const override = this.#computed[name];
@@ -130,17 +136,20 @@ class Collected {
       : declaration;
     if (/\btypeof /.test(text))
       throw new Error(`${name} of ${path} is computed from values: say what it comes to.`);
-    this.found.set(name, { path, comment, text, uses });
+    this.collected.set(name, { path, comment, text, uses });
     for (const used of uses) this.add(path, used);
   }
 }
 
 /** All that a module exports, declared. Types that are computed from values are given, as they are to be written. */
-export function declarationOf(entry: string, computed: Readonly<Record<string, string>>): string {
-  const collected = new Collected(computed);
-  const { exported } = read(entry);
-  for (const name of exported) collected.add(entry, name);
-  const texts = [...collected.found].map(
+export function generateDeclarationFile(
+  entry: string,
+  computed: Readonly<Record<string, string>>,
+): string {
+  const collector = new DeclarationCollector(computed);
+  const { exported } = parseModule(entry);
+  for (const name of exported) collector.add(entry, name);
+  const texts = [...collector.collected].map(
     ([name, { comment, text }]) => `${comment}${exported.includes(name) ? 'export ' : ''}${text}`,
   );
   return `${texts.join('\n\n')}\n\nexport {};\n`;

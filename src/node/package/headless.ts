@@ -5,7 +5,7 @@ import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import type { Run } from '../../scenario/run.ts';
 
 /** A clock that stands still: nothing ever takes longer than a frame, so whatever is asked for is done at once. */
-const NO_FRAMES: FrameScheduler = {
+const FROZEN_FRAME_CLOCK: FrameScheduler = {
   now: () => 0,
   request: () => 0,
   cancel: () => {},
@@ -15,8 +15,8 @@ const NO_FRAMES: FrameScheduler = {
 };
 
 /** The page's own player, without a page. */
-export const headlessPlayer = (run: Run): RunPlayer =>
-  createPlayer(NO_FRAMES, run, {
+export const createHeadlessPlayer = (run: Run): RunPlayer =>
+  createPlayer(FROZEN_FRAME_CLOCK, run, {
     ...DEFAULT_PLAYER_HOOKS,
     reducedMotion: () => true,
     describeAct: describeActWithTime,

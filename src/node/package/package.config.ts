@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { defineConfig, type Plugin } from 'vite';
 
-const declaration: Plugin = {
+const emitDeclarationPlugin: Plugin = {
   name: 'declaration',
   generateBundle() {
     const source = readFileSync('src/node/package/redoscope.d.ts');
@@ -12,7 +12,7 @@ const declaration: Plugin = {
 /** What the package has for Node: the command, and what programs import. All that they need is in it. */
 export default defineConfig({
   publicDir: false,
-  plugins: [declaration],
+  plugins: [emitDeclarationPlugin],
   // What runs in browsers runs in Node, and the other way round it would not.
   ssr: { noExternal: true, resolve: { conditions: ['module', 'browser', 'default'] } },
   build: {

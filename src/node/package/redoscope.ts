@@ -27,8 +27,8 @@ import { narrateEvent } from '../../sim/aurora/narration/narrate.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import type { Violation } from '../../verify/invariants/invariant.ts';
-import { checkedUpTo } from './checked.ts';
-import { headlessPlayer } from './headless.ts';
+import { checkInvariantsUpTo } from './checked.ts';
+import { createHeadlessPlayer } from './headless.ts';
 
 /** Which events are wanted; a time alone, in microseconds, includes all of its events. */
 export interface EventQuery {
@@ -81,10 +81,10 @@ export interface Redoscope {
  * beginning, or where the link says. Throws a TypeError that says in a sentence what is wrong with it.
  */
 export function open(source: string | Uint8Array | object): Redoscope {
-  const { run, at, remarks } = opened(source);
-  const player = headlessPlayer(run);
+  const { run, at, remarks } = loadRunSource(source);
+  const player = createHeadlessPlayer(run);
   /** Does something, and passes on what the engine noticed of itself on the way. */
-  const doing = <T>(act: () => T): T => {
+  const withFaultCheck = <T>(act: () => T): T => {
     const result = act();
     const fault = player.fault();
     if (fault !== null) throw withStallLink(fault, player.run());
@@ -95,16 +95,16 @@ export function open(source: string | Uint8Array | object): Redoscope {
     remarks,
     run: () => jsonClone(player.run()),
     position: () => player.position(),
-    seek: (to) => doing(() => player.seek(unwrapOrThrow(parsePositionArg(to)))),
+    seek: (to) => withFaultCheck(() => player.seek(unwrapOrThrow(parsePositionArg(to)))),
     step(grain, direction) {
       const before = player.count();
-      doing(() => player.step(...unwrapOrThrow(parseStepArgs(grain, direction))));
+      withFaultCheck(() => player.step(...unwrapOrThrow(parseStepArgs(grain, direction))));
       return player.count() !== before;
     },
     intervene(what) {
-      const { act, at: place } = unwrapOrThrow(parseInterventionArg(what, player.run()));
-      if (place) redoscope.seek(place);
-      const says = doing(() => player.executeAct(act));
+      const { act, at: position } = unwrapOrThrow(parseInterventionArg(what, player.run()));
+      if (position) redoscope.seek(position);
+      const says = withFaultCheck(() => player.executeAct(act));
       if (says === interventionLimitMessage()) throw new Error(says);
       return says;
     },
@@ -128,7 +128,7 @@ export function open(source: string | Uint8Array | object): Redoscope {
         .rows(simEvent)
         .map(({ sentence, why, rule, source }) => ({ sentence, why, rule, source }));
     },
-    violations: () => jsonClone(checkedUpTo(player.run(), player.position())),
+    violations: () => jsonClone(checkInvariantsUpTo(player.run(), player.position())),
     hash: () => player.hash(),
     url: () =>
       encodeLink({ run: player.run(), at: player.position(), play: false, title: '', ui: {} }),
@@ -137,7 +137,7 @@ export function open(source: string | Uint8Array | object): Redoscope {
   return redoscope;
 }
 
-function opened(source: string | Uint8Array | object): ParsedRunSource {
+function loadRunSource(source: string | Uint8Array | object): ParsedRunSource {
   if (!(source instanceof Uint8Array)) return unwrapOrThrow(parseRunSource(source));
   const { text, adjusted } = decodeFileText(source);
   const file = unwrapOrThrow(parseRunSource(text));

@@ -8,7 +8,7 @@ import type { ForwardResponse } from '../../sim/aurora/messages/messages-forward
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
 import { flightKindOf, messageContent } from '../../sim/aurora/view/flight-content.ts';
 import type { FlightKind } from '../../sim/aurora/view/view.ts';
-import { messageName } from '../../text/message-names.ts';
+import { messageDisplayName } from '../../text/message-names.ts';
 
 /** One message as a line of the diagram. */
 export interface MessageArrow {
@@ -85,7 +85,9 @@ function contentText({ message, type, from }: AuroraEnvelope): string {
     case 'RESTORE':
       return 'data for the restore';
     default:
-      return TYPES_WITH_DETAIL.has(type) ? `${messageName(type)}: ${label}` : messageName(type);
+      return TYPES_WITH_DETAIL.has(type)
+        ? `${messageDisplayName(type)}: ${label}`
+        : messageDisplayName(type);
   }
 }
 

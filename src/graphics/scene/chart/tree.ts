@@ -3,7 +3,7 @@ import type {
   ChartTransition,
   ChartView,
 } from '../../../sim/aurora/view/view-chart.ts';
-import { messageName } from '../../../text/message-names.ts';
+import { messageDisplayName } from '../../../text/message-names.ts';
 import { stateLabel } from './plain-name.ts';
 
 /** What is drawn of a chart: all of it, or, where there is little room, where it stands and where it can go. */
@@ -121,7 +121,7 @@ function wrapName(name: string, length: number): readonly string[] {
 /** Events in words, broken into lines. */
 function formatEventLines(events: readonly string[], length: number): readonly string[] {
   const lines: string[] = [];
-  for (const name of new Set(events.map(messageName))) {
+  for (const name of new Set(events.map(messageDisplayName))) {
     const last = lines.at(-1);
     if (last !== undefined && last.length + name.length + 3 <= length)
       lines[lines.length - 1] = `${last} · ${name}`;

@@ -4,12 +4,12 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { commandFrom } from '../arguments.ts';
-import { compareCommand } from '../compare.ts';
-import { exportCommand } from '../export.ts';
-import { runCommand } from '../run.ts';
-import { sequenceCommand } from '../sequence.ts';
-import { bundledProgram } from './program.testkit.ts';
+import { parseCommandLine } from '../arguments.ts';
+import { executeCompareCommand } from '../compare.ts';
+import { executeExportCommand } from '../export.ts';
+import { executeRunCommand } from '../run.ts';
+import { executeSequenceCommand } from '../sequence.ts';
+import { bundledCliPath } from './program.testkit.ts';
 
 const PROGRESS = /^(\d+)% done, [\d,]+ events$/m;
 
@@ -23,12 +23,12 @@ describe('a command that plays a run', () => {
     });
     const said = vi.spyOn(console, 'error').mockImplementation(() => undefined);
     onTestFinished(() => void vi.restoreAllMocks());
-    const command = commandFrom(line.split(' '));
+    const command = parseCommandLine(line.split(' '));
     if (!command.ok) throw new Error(command.problem);
-    if (command.value.name === 'run') runCommand(command.value);
-    if (command.value.name === 'compare') compareCommand(command.value);
-    if (command.value.name === 'export') exportCommand(command.value);
-    if (command.value.name === 'sequence') sequenceCommand(command.value);
+    if (command.value.name === 'run') executeRunCommand(command.value);
+    if (command.value.name === 'compare') executeCompareCommand(command.value);
+    if (command.value.name === 'export') executeExportCommand(command.value);
+    if (command.value.name === 'sequence') executeSequenceCommand(command.value);
     return said.mock.calls.map(([words]) => words);
   }
 
@@ -60,7 +60,7 @@ describe.skipIf(process.platform === 'win32')('Ctrl+C', () => {
 
   /** Presses it once the program has told how far it is. Ends when all its processes have let go of their output. */
   async function stopped(line: string, progress: RegExp, ...more: readonly string[]) {
-    const words = [bundledProgram(), ...line.split(' '), ...more];
+    const words = [bundledCliPath(), ...line.split(' '), ...more];
     // A terminal tells all processes of a group.
     const child = spawn(process.execPath, words, { detached: true });
     const { pid } = child;

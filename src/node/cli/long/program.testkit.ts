@@ -1,16 +1,16 @@
 import { execFileSync } from 'node:child_process';
 import { resolve } from 'node:path';
 
-let program: string | undefined;
+let cachedPath: string | undefined;
 
 /**
  * The path of the CLI, bundled once per test worker. Starting it from source compiles every module again, which takes
  * several times as long as most of the commands under test.
  */
-export function bundledProgram(): string {
-  if (program) return program;
+export function bundledCliPath(): string {
+  if (cachedPath) return cachedPath;
   const outDir = resolve(`node_modules/.cache/redoscope-test-${process.env['VITEST_POOL_ID']}`);
-  const build = [
+  const viteArgs = [
     'build',
     '--ssr',
     'src/node/cli/sim.ts',
@@ -19,7 +19,7 @@ export function bundledProgram(): string {
     '--logLevel',
     'error',
   ];
-  execFileSync(process.execPath, ['node_modules/vite/bin/vite.js', ...build]);
-  program = resolve(outDir, 'sim.js');
-  return program;
+  execFileSync(process.execPath, ['node_modules/vite/bin/vite.js', ...viteArgs]);
+  cachedPath = resolve(outDir, 'sim.js');
+  return cachedPath;
 }

@@ -1,22 +1,22 @@
 import type { Micros } from '../../../sim/engine/time.ts';
 import { formatCount } from '../../../text/format.ts';
 
-const APART_MS = 3_000;
+const REPORT_INTERVAL_MS = 3_000;
 /** Events between two looks at the clock. */
-const CHUNK = 256;
+const EVENTS_PER_CLOCK_CHECK = 256;
 
-interface Passed {
+interface EventProgress {
   readonly count: number;
   readonly timeUs: Micros;
 }
 
 /** Is shown every event of a run, and tells every few seconds how far that is: of a short run nothing. */
-export function progressTo(untilUs: () => Micros): (passed: Passed) => void {
+export function createProgressReporter(untilUs: () => Micros): (progress: EventProgress) => void {
   let lastReportMs = performance.now();
   return ({ count, timeUs }) => {
-    if (count % CHUNK > 0) return;
+    if (count % EVENTS_PER_CLOCK_CHECK > 0) return;
     const nowMs = performance.now();
-    if (nowMs - lastReportMs < APART_MS) return;
+    if (nowMs - lastReportMs < REPORT_INTERVAL_MS) return;
     lastReportMs = nowMs;
     const percent = Math.floor((100 * timeUs) / Math.max(1, untilUs()));
     console.error(`${percent}% done, ${formatCount(count, 'event')}`);

@@ -4,15 +4,15 @@ import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import type { CliCommand } from '../program.ts';
-import { pageFolder } from './page-folder.ts';
+import { findDistFolder } from './page-folder.ts';
 
 type OpenCommand = Extract<CliCommand, { readonly name: 'open' }>;
 
 /** The same one each time, because browsers keep what they store by address. */
-const USUAL_PORT = 4173;
+const DEFAULT_PORT = 4173;
 const HOST = '127.0.0.1';
 
-const TYPES: Readonly<Record<string, string>> = {
+const MIME_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
@@ -23,20 +23,20 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /** Serves the built page to this machine alone, until somebody stops it. Returns its address. */
-export async function openCommand({ port }: OpenCommand): Promise<Result<string>> {
-  const folder = pageFolder();
+export async function executeOpenCommand({ port }: OpenCommand): Promise<Result<string>> {
+  const folder = findDistFolder();
   if (!folder.ok) return folder;
-  const server = createServer(answering(folder.value));
-  const found =
-    (await listening(server, port ?? USUAL_PORT)) ??
-    (port === null && (await listening(server, 0)));
-  return found
-    ? ok(`http://${HOST}:${found}/`)
-    : err(`Port ${port ?? USUAL_PORT} cannot be used: choose another one with --port.`);
+  const server = createServer(createStaticFileHandler(folder.value));
+  const boundPort =
+    (await tryListen(server, port ?? DEFAULT_PORT)) ??
+    (port === null && (await tryListen(server, 0)));
+  return boundPort
+    ? ok(`http://${HOST}:${boundPort}/`)
+    : err(`Port ${port ?? DEFAULT_PORT} cannot be used: choose another one with --port.`);
 }
 
 /** The port that a server then listens on; null when it cannot. */
-function listening(server: Server, port: number): Promise<number | null> {
+function tryListen(server: Server, port: number): Promise<number | null> {
   return new Promise((resolve) => {
     server.once('error', () => resolve(null));
     server.listen(port, HOST, () => resolve((server.address() as AddressInfo).port));
@@ -47,22 +47,22 @@ function listening(server: Server, port: number): Promise<number | null> {
  * Knows the files of a folder by their addresses, so that no address leads out of it, and has them all: a new build
  * meanwhile changes nothing for whoever has the page open.
  */
-function answering(folder: string): RequestListener {
+function createStaticFileHandler(folder: string): RequestListener {
   const files = new Map(
     readdirSync(folder, { recursive: true, encoding: 'utf8' })
-      .filter((path) => extname(path) in TYPES)
+      .filter((path) => extname(path) in MIME_TYPES)
       .map((path) => [`/${path.replaceAll('\\', '/')}`, readFileSync(join(folder, path))]),
   );
   return ({ method, url = '/' }, response) => {
-    const [address = ''] = url.split('?');
-    const path = address.endsWith('/') ? `${address}index.html` : address;
+    const [pathname = ''] = url.split('?');
+    const path = pathname.endsWith('/') ? `${pathname}index.html` : pathname;
     const file = files.get(path);
     if (method !== 'GET' && method !== 'HEAD')
       response.writeHead(405, { allow: 'GET, HEAD' }).end();
     else if (file === undefined) response.writeHead(404).end('Not found');
     else
       response
-        .writeHead(200, { 'content-type': TYPES[extname(path)], 'cache-control': 'no-cache' })
+        .writeHead(200, { 'content-type': MIME_TYPES[extname(path)], 'cache-control': 'no-cache' })
         .end(method === 'GET' ? file : undefined);
   };
 }

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
 
 /** Where the built page is: beside this program, whether that is installed or runs in a checkout. */
-export function pageFolder(): Result<string> {
+export function findDistFolder(): Result<string> {
   let root = dirname(fileURLToPath(import.meta.url));
   while (!existsSync(join(root, 'package.json')) && root !== dirname(root)) root = dirname(root);
   const folder = join(root, 'dist');

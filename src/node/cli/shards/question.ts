@@ -2,12 +2,12 @@ import type { BatchRequest, Experiment } from '../../../analysis/experiments/exp
 import type { ShardPiece } from './shard.ts';
 
 /** A question whose parts can be carried out anywhere, in any order, and answered from what came of them. */
-export interface ShardedQuestion {
+export interface ShardedJob {
   /** The command that asks it, from whatever file or link it came. */
   readonly argv: readonly string[];
   /** How many parts there are. */
   readonly size: number;
-  order(piece: ShardPiece): BatchRequest;
+  requestFor(piece: ShardPiece): BatchRequest;
   /** What has to be said of some parts at once. */
   remarks(batch: unknown): readonly string[];
   /** What is known from some parts, in their order. */
@@ -22,13 +22,13 @@ export interface ExperimentSpec<Setup, Batch, Result> {
   readonly remarks?: (batch: Batch) => readonly string[];
 }
 
-export const shardedQuestion = <Setup, Batch, Result>(
+export const createShardedJob = <Setup, Batch, Result>(
   argv: readonly string[],
   { experiment, setup, report, remarks }: ExperimentSpec<Setup, Batch, Result>,
-): ShardedQuestion => ({
+): ShardedJob => ({
   argv,
   size: experiment.jobCount(setup),
-  order: ({ from, to }) => ({ experiment: experiment.id, setup, from, to }),
+  requestFor: ({ from, to }) => ({ experiment: experiment.id, setup, from, to }),
   remarks: (batch) => remarks?.(batch as Batch) ?? [],
   buildReport: (batches) => {
     let result = experiment.initialResult(setup);

@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { ENGINE_VERSION } from '../../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
-import { printShard, type Shard, type ShardPiece } from './shard.ts';
+import { formatShard, type Shard, type ShardPiece } from './shard.ts';
 
 const FORMAT = 'redoscope-results';
 const VERSION = 1;
@@ -22,24 +22,24 @@ export interface ResultsLine extends ShardPiece {
   readonly batch: unknown;
 }
 
-export const headerOf = (asked: readonly string[], shard: Shard): ResultsHeader => ({
+export const createResultsHeader = (asked: readonly string[], shard: Shard): ResultsHeader => ({
   format: FORMAT,
   version: VERSION,
   engine: ENGINE_VERSION,
   asked,
-  shard: printShard(shard),
+  shard: formatShard(shard),
 });
 
 /** Maps are written as the list of their pairs, under this name. */
-const MAP = '$map';
+const MAP_KEY = '$map';
 
-export const printLine = (line: ResultsHeader | ResultsLine): string =>
-  `${JSON.stringify(line, (_, value) => (value instanceof Map ? { [MAP]: [...value] } : value))}\n`;
+export const formatResultsLine = (line: ResultsHeader | ResultsLine): string =>
+  `${JSON.stringify(line, (_, value) => (value instanceof Map ? { [MAP_KEY]: [...value] } : value))}\n`;
 
 /** What a line says; null for one that was cut, as by a kill. */
-function parsed(text: string): unknown {
+function tryParseLine(text: string): unknown {
   try {
-    return JSON.parse(text, (_, value) => (value?.[MAP] ? new Map(value[MAP]) : value));
+    return JSON.parse(text, (_, value) => (value?.[MAP_KEY] ? new Map(value[MAP_KEY]) : value));
   } catch {
     return null;
   }
@@ -52,7 +52,7 @@ const isHeaderOrLine = (value: unknown): value is ResultsHeader | ResultsLine =>
 };
 
 /** What a file of results has, but for lines that were cut. */
-export interface Results {
+export interface ResultsFileContents {
   /** One, or as many as there were files before somebody put them together. */
   readonly headers: readonly ResultsHeader[];
   readonly lines: readonly ResultsLine[];
@@ -61,17 +61,17 @@ export interface Results {
 }
 
 /** Reads a file however long it is. */
-export async function readResults(path: string): Promise<Result<Results>> {
+export async function readResultsFile(path: string): Promise<Result<ResultsFileContents>> {
   const headers: ResultsHeader[] = [];
   const lines: ResultsLine[] = [];
   // As `jq` prints them, each stands on many lines, of which only its first and last are not indented.
-  let spread = '';
-  const read = (rawLine: string): void => {
+  let pendingJson = '';
+  const onLine = (rawLine: string): void => {
     const text = rawLine.replace(/^\uFEFF/, '').trimEnd();
-    spread = text.startsWith('{') ? text : spread + text;
+    pendingJson = text.startsWith('{') ? text : pendingJson + text;
     if (text === '{' || /^\s/.test(text)) return;
-    const line = parsed(spread);
-    spread = '';
+    const line = tryParseLine(pendingJson);
+    pendingJson = '';
     if (isHeaderOrLine(line)) 'format' in line ? headers.push(line) : lines.push(line);
   };
   let rest = '';
@@ -82,11 +82,11 @@ export async function readResults(path: string): Promise<Result<Results>> {
       decoder ??= new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8');
       const texts = (rest + decoder.decode(bytes, { stream: true })).split('\n');
       rest = texts.pop() ?? '';
-      texts.forEach(read);
+      texts.forEach(onLine);
     }
   } catch (error) {
     return err(`${path} cannot be read: ${(error as Error).message}.`);
   }
-  read(rest);
+  onLine(rest);
   return ok({ headers, lines, isUtf16: decoder?.encoding === 'utf-16le' });
 }

@@ -3,7 +3,7 @@ import { err, ok, type Result } from '../../../sim/engine/result.ts';
 /** One of several machines that share the parts of a question. */
 export interface Shard {
   readonly number: number;
-  readonly of: number;
+  readonly total: number;
 }
 
 /** Parts that are carried out at once: no more than these are lost when a machine is stopped. */
@@ -12,20 +12,21 @@ export interface ShardPiece {
   readonly to: number;
 }
 
-export const SINGLE_SHARD: Shard = { number: 1, of: 1 };
+export const SINGLE_SHARD: Shard = { number: 1, total: 1 };
 
 /** Even a short question can be shared among so many. */
-const PIECES = 1_000;
+const TARGET_PIECE_COUNT = 1_000;
 /** Some seconds of work. */
 const MAX_PARTS_PER_PIECE = 200;
 const MAX_SHARDS = 100_000;
 
-export const printShard = ({ number, of }: Shard): string => `${number}/${of}`;
+export const formatShard = ({ number, total }: Shard): string => `${number}/${total}`;
 
-export function shardFrom(text: string): Result<Shard> {
+export function parseShard(text: string): Result<Shard> {
   const [, first, last] = /^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? [];
-  const shard = { number: Number(first), of: Number(last) };
-  if (shard.number >= 1 && shard.number <= shard.of && shard.of <= MAX_SHARDS) return ok(shard);
+  const shard = { number: Number(first), total: Number(last) };
+  if (shard.number >= 1 && shard.number <= shard.total && shard.total <= MAX_SHARDS)
+    return ok(shard);
   return err(`--shard takes a shard number and a total, like 3/100, not "${text}".`);
 }
 
@@ -35,16 +36,16 @@ export function shardFrom(text: string): Result<Shard> {
  */
 export function* shardPieces(
   size: number,
-  { number, of }: Shard = SINGLE_SHARD,
+  { number, total }: Shard = SINGLE_SHARD,
 ): Generator<ShardPiece> {
-  const length = Math.min(MAX_PARTS_PER_PIECE, Math.ceil(size / PIECES));
-  const pieces = Math.ceil(size / length);
-  const end = Math.floor((number * pieces) / of);
-  for (let i = Math.floor(((number - 1) * pieces) / of); i < end; i++)
-    yield { from: i * length + 1, to: Math.min(size, (i + 1) * length) };
+  const pieceSize = Math.min(MAX_PARTS_PER_PIECE, Math.ceil(size / TARGET_PIECE_COUNT));
+  const pieces = Math.ceil(size / pieceSize);
+  const end = Math.floor((number * pieces) / total);
+  for (let i = Math.floor(((number - 1) * pieces) / total); i < end; i++)
+    yield { from: i * pieceSize + 1, to: Math.min(size, (i + 1) * pieceSize) };
 }
 
-export function partsIn(pieces: Iterable<ShardPiece>): number {
+export function countParts(pieces: Iterable<ShardPiece>): number {
   let parts = 0;
   for (const { from, to } of pieces) parts += to - from + 1;
   return parts;

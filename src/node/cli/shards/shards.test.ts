@@ -3,31 +3,34 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bundledProgram } from '../long/program.testkit.ts';
-import { questionIn } from '../question-of.ts';
-import { inShell, joinCommand } from './join.ts';
-import type { ShardedQuestion } from './question.ts';
-import { headerOf, printLine } from './results-file.ts';
-import { SINGLE_SHARD, shardFrom, shardPieces } from './shard.ts';
-import { shareCommand } from './share.ts';
-import { doneHere } from './workers.ts';
+import { bundledCliPath } from '../long/program.testkit.ts';
+import { jobFromArgv } from '../question-of.ts';
+import { executeJoinCommand, quoteForShell } from './join.ts';
+import type { ShardedJob } from './question.ts';
+import { createResultsHeader, formatResultsLine } from './results-file.ts';
+import { parseShard, SINGLE_SHARD, shardPieces } from './shard.ts';
+import { runShard } from './share.ts';
+import { runBatchInProcess } from './workers.ts';
 
 /** A question, from the words of its command. */
-function asked(line: string): ShardedQuestion {
-  const question = questionIn(line.split(' '));
+function asked(line: string): ShardedJob {
+  const question = jobFromArgv(line.split(' '));
   if (!question.ok) throw new Error(question.problem);
   return question.value;
 }
 
 /** Writes what a machine would that is one of so many. */
-function write(name: string, question: ShardedQuestion, number: number, of: number): string {
+function write(name: string, question: ShardedJob, number: number, total: number): string {
   const path = join(folder, name);
-  const shard = { number, of };
+  const shard = { number, total };
   const lines = [...shardPieces(question.size, shard)].map((piece) => {
-    const { data: batch, cpuMs } = doneHere(question.order(piece));
-    return printLine({ ...piece, batch, cpuMs });
+    const { data: batch, cpuMs } = runBatchInProcess(question.requestFor(piece));
+    return formatResultsLine({ ...piece, batch, cpuMs });
   });
-  writeFileSync(path, [printLine(headerOf(question.argv, shard)), ...lines].join(''));
+  writeFileSync(
+    path,
+    [formatResultsLine(createResultsHeader(question.argv, shard)), ...lines].join(''),
+  );
   return path;
 }
 
@@ -48,20 +51,20 @@ describe('a shard', () => {
     [2_400, 100],
     [30_003, 64],
     [5, 8],
-  ])('has its own of %i parts, as one of %i', (size, of) => {
-    const parts = seeds(1, of).flatMap((number) =>
-      [...shardPieces(size, { number, of })].flatMap(({ from, to }) => seeds(from, to)),
+  ])('has its own of %i parts, as one of %i', (size, total) => {
+    const parts = seeds(1, total).flatMap((number) =>
+      [...shardPieces(size, { number, total })].flatMap(({ from, to }) => seeds(from, to)),
     );
     expect(parts).toEqual(seeds(1, size));
   });
 
   it('is as large as the others, and cut where the whole is', () => {
-    const sizes = seeds(1, 7).map((number) => [...shardPieces(1_000, { number, of: 7 })].length);
+    const sizes = seeds(1, 7).map((number) => [...shardPieces(1_000, { number, total: 7 })].length);
     expect(Math.max(...sizes) - Math.min(...sizes)).toBe(1);
   });
 
   it.each(['0/3', '4/3', '3', '1/0', '-1/3', '1/1000000', 'a/b'])('is not "%s"', (text) => {
-    expect(shardFrom(text)).toMatchObject({ ok: false, problem: expect.stringContaining(text) });
+    expect(parseShard(text)).toMatchObject({ ok: false, problem: expect.stringContaining(text) });
   });
 });
 
@@ -71,7 +74,7 @@ describe('files of results', () => {
 
   it.each([FUZZ, RULES])('give the answer of one machine in any order: %s', async (line) => {
     const question = asked(line);
-    const whole = doneHere(question.order({ from: 1, to: question.size }));
+    const whole = runBatchInProcess(question.requestFor({ from: 1, to: question.size }));
     const expected = JSON.stringify(question.buildReport([whole.data]));
     const [a, b, c] = [1, 2, 3].map((number) => write(`${number}.jsonl`, question, number, 3));
     const twice = write('half.jsonl', question, 2, 2);
@@ -80,7 +83,7 @@ describe('files of results', () => {
       [c, twice, a, b, a],
       [twice, a, b],
     ]) {
-      const joined = await joinCommand(files as string[], questionIn);
+      const joined = await executeJoinCommand(files as string[], jobFromArgv);
       if (!joined.ok) throw new Error(joined.problem);
       expect(joined.value.isComplete).toBe(true);
       expect(JSON.stringify(joined.value.report)).toBe(expected);
@@ -90,8 +93,11 @@ describe('files of results', () => {
   it('name what is missing by the command that makes it', async () => {
     const question = asked('lab first-write --ask quorum?groups=1');
     const path = join(folder, "it's one.jsonl");
-    writeFileSync(path, printLine(headerOf(question.argv, { number: 2, of: 2 })));
-    const joined = await joinCommand([path], questionIn);
+    writeFileSync(
+      path,
+      formatResultsLine(createResultsHeader(question.argv, { number: 2, total: 2 })),
+    );
+    const joined = await executeJoinCommand([path], jobFromArgv);
     if (!joined.ok) throw new Error(joined.problem);
     expect(joined.value.isComplete).toBe(false);
     const command = "npx redoscope lab first-write --ask 'quorum?groups=1' --shard";
@@ -108,20 +114,20 @@ describe('files of results', () => {
     );
     const all = join(folder, 'all (1).jsonl');
     writeFileSync(all, `\uFEFF${one}${two}`, 'utf16le');
-    const joined = await joinCommand([join(folder, 'a* (1).jsonl')], questionIn);
+    const joined = await executeJoinCommand([join(folder, 'a* (1).jsonl')], jobFromArgv);
     if (!joined.ok) throw new Error(joined.problem);
     expect(joined.value.report).toMatchObject({ runs: 2 });
     expect(joined.value.remarks.at(-1)).toBe(
       `  npx redoscope fuzz --seeds 1..3 --faults network --shard 3/3 --results ${join(folder, '3.jsonl')}`,
     );
-    const again = await shareCommand(question, { shard: SINGLE_SHARD, results: all }, 1);
+    const again = await runShard(question, { shard: SINGLE_SHARD, results: all }, 1);
     expect(again).toMatchObject({
       problem: expect.stringMatching(/UTF-16, so results cannot be appended/),
     });
     // What it was put together of is of several shards, and no shard goes on there.
     rmSync(join(folder, 'part2'));
     writeFileSync(join(folder, 'both'), `${one}${two?.split('\n')[0]}\n`);
-    const lacking = await joinCommand([join(folder, 'both')], questionIn);
+    const lacking = await executeJoinCommand([join(folder, 'both')], jobFromArgv);
     expect(lacking).toMatchObject({
       value: {
         remarks: expect.arrayContaining([expect.stringMatching(/2\/3 --results \S+\/2\.jsonl$/)]),
@@ -136,25 +142,26 @@ describe('files of results', () => {
     const lines = readFileSync(path, 'utf8').trim().split('\n');
     const spread = lines.map((line) => JSON.stringify(JSON.parse(line), sorted, 2));
     writeFileSync(join(folder, 'sorted'), spread.join('\r\n'));
-    const joined = await joinCommand([join(folder, 'sorted')], questionIn);
+    const joined = await executeJoinCommand([join(folder, 'sorted')], jobFromArgv);
     expect(joined).toMatchObject({ value: { isComplete: true } });
-    expect(joined).toEqual(await joinCommand([path], questionIn));
+    expect(joined).toEqual(await executeJoinCommand([path], jobFromArgv));
   });
 
   it('are named as the shells of the system want it', () => {
-    expect(inShell('results\\2.jsonl', 'win32')).toBe('results\\2.jsonl');
-    expect(inShell('my results\\2.jsonl', 'win32')).toBe('"my results\\2.jsonl"');
-    expect(inShell('my results/2.jsonl', 'linux')).toBe("'my results/2.jsonl'");
+    expect(quoteForShell('results\\2.jsonl', 'win32')).toBe('results\\2.jsonl');
+    expect(quoteForShell('my results\\2.jsonl', 'win32')).toBe('"my results\\2.jsonl"');
+    expect(quoteForShell('my results/2.jsonl', 'linux')).toBe("'my results/2.jsonl'");
   });
 
   it('are refused by name where they answer something else, or nothing', async () => {
-    const header = (line: string) => printLine(headerOf(asked(line).argv, SINGLE_SHARD));
+    const header = (line: string) =>
+      formatResultsLine(createResultsHeader(asked(line).argv, SINGLE_SHARD));
     const [a, b, c] = ['a', 'b', 'c'].map((name) => join(folder, name)) as [string, string, string];
     writeFileSync(a, header('fuzz --seeds 1..9'));
     writeFileSync(b, header('fuzz --seeds 1..8'));
     writeFileSync(c, '{"runs": 9}');
     const problem = async (...files: string[]) => {
-      const joined = await joinCommand(files, questionIn);
+      const joined = await executeJoinCommand(files, jobFromArgv);
       return joined.ok ? '' : joined.problem;
     };
     expect(await problem(a, b)).toBe(
@@ -163,25 +170,25 @@ describe('files of results', () => {
     expect(await problem(a, c)).toBe(`${c} is not a file written by --results.`);
     expect(await problem(join(folder, 'none'))).toMatch(/none cannot be read: ENOENT/);
     const share = { shard: SINGLE_SHARD, results: a };
-    expect(await shareCommand(asked('fuzz --seeds 1..8'), share, 1)).toMatchObject({
+    expect(await runShard(asked('fuzz --seeds 1..8'), share, 1)).toMatchObject({
       problem: `${a} has the results of a different command: choose another file.`,
     });
-    expect(await shareCommand(asked('fuzz'), { ...share, results: c }, 1)).toMatchObject({
+    expect(await runShard(asked('fuzz'), { ...share, results: c }, 1)).toMatchObject({
       problem: `${c} is not a results file: choose another file.`,
     });
     expect(readFileSync(c, 'utf8')).toBe('{"runs": 9}');
-    expect(questionIn(['lab', 'first-write', '--ask', 'broken'])).toMatchObject({
+    expect(jobFromArgv(['lab', 'first-write', '--ask', 'broken'])).toMatchObject({
       problem: expect.stringMatching(/cannot be used with --results or --shard/),
     });
   });
 });
 
 it('results of an older engine are joined by its rules, also where some are missing', async () => {
-  const question = questionIn(['fuzz', '--seeds', '859989..859990'], 4);
+  const question = jobFromArgv(['fuzz', '--seeds', '859989..859990'], 4);
   if (!question.ok) throw new Error(question.problem);
   const path = write('older.jsonl', question.value, 1, 2);
   writeFileSync(path, readFileSync(path, 'utf8').replace(/"engine":\d+/, '"engine":4'));
-  expect(await joinCommand([path], questionIn)).toMatchObject({
+  expect(await executeJoinCommand([path], jobFromArgv)).toMatchObject({
     value: {
       report: { runs: 1, first: { says: '0/f sent page 1 at LSN 1042 with the wrong content.' } },
       remarks: expect.arrayContaining([
@@ -193,7 +200,7 @@ it('results of an older engine are joined by its rules, also where some are miss
 
 describe('the program', () => {
   const sim = (line: string) =>
-    spawnSync(process.execPath, [bundledProgram(), ...line.split(' ')], { encoding: 'utf8' });
+    spawnSync(process.execPath, [bundledCliPath(), ...line.split(' ')], { encoding: 'utf8' });
 
   it('goes on with a file where it was cut', () => {
     const path = join(folder, 'cut.jsonl');
@@ -206,7 +213,7 @@ describe('the program', () => {
       stdout: '',
       stderr: '2 of 3 done\n3 of 3 done\n',
     });
-    const whole = doneHere(question.order({ from: 1, to: 3 }));
+    const whole = runBatchInProcess(question.requestFor({ from: 1, to: 3 }));
     const report = `${JSON.stringify(question.buildReport([whole.data]), null, 2)}\n`;
     expect(sim(`join ${path}`)).toMatchObject({ status: 0, stdout: report });
   }, 120_000);
@@ -231,20 +238,23 @@ describe('a recipe', () => {
     async (name, script, environment) => {
       const cwd = mkdtempSync(join(folder, name));
       mkdirSync(join(cwd, 'results'));
-      const program = [process.execPath, bundledProgram()].join(' ');
+      const program = [process.execPath, bundledCliPath()].join(' ');
       writeFileSync(join(cwd, 'redoscope'), `#!/bin/sh\nexec ${program} "$@"\n`, { mode: 0o755 });
       writeFileSync(join(cwd, 'npx'), '#!/bin/sh\nexec "$@"\n', { mode: 0o755 });
       const env = { ...process.env, ...environment, PATH: `${cwd}:${process.env['PATH']}` };
       const { status, stderr } = spawnSync('sh', ['-c', script], { cwd, env, encoding: 'utf8' });
       expect([status, stderr]).toEqual([0, '0 of 2 done\n1 of 2 done\n2 of 2 done\n']);
-      const joined = await joinCommand([join(cwd, 'results/2.jsonl')], questionIn);
+      const joined = await executeJoinCommand([join(cwd, 'results/2.jsonl')], jobFromArgv);
       expect(joined).toMatchObject({ value: { report: { runs: 2 }, isComplete: false } });
     },
     120_000,
   );
 
   it('stands beside a file as it is written', () => {
-    const header = headerOf(asked('fuzz --seeds 1..1000000').argv, { number: 3, of: 100 });
-    expect(readFileSync('docs/shards.md', 'utf8')).toContain(printLine(header));
+    const header = createResultsHeader(asked('fuzz --seeds 1..1000000').argv, {
+      number: 3,
+      total: 100,
+    });
+    expect(readFileSync('docs/shards.md', 'utf8')).toContain(formatResultsLine(header));
   });
 });

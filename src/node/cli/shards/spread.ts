@@ -1,16 +1,16 @@
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
-import { SINGLE_SHARD, shardFrom } from './shard.ts';
-import type { Share } from './share.ts';
+import { parseShard, SINGLE_SHARD } from './shard.ts';
+import type { ShardAssignment } from './share.ts';
 
 /** Where the runs of a command are carried out. */
-export interface Spread {
+export interface ParallelOptions {
   /** Processes at once; null for one on each core. */
   readonly workers: number | null;
   /** What is done here and written to a file, in place of a report; null for all of it and a report. */
-  readonly share: Share | null;
+  readonly share: ShardAssignment | null;
 }
 
-interface Options {
+interface RawOptions {
   readonly shard?: string | undefined;
   readonly results?: string | undefined;
   readonly workers?: string | undefined;
@@ -19,25 +19,30 @@ interface Options {
 }
 
 /** What the options of a command say of it. */
-export function spreadFrom({ workers, ...options }: Options): Result<Spread> {
-  const count = workersFrom(workers);
+export function parseParallelOptions({ workers, ...options }: RawOptions): Result<ParallelOptions> {
+  const count = parseWorkerCount(workers);
   if (!count.ok) return count;
-  const share = shareFrom(options);
+  const share = parseShardAssignment(options);
   return share.ok ? ok({ workers: count.value, share: share.value }) : share;
 }
 
 const MAX_WORKERS = 1_024;
 
-function workersFrom(text: string | undefined): Result<number | null> {
+function parseWorkerCount(text: string | undefined): Result<number | null> {
   if (text === undefined) return ok(null);
   const count = Number(text);
   if (/^\d{1,4}$/.test(text) && count >= 1 && count <= MAX_WORKERS) return ok(count);
   return err(`--workers takes a whole number from 1 to ${MAX_WORKERS}, not "${text}".`);
 }
 
-function shareFrom({ shard, results, log, table }: Options): Result<Share | null> {
+function parseShardAssignment({
+  shard,
+  results,
+  log,
+  table,
+}: RawOptions): Result<ShardAssignment | null> {
   if (results === undefined && shard === undefined) return ok(null);
-  const parsedShard = shard === undefined ? ok(SINGLE_SHARD) : shardFrom(shard);
+  const parsedShard = shard === undefined ? ok(SINGLE_SHARD) : parseShard(shard);
   if (!parsedShard.ok) return parsedShard;
   if (!results) return err('Specify a results file, like --results 3.jsonl.');
   if (log !== undefined || table)

@@ -7,51 +7,53 @@ import type {
 } from '../../../analysis/experiments/experiment.ts';
 import { runExperimentBatch } from '../../../analysis/experiments/experiments.ts';
 import type { FuzzTask } from '../../../verify/fuzz/batch.ts';
-import { FUZZ } from '../fuzz-report.ts';
+import { FUZZ_EXPERIMENT } from '../fuzz-report.ts';
 
 /** The word that makes this program one of several that work for another. */
-export const WORKER = 'worker';
+export const WORKER_COMMAND = 'worker';
 
 /** What came of an order, and the processor time that it took. */
-export interface Done {
+export interface WorkerResult {
   readonly data: unknown;
   readonly cpuMs: number;
 }
 
 /** Carries out orders for whoever sends them. */
-export function work(): void {
+export function serveWorkerRequests(): void {
   // No signal handlers: a busy worker could not run them, and Ctrl+C has to end it at once.
-  process.on('message', (order: BatchRequest) => {
+  process.on('message', (request: BatchRequest) => {
     // Whoever asked may have been killed meanwhile: then nobody wants to know.
-    process.send?.(doneHere(order), () => undefined);
+    process.send?.(runBatchInProcess(request), () => undefined);
   });
 }
 
-export function doneHere(order: BatchRequest): Done {
-  const { experiment, setup, from, to } = order;
+export function runBatchInProcess(request: BatchRequest): WorkerResult {
+  const { experiment, setup, from, to } = request;
   const before = process.cpuUsage();
   const data =
-    experiment === FUZZ.id ? FUZZ.runBatch(setup as FuzzTask, from, to) : runExperimentBatch(order);
+    experiment === FUZZ_EXPERIMENT.id
+      ? FUZZ_EXPERIMENT.runBatch(setup as FuzzTask, from, to)
+      : runExperimentBatch(request);
   const { user, system } = process.cpuUsage(before);
   return { data, cpuMs: Math.round((user + system) / 1_000) };
 }
 
 /** Processes of their own: so many, or one for each core. */
-export const nodeThreads = (count: number | null = null): ThreadProvider => ({
+export const childProcessThreads = (count: number | null = null): ThreadProvider => ({
   spawn: () => {
     // Maps travel as they are.
-    const child = fork(process.argv[1] ?? '', [WORKER], { serialization: 'advanced' });
+    const child = fork(process.argv[1] ?? '', [WORKER_COMMAND], { serialization: 'advanced' });
     let isActive = true;
     const thread: WorkerThread = {
       onmessage: null,
       onerror: null,
-      postMessage: (order) => child.send(order),
+      postMessage: (request) => child.send(request),
       terminate: () => {
         isActive = false;
         child.kill();
       },
     };
-    child.on('message', (done) => thread.onmessage?.(done as Done));
+    child.on('message', (result) => thread.onmessage?.(result as WorkerResult));
     child.on('exit', (code, signal) => {
       if (isActive) thread.onerror?.(code ?? signal);
     });
@@ -62,49 +64,49 @@ export const nodeThreads = (count: number | null = null): ThreadProvider => ({
 });
 
 /**
- * Has orders carried out by as many processes as there may be. `take` is given what came of each as soon as it has come,
+ * Has orders carried out by as many processes as there may be. `onResult` is given what came of each as soon as it has come,
  * and no more is begun once it answers false. Answers with the order that a process died of, or null.
  * When `stop` is aborted, the processes are terminated and their unfinished orders are dropped.
  */
-export async function carriedOut(
-  orders: Iterable<BatchRequest>,
+export async function runBatchesInParallel(
+  requests: Iterable<BatchRequest>,
   threads: ThreadProvider,
-  take: (done: Done, order: BatchRequest) => boolean,
+  onResult: (result: WorkerResult, request: BatchRequest) => boolean,
   stop?: AbortSignal,
 ): Promise<BatchRequest | null> {
-  const left = orders[Symbol.iterator]();
-  let goesOn = true;
-  let fatal: BatchRequest | null = null;
-  const one = async (): Promise<void> => {
+  const pending = requests[Symbol.iterator]();
+  let shouldContinue = true;
+  let crashedRequest: BatchRequest | null = null;
+  const runWorker = async (): Promise<void> => {
     let thread: WorkerThread | null = null;
-    while (goesOn && !stop?.aborted) {
-      const { value: order, done: isOver } = left.next();
-      if (isOver) break;
+    while (shouldContinue && !stop?.aborted) {
+      const { value: request, done: isExhausted } = pending.next();
+      if (isExhausted) break;
       thread ??= threads.spawn();
-      const done = await sendRequest(thread, order, stop);
-      if (done === null) fatal = order;
-      goesOn = done !== null && take(done, order) && goesOn;
+      const result = await sendRequest(thread, request, stop);
+      if (result === null) crashedRequest = request;
+      shouldContinue = result !== null && onResult(result, request) && shouldContinue;
     }
     thread?.terminate();
   };
-  await Promise.all(Array.from({ length: threads.maxThreads }, one));
-  return stop?.aborted ? null : fatal;
+  await Promise.all(Array.from({ length: threads.maxThreads }, runWorker));
+  return stop?.aborted ? null : crashedRequest;
 }
 
 /** A thread's answer; null when it dies or `stop` is aborted first. */
 const sendRequest = (
   thread: WorkerThread,
-  order: BatchRequest,
+  request: BatchRequest,
   stop?: AbortSignal,
-): Promise<Done | null> =>
+): Promise<WorkerResult | null> =>
   new Promise((resolve) => {
-    const finish = (done: Done | null): void => {
+    const finish = (result: WorkerResult | null): void => {
       stop?.removeEventListener('abort', abandon);
-      resolve(done);
+      resolve(result);
     };
     const abandon = (): void => finish(null);
     stop?.addEventListener('abort', abandon);
     thread.onerror = abandon;
-    thread.onmessage = (event) => finish(event as Done);
-    thread.postMessage(order);
+    thread.onmessage = (event) => finish(event as WorkerResult);
+    thread.postMessage(request);
   });

@@ -1,4 +1,4 @@
-import { messageName } from '../../../text/message-names.ts';
+import { messageDisplayName } from '../../../text/message-names.ts';
 import type { AuroraEnvelope, AuroraEvent } from '../aurora-happening.ts';
 import type { LsnRange } from '../volume/record.ts';
 import { CONTROL_PLANE_ID, RESTORED_INSTANCE_ID, type SegmentId } from '../volume/topology.ts';
@@ -79,7 +79,7 @@ export function narrateMessage(
 function messageLabel(envelope: AuroraEnvelope): string {
   // RESTORE restarts a node, but it also carries the backup to a restored volume.
   const isBackup = envelope.type === 'RESTORE' && envelope.to === RESTORED_INSTANCE_ID;
-  const name = isBackup ? 'backup data' : messageName(envelope.type);
+  const name = isBackup ? 'backup data' : messageDisplayName(envelope.type);
   const [records] = lsnRangesOf(envelope);
   return records === undefined ? name : `${name} (${formatLsnRange(records.first, records.last)})`;
 }

@@ -1,5 +1,5 @@
 import { formatCount } from '../../../text/format.ts';
-import { messageName } from '../../../text/message-names.ts';
+import { messageDisplayName } from '../../../text/message-names.ts';
 import { clientOfSession } from '../../database/statements/connections.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import type { FailoverStep, RecoveryNote } from '../notes/notes-recovery.ts';
@@ -129,7 +129,7 @@ function describeStaleEpochRefusal(
   return {
     glyph: 'fail',
     sentence: `${hostOf(segment)} rejects a request from ${name}: ${stale}`,
-    why: `The ${messageName(what)} carries epoch ${presented}, but the segment is in epoch ${known}.`,
+    why: `The ${messageDisplayName(what)} carries epoch ${presented}, but the segment is in epoch ${known}.`,
     rule: PUBLISHED_RULES.volumeEpoch,
     refs: sender.includes('/')
       ? { segments: [segment, sender as typeof segment] }

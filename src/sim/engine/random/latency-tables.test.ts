@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { deviationsAt, HOPS, tableOf } from '../../../../scripts/tables/latency-tables.ts';
+import {
+  buildQuantileTable,
+  HOP_LATENCIES,
+  inverseNormalCdf,
+} from '../../../../scripts/tables/latency-tables.ts';
 import { hashText, randomAt } from './chance.ts';
 import { LATENCY_TABLES, type LatencyTableName } from './latency-tables.ts';
 import { QUANTILE_COUNT, sampleDurationUs } from './quantiles.ts';
@@ -9,7 +13,7 @@ const names = Object.keys(LATENCY_TABLES) as readonly LatencyTableName[];
 
 describe('the latency tables', () => {
   it.each(names)('%s has the median and the 99th percentile it is made from', (name) => {
-    const { medianUs, p99Us } = HOPS[name];
+    const { medianUs, p99Us } = HOP_LATENCIES[name];
     const within = (us: number) => Math.max(1, us / 100);
     const median = sampleDurationUs(LATENCY_TABLES[name], randomAtQuantile(0.5));
     const p99 = sampleDurationUs(LATENCY_TABLES[name], randomAtQuantile(0.99));
@@ -18,7 +22,7 @@ describe('the latency tables', () => {
   });
 
   it.each(names)('%s as checked in is what its generator makes', (name) => {
-    const made = tableOf(HOPS[name]);
+    const made = buildQuantileTable(HOP_LATENCIES[name]);
     expect(LATENCY_TABLES[name]).toHaveLength(QUANTILE_COUNT);
     LATENCY_TABLES[name].forEach((us, index) => {
       expect(Math.abs(us - (made[index] ?? 0))).toBeLessThanOrEqual(1);
@@ -32,7 +36,7 @@ describe('the latency tables', () => {
   });
 
   it('cover every hop that has a distribution', () => {
-    expect(names).toEqual(Object.keys(HOPS));
+    expect(names).toEqual(Object.keys(HOP_LATENCIES));
   });
 
   it('rest on the textbook ranks of the normal distribution', () => {
@@ -45,7 +49,7 @@ describe('the latency tables', () => {
       [0.999968329, 4],
     ] as const;
     for (const [rank, deviations] of textbook) {
-      expect(deviationsAt(rank)).toBeCloseTo(deviations, 4);
+      expect(inverseNormalCdf(rank)).toBeCloseTo(deviations, 4);
     }
   });
 });

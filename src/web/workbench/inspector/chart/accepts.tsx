@@ -3,7 +3,7 @@ import type { EntityRef } from '../../../../app/store/app-store.ts';
 import { type EventSender, sendersOfEvent } from '../../../../sim/aurora/view/chart-senders.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { type ChartView, flattenChartStates } from '../../../../sim/aurora/view/view-chart.ts';
-import { messageName } from '../../../../text/message-names.ts';
+import { messageDisplayName } from '../../../../text/message-names.ts';
 import { menuActionsFor } from '../../actions/actions.ts';
 import { usePage } from '../../hooks/page.ts';
 import { ActionButton } from '../action-button.tsx';
@@ -32,7 +32,10 @@ export function AcceptedEvents({ view, selection, chart, lastEvent }: AcceptedEv
           <h3 className={styles['title']}>Events you can send</h3>
           <div role="group" aria-label="Events you can send" className={styles['deeds']}>
             {userEvents.map(({ event, action }) => (
-              <ActionButton key={event} action={{ ...action, shortLabel: messageName(event) }} />
+              <ActionButton
+                key={event}
+                action={{ ...action, shortLabel: messageDisplayName(event) }}
+              />
             ))}
           </div>
         </section>
@@ -47,7 +50,7 @@ export function AcceptedEvents({ view, selection, chart, lastEvent }: AcceptedEv
               <dt>{SENDER_LABELS[sender]}</dt>
               {sent.map((event) => (
                 <dd key={event} data-last={event === lastEvent || undefined}>
-                  {messageName(event)}
+                  {messageDisplayName(event)}
                 </dd>
               ))}
             </div>

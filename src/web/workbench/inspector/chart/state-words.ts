@@ -8,7 +8,7 @@ import {
   flattenChartStates,
 } from '../../../../sim/aurora/view/view-chart.ts';
 import { formatCount } from '../../../../text/format.ts';
-import { messageName } from '../../../../text/message-names.ts';
+import { messageDisplayName } from '../../../../text/message-names.ts';
 import type { LastActorEvent } from './happened.ts';
 
 /** Who sends events to an actor, as a heading; told in this order. */
@@ -46,7 +46,7 @@ function describeTransitions({ transitions: moves, states }: ChartState): string
   const transitions = moves.flatMap(({ event, to, guarded }) =>
     to === null
       ? []
-      : [`${messageName(event)} ${guarded ? 'may lead' : 'leads'} to ${stateName(to)}`],
+      : [`${messageDisplayName(event)} ${guarded ? 'may lead' : 'leads'} to ${stateName(to)}`],
   );
   const internalCount = new Set(moves.filter(({ to }) => to === null).map(({ event }) => event))
     .size;
@@ -73,5 +73,5 @@ export function describeLastEvent(
   const change = transition
     ? `${stateName(transition.from)} → ${stateName(transition.to)}`
     : 'no state change';
-  return `${messageName(envelope.type)}${sender} at ${formatClockTime(timeUs)}: ${change}`;
+  return `${messageDisplayName(envelope.type)}${sender} at ${formatClockTime(timeUs)}: ${change}`;
 }

@@ -5,7 +5,7 @@ import styles from './picture.module.css';
 export function createRenderErrorAlert(onRetry: () => void): HTMLElement {
   const notice = createElement(
     'div',
-    styles['fault'],
+    styles['error'],
     createElement(
       'p',
       undefined,

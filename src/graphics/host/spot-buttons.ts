@@ -16,7 +16,7 @@ export class HitTargetButtons<S extends HitTarget> {
   readonly #handlers: HitTargetHandlers<S>;
   readonly #buttons = new Map<string, HTMLButtonElement>();
   /** Why what was pressed cannot be done now, beside it. */
-  readonly #reasonTooltip = createElement('p', styles['refusal']);
+  readonly #reasonTooltip = createElement('p', styles['reason']);
   #rejectedId = '';
   #targets: readonly S[] = [];
   /** Somebody has turned to the picture. */
@@ -104,7 +104,7 @@ export class HitTargetButtons<S extends HitTarget> {
       const hitTarget = this.#targetOf(node);
       if (hitTarget) this.activate(hitTarget);
     };
-    const node = createButton(styles['spot'], onClick, createElement('span', undefined));
+    const node = createButton(styles['target'], onClick, createElement('span', undefined));
     if (entity) Object.assign(node.dataset, { target: entity.id, kind: entity.kind });
     this.#buttons.set(id, node);
     this.root.append(node);

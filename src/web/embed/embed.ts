@@ -141,7 +141,7 @@ function mountStage(
 function showProblem(problem: string, { problems, run }: EmbedParams): void {
   const appLink = (): string => browserUrl.base() + run;
   const header = createEmbedHeader([problem, ...problems], appLink);
-  header.classList.add(styles['alone'] ?? '');
+  header.classList.add(styles['errorOnly'] ?? '');
   document.body.append(header);
   listenForEmbedRequests(problem);
   emitEmbedEvent('ready', { problems: [problem, ...problems] });

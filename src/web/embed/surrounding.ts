@@ -35,7 +35,7 @@ export function createOpenInAppLink(getLink: () => string): HTMLElement {
   const label = createElement('span', undefined, 'Open in Redoscope');
   const anchor = createElement(
     'a',
-    styles['out'],
+    styles['appLink'],
     label,
     createSvg('0 0 24 24', EXTERNAL_LINK_PATH),
   );

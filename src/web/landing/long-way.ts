@@ -14,7 +14,7 @@ export class SeekProgressBanner {
   readonly #player: RunPlayer;
   readonly #label = createElement('span', undefined);
   readonly #bar = createElement('progress', undefined);
-  readonly #percent = createElement('span', styles['part']);
+  readonly #percent = createElement('span', styles['percent']);
   readonly #root: HTMLElement;
   /** There from the beginning: screen readers do not listen to what comes with its words in it. */
   readonly #liveRegion = createElement('p', 'visually-hidden');
@@ -30,7 +30,7 @@ export class SeekProgressBanner {
       STOP_SEEK_LABEL,
     );
     const label = createElement('label', undefined, this.#label, this.#bar);
-    this.#root = createElement('section', styles['way'], label, this.#percent, stop);
+    this.#root = createElement('section', styles['banner'], label, this.#percent, stop);
     this.#root.ariaLabel = 'Seek progress';
     this.#liveRegion.ariaLive = 'polite';
     document.body.append(this.#liveRegion);

@@ -29,13 +29,13 @@ export function createPageSkeleton(settings: UserSettings): PageSkeleton {
     short: matchMedia(LAYOUT_MEDIA_QUERIES.short).matches,
     wide: matchMedia(LAYOUT_MEDIA_QUERIES.wide).matches,
   });
-  const canvasHost = createDiv(clusterStyles['room']);
+  const canvasHost = createDiv(clusterStyles['viewport']);
   const panels = createDiv(panelStyles['panels']);
   const page = createDiv(
     frameStyles['frame'],
     createDiv(headerStyles['header']),
     createDiv(frameStyles['stage'], createDiv(stageStyles['stage'], canvasHost)),
-    createDiv(frameStyles['telling']),
+    createDiv(frameStyles['caption']),
     panels,
     createDiv(frameStyles['playback']),
   );

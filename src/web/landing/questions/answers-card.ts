@@ -76,7 +76,7 @@ export class AnswersCard {
     for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });
     this.root = createElement(
       'div',
-      `${landingStyles['simple']} ${questionStyles['asking']} ${styles['answers']}`,
+      `${landingStyles['simple']} ${questionStyles['page']} ${styles['answers']}`,
       ...Object.values(regions),
     );
     new ResizeObserver(([seen]) => {

@@ -22,7 +22,7 @@ export class QuestionNavBar {
   readonly #player: RunPlayer;
   readonly #backButton: HTMLButtonElement;
   readonly #nextButton: HTMLButtonElement;
-  readonly #progress = createElement('div', styles['film']);
+  readonly #progress = createElement('div', styles['progress']);
   readonly #slider = createElement('input', undefined);
   readonly #clock = createElement('output', landingStyles['clock']);
   #name: QuestionScreenName | null = null;
@@ -70,7 +70,7 @@ export class QuestionNavBar {
     const filled = isWaiting === true || isAnswered;
     this.#nextButton.dataset['answered'] = String(isAnswered);
     this.#nextButton.ariaDisabled = String(isWaiting === false);
-    this.#nextButton.className = `${landingStyles['button']} ${landingStyles[filled ? 'filled' : 'line']} ${styles['on']}`;
+    this.#nextButton.className = `${landingStyles['button']} ${landingStyles[filled ? 'filled' : 'line']} ${styles['next']}`;
     this.#renderTime();
   }
 

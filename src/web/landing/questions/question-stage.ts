@@ -123,7 +123,7 @@ export class QuestionPage {
     for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });
     this.root = createElement(
       'div',
-      `${landingStyles['simple']} ${styles['asking']}`,
+      `${landingStyles['simple']} ${styles['page']}`,
       ...Object.values(regions),
       this.#list.root,
     );

@@ -25,7 +25,7 @@ function createAssumptionsPopup(text: string): HTMLElement {
   const link = createElement('summary', landingStyles['link'], 'Assumptions');
   const details = createElement(
     'details',
-    styles['assumes'],
+    styles['assumptions'],
     link,
     createElement('p', undefined, text),
   );
@@ -37,13 +37,13 @@ function createAssumptionsPopup(text: string): HTMLElement {
 
 /** The question, one sentence, one line of why, and what to do. */
 export class QuestionCaptionBox {
-  readonly root = createElement('section', styles['telling']);
+  readonly root = createElement('section', styles['caption']);
   readonly #callbacks: CaptionBoxCallbacks;
   readonly #number = createElement('b', undefined);
   readonly #title = new Text();
-  readonly #headline = createElement('h2', styles['says']);
-  readonly #detail = createElement('p', styles['why']);
-  readonly #actionsForm = createElement('form', styles['does']);
+  readonly #headline = createElement('h2', styles['headline']);
+  readonly #detail = createElement('p', styles['detail']);
+  readonly #actionsForm = createElement('form', styles['actions']);
   readonly #sliders: QuestionSliders;
   readonly #rendered = new Map<HTMLElement, string>();
   #caption: QuestionCaption | null = null;
@@ -56,7 +56,7 @@ export class QuestionCaptionBox {
     this.#callbacks = callbacks;
     this.#sliders = new QuestionSliders(callbacks.setSlider);
     const list = createButton(
-      styles['asks'],
+      styles['title'],
       callbacks.openList,
       createSvg('0 0 24 24', LIST_ICON_PATH),
       this.#number,
@@ -126,7 +126,7 @@ export class QuestionCaptionBox {
     const textField = inputs?.find((field) => field.kind === 'text');
     this.#syncInput(textField);
     // One button at a time is filled: once the answer is there, the way on.
-    const className = `${landingStyles['button']} ${landingStyles[isAnswered ? 'line' : 'filled']} ${styles['deed']}`;
+    const className = `${landingStyles['button']} ${landingStyles[isAnswered ? 'line' : 'filled']} ${styles['action']}`;
     const primary = action && createButton(className, () => this.#submit(), action.label);
     if (primary) primary.dataset['is'] = 'deed';
     this.#actionsForm.replaceChildren(
@@ -165,7 +165,7 @@ const createMoreButton = (open: () => void): HTMLButtonElement =>
 
 /** With an example, which goes with the first key. */
 function createTextInput({ label, example }: FieldOfKind<'text'>): HTMLInputElement {
-  const input = createElement('input', styles['typed']);
+  const input = createElement('input', styles['input']);
   Object.assign(input, { value: example, maxLength: 40, spellcheck: false, autocomplete: 'off' });
   input.ariaLabel = label;
   input.addEventListener('focus', () => input.select());

@@ -38,7 +38,7 @@ export function AboutDialog() {
         The story is also available as a <a href="./transcript.html">one-page transcript</a>, with a
         picture of every step.
       </p>
-      <section className={styles['simplified']}>
+      <section className={styles['simplifications']}>
         <h3>Simplifications</h3>
         <ul>
           {SIMPLIFICATIONS.map((each) => (
@@ -46,7 +46,7 @@ export function AboutDialog() {
           ))}
         </ul>
       </section>
-      <section className={styles['words']}>
+      <section className={styles['terms']}>
         <h3>Terms</h3>
         <dl>
           {GLOSSARY_ENTRIES.map(({ term, acronym, definition }) => (

@@ -61,7 +61,7 @@ export function EventList() {
         </ol>
       </div>
       {isScrolledAway ? (
-        <Button className={styles['back']} icon={ArrowDownToLine} onClick={resumeAutoScroll}>
+        <Button className={styles['resume']} icon={ArrowDownToLine} onClick={resumeAutoScroll}>
           Jump to current event
         </Button>
       ) : null}

@@ -50,7 +50,7 @@ export const EventRow = memo(function EventItem(props: EventRowProps) {
         </button>
         <button
           type="button"
-          className={styles['opener']}
+          className={styles['toggle']}
           tabIndex={tabIndex}
           aria-label={`Why: ${sentence}`}
           title={`Why: ${sentence}`}
@@ -84,7 +84,7 @@ function EventDetails({ event }: { readonly event: EventListRow }) {
     }
   };
   return (
-    <div ref={box} className={styles['why']} id={`why-${key}`}>
+    <div ref={box} className={styles['details']} id={`why-${key}`}>
       <dl>
         <dt>Why</dt>
         <dd>{why}</dd>
@@ -93,7 +93,7 @@ function EventDetails({ event }: { readonly event: EventListRow }) {
         <dt>Source</dt>
         <dd>{source}</dd>
       </dl>
-      <div className={styles['takeaway']}>
+      <div className={styles['actions']}>
         <Button
           icon={Link}
           onClick={() => {

@@ -35,12 +35,12 @@ function EmptyState() {
   const filtered = useAppState(({ filter }) => filter.text !== '' || filter.chips.length > 0);
   if (!empty) return null;
   return filtered ? (
-    <div className={styles['nothing']}>
+    <div className={styles['empty']}>
       <p>No events match.</p>
       <Button onClick={() => store.getState().clearFilter()}>Clear filters</Button>
     </div>
   ) : (
-    <div className={styles['nothing']}>
+    <div className={styles['empty']}>
       <p>No events yet.</p>
       <CommandButton id="write" />
       <CommandButton id="workload" />

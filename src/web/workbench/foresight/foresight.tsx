@@ -56,7 +56,7 @@ export function PreviewPopover() {
       id={PREVIEW_ELEMENT_ID}
       popover="manual"
       role="tooltip"
-      className={classNames(popover['popover'], styles['beside'])}
+      className={classNames(popover['popover'], styles['floating'])}
       onPointerLeave={() => actionPreview.cancel(request.controlId)}
     >
       <PreviewText result={request.result} />

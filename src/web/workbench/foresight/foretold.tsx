@@ -10,7 +10,7 @@ export function PreviewText({ result }: Pick<ActionPreviewState, 'result'>) {
       <span className={styles['sentences']}>
         {sentences.length > 0 ? sentences.join(' ') : 'Simulating…'}
       </span>
-      <span className={styles['ahead']}>
+      <span className={styles['horizon']}>
         {result?.done
           ? `This is a preview of the next ${formatDuration(result.simulatedUs)}. Your run has not changed.`
           : 'Previewing the outcome…'}

@@ -36,7 +36,7 @@ export function MenuPreview({ defaultAction, actions }: MenuPreviewProps) {
     defaultAction;
   return (
     <div className={styles['footer']} id={menuPreview ? PREVIEW_ELEMENT_ID : undefined}>
-      <span className={styles['what']}>
+      <span className={styles['title']}>
         {previewedAction?.description ?? previewedAction?.label}
       </span>
       <PreviewText result={menuPreview?.result ?? null} />

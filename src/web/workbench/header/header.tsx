@@ -70,7 +70,7 @@ function ScenarioButton() {
       trigger={
         <button
           type="button"
-          className={styles['pick']}
+          className={styles['picker']}
           aria-label={`Scenario: ${title}`}
           aria-haspopup="dialog"
           title={says}
@@ -116,7 +116,7 @@ function ViewButton() {
         trigger={
           <button
             type="button"
-            className={styles['pick']}
+            className={styles['picker']}
             data-view
             aria-label={`View: ${title}`}
             aria-haspopup="menu"

@@ -20,7 +20,7 @@ export function ScenarioList({ close }: { close(): void }) {
       <Menu label="Scenarios" defaultValue={current} loop>
         <Menu.Input
           placeholder={`Search ${formatCount(presets.length, 'scenario')}`}
-          className={styles['find']}
+          className={styles['search']}
         />
         <Menu.List className={styles['list']}>
           <Menu.Empty className={styles['empty']}>No scenarios match.</Menu.Empty>
@@ -39,7 +39,7 @@ export function ScenarioList({ close }: { close(): void }) {
           ))}
         </Menu.List>
       </Menu>
-      <div className={styles['foot']}>
+      <div className={styles['footer']}>
         <SeedField />
         <Button
           kind="quiet"

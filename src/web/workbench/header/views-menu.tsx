@@ -29,7 +29,7 @@ export function ViewsMenu({ trigger }: { readonly trigger: ReactElement }) {
       </DropdownMenu.RadioGroup>
       {isPhone ? (
         <>
-          <DropdownMenu.Separator className={styles['line']} />
+          <DropdownMenu.Separator className={styles['separator']} />
           <DropdownMenu.Item className={styles['item']} onSelect={() => openDialog('scenarios')}>
             <span>
               Scenario

@@ -26,7 +26,7 @@ export function QuickActions({ view, selection }: QuickActionsProps) {
   ).length;
   return (
     <div
-      className={styles['acts']}
+      className={styles['actions']}
       role="group"
       aria-label="Actions"
       data-rows={charCount > MAX_ROW_CHARS ? 2 : 1}

@@ -24,7 +24,7 @@ export function Inspector() {
   if (!selection) return <VolumeSummary view={view} />;
   return (
     <LazySelectionInspector view={view} selection={selection}>
-      {hasViewPanel ? <div ref={setViewPanel} className={styles['of-view']} /> : null}
+      {hasViewPanel ? <div ref={setViewPanel} className={styles['view-panel']} /> : null}
     </LazySelectionInspector>
   );
 }

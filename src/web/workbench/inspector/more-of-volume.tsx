@@ -12,7 +12,7 @@ export function VolumeDetails({ view }: { readonly view: ClusterView }) {
   const { invariantCount, violations } = useRunSummary((summary) => summary.checker);
   const group = focusedGroup(view, focus);
   return (
-    <div className={styles['unfolded']}>
+    <div className={styles['expanded']}>
       <FactDefinitionList facts={volumeDetailFacts(view)} />
       {group ? <QuorumMeter view={view} group={group} /> : null}
       {invariantCount > 0 ? (

@@ -16,8 +16,8 @@ export function PageSchemaVersion({ page }: { readonly page: PageNo }) {
   const upgraded = leaves.filter((each) => each.version === newest);
   return (
     <>
-      <div className={styles['told']}>
-        <p className={styles['says']}>
+      <div className={styles['explanation']}>
+        <p className={styles['description']}>
           {missingColumns.length === 0
             ? `The rows on this page have every column of ${table.name}.`
             : `The ${table.name} rows on this page are stored without ${formatList(missingColumns)}. Reads fill in the missing values, and the next write upgrades the page to the latest schema.`}

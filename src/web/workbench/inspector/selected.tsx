@@ -78,7 +78,7 @@ function EntityHeader({ facts }: { readonly facts: EntityDetails }) {
   return (
     <header className={styles['head']}>
       <h2 className={styles['name']}>{facts.name}</h2>
-      <p className={styles['where']}>{facts.location}</p>
+      <p className={styles['location']}>{facts.location}</p>
       <IconButton
         label="Clear the selection"
         icon={X}
@@ -110,7 +110,7 @@ function EntityOverview({ view, selection, facts }: EntityOverviewProps) {
     <>
       {segment ? <SegmentLogRuler {...{ view, segment, showsGroup }} /> : null}
       <QuickActions view={view} selection={selection} />
-      <div className={styles['told']}>
+      <div className={styles['explanation']}>
         <EntityExplanation {...{ view, selection, facts }} />
       </div>
       {selection.kind === 'page' ? <PageSchemaVersion page={Number(selection.id)} /> : null}
@@ -128,7 +128,7 @@ function EntityExplanation({ view, selection: { kind, id }, facts }: EntityOverv
   return (
     <>
       {facts.description === '' ? null : (
-        <p className={styles['says']}>
+        <p className={styles['description']}>
           <TermText text={facts.description} precedingText={facts.kind ?? ''} />
         </p>
       )}

@@ -60,7 +60,7 @@ export function Dialog({ title, wide = false, children }: DialogProps) {
   return (
     <DialogFrame
       className={classNames(styles['dialog'], wide && styles['wide'])}
-      overlayClassName={styles['veil']}
+      overlayClassName={styles['overlay']}
     >
       <div className={styles['head']}>
         <DialogTitle className={styles['title']}>{title}</DialogTitle>

@@ -24,7 +24,7 @@ export function RegionErrorBoundary({ name, children }: RegionErrorBoundaryProps
             <p className={styles['title']}>
               {name} could not be displayed. This is a bug in Redoscope.
             </p>
-            <p className={styles['why']}>
+            <p className={styles['reason']}>
               {error instanceof Error ? error.message : String(error)}
             </p>
             <div className={styles['actions']}>

@@ -32,7 +32,9 @@ export function SeekProgress() {
         <span>{label}</span>
         <progress value={toUs === null ? undefined : fraction} />
       </label>
-      {toUs === null ? null : <span className={styles['part']}>{Math.floor(100 * fraction)}%</span>}
+      {toUs === null ? null : (
+        <span className={styles['percent']}>{Math.floor(100 * fraction)}%</span>
+      )}
       <Button shortcut="K" onClick={stop}>
         {STOP_SEEK_LABEL}
       </Button>

@@ -35,7 +35,7 @@ export function SpeedMenu({ trigger }: { readonly trigger: ReactElement }) {
           </DropdownMenu.RadioItem>
         ))}
       </DropdownMenu.RadioGroup>
-      <DropdownMenu.Separator className={styles['line']} />
+      <DropdownMenu.Separator className={styles['separator']} />
       <CommandToggleItems ids={['guided-pace']} />
       {slowBy < 1.5 ? null : (
         <DropdownMenu.Label className={styles['label']}>

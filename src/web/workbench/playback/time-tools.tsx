@@ -34,7 +34,7 @@ function TimeToolItems() {
       {STEP_COMMANDS.map((id) => (
         <CommandItem key={id} id={id} keepsOpen />
       ))}
-      <DropdownMenu.Separator className={styles['line']} />
+      <DropdownMenu.Separator className={styles['separator']} />
       <DropdownMenu.Item
         className={styles['item']}
         onSelect={(event) => {

@@ -63,7 +63,7 @@ export function TimelineTrack() {
         <TimelineCanvas container={track} state={paintState} />
         <span className={styles['thumb']} style={{ insetInlineStart: toPercent(shownUs) }} />
         {hoverFraction === null ? null : (
-          <span className={styles['tip']} style={{ '--at': `${100 * hoverFraction}%` }}>
+          <span className={styles['tooltip']} style={{ '--at': `${100 * hoverFraction}%` }}>
             <TimelineTooltip
               us={scale.toUs(hoverFraction)}
               edgeUs={edgeUs}
@@ -139,8 +139,8 @@ function TimelineTooltip({ us, edgeUs, track, branches }: TimelineTooltipProps) 
   const level = track && availabilityAt(track, us);
   return (
     <>
-      <span className={styles['when']}>{formatClockTime(us)}</span>
-      {last ? <span className={styles['what']}>{last.sentence}</span> : null}
+      <span className={styles['time']}>{formatClockTime(us)}</span>
+      {last ? <span className={styles['detail']}>{last.sentence}</span> : null}
       {track ? (
         <TooltipLine
           text={level ? describeAvailability(level) || ALL_AVAILABLE_TEXT : DISCARDED_HISTORY_TEXT}
@@ -157,17 +157,17 @@ const DISCARDED_HISTORY_TEXT = 'History for this period has been discarded.';
 /** Beyond what was computed of this run there are only futures that were left. */
 function BranchTooltip({ us, branches }: Pick<TimelineTooltipProps, 'us' | 'branches'>) {
   const branch = branches.find(({ fromUs, toUs }) => fromUs <= us && us <= toUs);
-  if (!branch) return <span className={styles['when']}>Not simulated yet</span>;
+  if (!branch) return <span className={styles['time']}>Not simulated yet</span>;
   return (
     <>
-      <span className={styles['when']}>{formatClockTime(us)}</span>
+      <span className={styles['time']}>{formatClockTime(us)}</span>
       <TooltipLine text={`Other branch: ${branch.title}`} />
     </>
   );
 }
 
 const TooltipLine = ({ text }: { readonly text: string }) =>
-  text === '' ? null : <span className={styles['what']}>{text}</span>;
+  text === '' ? null : <span className={styles['detail']}>{text}</span>;
 
 interface TimelineCanvasProps {
   readonly container: React.RefObject<HTMLElement | null>;
@@ -190,7 +190,7 @@ function TimelineCanvas({ container, state }: TimelineCanvasProps) {
     context.setTransform(ratio, 0, 0, ratio, 0, 0);
     paintTimeline(context, size, state, resolveThemeColors(theme));
   }, [size, theme, state]);
-  return <canvas ref={canvas} className={styles['paint']} />;
+  return <canvas ref={canvas} className={styles['canvas']} />;
 }
 
 /** Seeking with the pointer; keys are the registry's. A finger moved away from the track by 60 px scrubs half as fast. */

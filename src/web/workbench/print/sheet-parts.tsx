@@ -24,7 +24,7 @@ export function PrintSections(content: PrintContent) {
       <Quorums {...content} />
       <section>
         <h2>Recent key events</h2>
-        <ol className={styles['beats']}>
+        <ol className={styles['key-events']}>
           {keyEvents.map(({ key, position, sentence }) => (
             <li key={key}>
               <time>{formatClockTime(position.timeUs)}</time> {sentence}
@@ -33,7 +33,7 @@ export function PrintSections(content: PrintContent) {
         </ol>
       </section>
       {legend.length > 0 ? <Legend rows={legend} /> : null}
-      <p className={styles['foot']}>
+      <p className={styles['footer']}>
         Redoscope. All times are simulated. Not affiliated with Amazon Web Services.
       </p>
     </>
@@ -138,7 +138,7 @@ function LegendSymbol({ row, index }: { readonly row: LegendRow; readonly index:
   if (draw) {
     const picture = buildLegendSymbolScene({ ...row, draw }, 'light', measureZeroWidth);
     return (
-      <div className={styles['drawn']} aria-hidden="true">
+      <div className={styles['drawing']} aria-hidden="true">
         <InlineSvg svg={renderSceneSvg(picture, { prefix: `mark${index}-` })} />
       </div>
     );

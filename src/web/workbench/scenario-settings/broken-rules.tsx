@@ -23,7 +23,7 @@ export function ProtocolMutationOptions({ draft, onChange }: MutationOptionsProp
   };
   return (
     <>
-      <p className={styles['says']}>
+      <p className={styles['description']}>
         Each option introduces a deliberate protocol bug. The invariant checker watches the run and
         reports any invariant that is violated.
       </p>

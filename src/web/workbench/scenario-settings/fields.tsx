@@ -58,7 +58,7 @@ function NumberField({ setting, draft, preset, onText }: SettingFieldProps<Numbe
         aria-invalid={invalid !== undefined}
         aria-describedby={`${id}-says`}
       />
-      <p id={`${id}-says`} className={styles['says']}>
+      <p id={`${id}-says`} className={styles['description']}>
         {invalid ? <strong>{invalid.problem} </strong> : null}
         {setting.description}
         {value === defaultValue && !invalid ? null : (
@@ -89,7 +89,7 @@ function ChoiceField({ setting, draft, preset, onChange }: SettingFieldProps<Cho
   return (
     <fieldset className={styles['choice']} aria-describedby={`${id}-says`}>
       <legend>{setting.label}</legend>
-      <p id={`${id}-says`} className={styles['says']}>
+      <p id={`${id}-says`} className={styles['description']}>
         {setting.description}
       </p>
       {setting.options.map(({ value, label, description }) => (
@@ -103,7 +103,7 @@ function ChoiceField({ setting, draft, preset, onChange }: SettingFieldProps<Cho
             onChange={() => onChange(setting.write(draft.config, value))}
           />
           <label htmlFor={`${id}-${value}`}>{label}</label>
-          <p id={`${id}-${value}-says`} className={styles['says']}>
+          <p id={`${id}-${value}-says`} className={styles['description']}>
             {description}
             {value === setting.read(preset) && value !== selected ? (
               <em> This is the default.</em>

@@ -22,7 +22,7 @@ export function CheckboxOption({ label, checked, children, onChange }: CheckboxO
         onChange={({ target }) => onChange(target.checked)}
       />
       <label htmlFor={id}>{label}</label>
-      <p id={`${id}-says`} className={styles['says']}>
+      <p id={`${id}-says`} className={styles['description']}>
         {children}
       </p>
     </div>

@@ -159,7 +159,7 @@ function Group({ title, changed, open, children }: GroupProps) {
 function Actions({ error, onReset }: { readonly error: string; onReset(): void }) {
   return (
     <div className={styles['actions']}>
-      <p role="alert" className={styles['refusal']}>
+      <p role="alert" className={styles['error']}>
         {error}
       </p>
       <Button onClick={onReset}>Reset to defaults</Button>

@@ -37,7 +37,7 @@ export function ResultSummary({ endpoint, result }: ResultSummaryProps) {
   const locationText = view && rowLocationText(result, view);
   return (
     <>
-      <p className={styles['by']}>
+      <p className={styles['summary']}>
         {last && last.columns.length > 0 ? (
           <>
             {last.message} in {formatShortDuration(response.latencyUs)}

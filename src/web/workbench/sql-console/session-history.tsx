@@ -111,14 +111,14 @@ function Entry({ entry, waitingText, showsSkip }: EntryProps) {
   return (
     <article className={styles['entry']} aria-label={text}>
       <code
-        className={styles['asked']}
+        className={styles['statement']}
         title={`Sent to ${endpointName} at ${formatClockTime(at.timeUs)}`}
       >
         {text}
       </code>
       {outcome.kind === 'waiting' ? (
-        <p className={styles['by']}>
-          <span className={styles['waits']}>{waitingText}</span>{' '}
+        <p className={styles['summary']}>
+          <span className={styles['waiting']}>{waitingText}</span>{' '}
           {showsSkip ? <SkipAheadButton /> : null}
         </p>
       ) : outcome.kind === 'problem' ? (
@@ -217,7 +217,7 @@ function Result({ table: { columns, rows, message }, isLast }: ResultProps) {
           </table>
         </div>
       ) : null}
-      {isLast ? null : <p className={styles['by']}>{message}</p>}
+      {isLast ? null : <p className={styles['summary']}>{message}</p>}
     </>
   );
 }

@@ -33,8 +33,8 @@ export function SqlEditor({ session }: { readonly session: SqlSession }) {
   };
 
   return (
-    <form className={styles['box']} onSubmit={submit}>
-      <div className={styles['to']}>
+    <form className={styles['editor']} onSubmit={submit}>
+      <div className={styles['toolbar']}>
         <EndpointSelect session={session} />
         <LoadOptionsButton />
       </div>

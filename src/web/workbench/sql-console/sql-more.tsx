@@ -23,11 +23,11 @@ export function LoadOptionsMenu({ trigger }: { readonly trigger: ReactElement })
     <AutoOpenMenu trigger={trigger} label="Load and session options" region="panel">
       <CommandItem id="read" />
       <CommandItem id="burst" />
-      <DropdownMenu.Separator className={styles['line']} />
+      <DropdownMenu.Separator className={styles['separator']} />
       <WorkloadRateItems />
       {canOpen ? (
         <>
-          <DropdownMenu.Separator className={styles['line']} />
+          <DropdownMenu.Separator className={styles['separator']} />
           <DropdownMenu.Item
             className={styles['item']}
             onSelect={() => store.getState().openSession(CLUSTER_ENDPOINT)}

@@ -86,7 +86,7 @@ export function ActionMenuPopup({ subject }: { readonly subject: EntityRef }) {
                 {sectionActions.map((action) => (
                   <ActionMenuItem key={action.id} {...{ action, previewPlacement, onChoose }} />
                 ))}
-                <DropdownMenu.Separator className={styles['line']} />
+                <DropdownMenu.Separator className={styles['separator']} />
               </Fragment>
             );
           })}
@@ -176,7 +176,7 @@ function ActionMenuItem({ action, previewPlacement, onChoose }: ActionMenuItemPr
         {label}
         {disabledReason ? <small>{disabledReason}</small> : null}
         {description && !disabledReason ? (
-          <small className={styles['says']}>{description}</small>
+          <small className={styles['description']}>{description}</small>
         ) : null}
       </span>
       {keys ? (

@@ -48,7 +48,7 @@ export function ClusterView() {
   return (
     <div
       ref={element}
-      className={styles['room']}
+      className={styles['viewport']}
       data-slim={(viewport && viewport.heightPx < MIN_HEIGHT_PX) || undefined}
       data-kill={killMode ? (hasKilled ? 'goes on' : 'invites') : undefined}
     >
@@ -60,7 +60,7 @@ export function ClusterView() {
         />
       ) : null}
       {isContextLost ? (
-        <p role="alert" className={styles['lost']}>
+        <p role="alert" className={styles['context-lost']}>
           The browser temporarily cleared the diagram. It will be redrawn automatically, and its
           buttons still work.
         </p>

@@ -99,7 +99,7 @@ function FocusedGroupHighlight({ view, hexagon: { x, y, r } }: FocusedGroupHighl
   );
   if (!pointed) return null;
   const box = { x: x - r, y: y - r, w: 2 * r, h: 2 * r };
-  return <span aria-hidden="true" className={styles['at-hand']} style={positionStyle(box)} />;
+  return <span aria-hidden="true" className={styles['focused-group']} style={positionStyle(box)} />;
 }
 
 /** In the line above the stage; where that has no room of its own, beside the control. */

@@ -44,7 +44,7 @@ interface MisconceptionCardProps {
 export function MisconceptionCard({ misconception, children }: MisconceptionCardProps) {
   return (
     <article className={styles['card']} data-verdict={misconception.verdict}>
-      <p className={styles['read']}>“{misconception.claim}”</p>
+      <p className={styles['claim']}>“{misconception.claim}”</p>
       <VerdictLabel verdict={misconception.verdict} />
       <p>{misconception.correction}</p>
       <p className={styles['source']}>Source: {misconception.source}</p>

@@ -18,7 +18,7 @@ export function PredictionForm({ prediction, controller, precedingText }: Predic
   const selected = choice === null ? null : (prediction.choices[choice] ?? null);
   return (
     <section className={styles['prediction']} aria-label="Your prediction">
-      <p className={styles['asks']} id="story-asks">
+      <p className={styles['prompt']} id="story-asks">
         <StoryText text={prediction.question} precedingText={precedingText} />
       </p>
       <ul aria-labelledby="story-asks">

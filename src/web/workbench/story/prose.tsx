@@ -33,7 +33,7 @@ function StoryTextToken({
 }: { readonly token: ProseToken } & Required<Pick<StoryTextProps, 'values'>>) {
   if (token.kind === 'text') return token.text;
   if (token.kind === 'figure') {
-    return <span className={styles['figure']}>{values.get(token.name) ?? '…'}</span>;
+    return <span className={styles['value']}>{values.get(token.name) ?? '…'}</span>;
   }
   if (!isTermKey(token.term)) return token.text;
   if (token.automatic) return <Term name={token.term}>{token.text}</Term>;
@@ -61,7 +61,7 @@ function HighlightingTerm({ term, text }: { readonly term: TermKey; readonly tex
   return (
     <span onPointerEnter={show} onPointerLeave={hide} onFocus={show} onBlur={hide}>
       <Term name={term}>
-        <span className={styles['unbroken']}>
+        <span className={styles['nowrap']}>
           {glyph ? <SceneGlyph name={glyph} /> : null}
           {firstWord}
         </span>

@@ -36,7 +36,7 @@ function LandingStep({ current, controller }: StepProps) {
   const showsTerms = termsShownFor === contentKey;
   return (
     <article className={styles['step']} aria-label={`${chapter.title}: ${step.title}`}>
-      <header className={styles['head']}>
+      <header className={styles['header']}>
         <h2>{stepIndex === 0 ? chapter.title : step.title}</h2>
         <p>
           Chapter {chapterNumber}, step {stepIndex + 1} of {chapter.steps.length}
@@ -60,7 +60,7 @@ function LandingStep({ current, controller }: StepProps) {
           <StepText current={current} controller={controller} />
         )}
       </div>
-      <div className={styles['turn']}>
+      <div className={styles['navigation']}>
         <IconButton label="Leave the story" icon={X} onClick={() => story.close()} />
         <IconButton label="Back" icon={ArrowLeft} onClick={() => controller.back()} />
         <StepActionPrompt current={current} controller={controller} />

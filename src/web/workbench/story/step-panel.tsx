@@ -105,7 +105,7 @@ function StepHeader({
     story.close();
   };
   return (
-    <div className={styles['head']}>
+    <div className={styles['header']}>
       <IconButton label="All chapters" icon={List} onClick={leave} />
       <p>
         Chapter {chapterNumber} of {chapterNumberOf(lastChapter)} · step {stepIndex + 1} of{' '}
@@ -133,8 +133,8 @@ function StepActionPrompt({ current, controller }: StepPanelProps) {
   if (progress.hasLeftRun) {
     return (
       // Another button than "Show me": whoever pressed this one does not stand on that one unawares.
-      <div key="away" className={styles['away']} role="status">
-        <p className={styles['todo']}>The simulation no longer matches this step.</p>
+      <div key="away" className={styles['diverged']} role="status">
+        <p className={styles['instruction']}>The simulation no longer matches this step.</p>
         <Button kind="primary" icon={RotateCcw} onClick={() => controller.restartStep()}>
           Return to the story
         </Button>
@@ -143,8 +143,8 @@ function StepActionPrompt({ current, controller }: StepPanelProps) {
   }
   if (progress.done) return null;
   return (
-    <div key="deed" className={styles['deed']}>
-      <p className={styles['todo']}>
+    <div key="deed" className={styles['action']}>
+      <p className={styles['instruction']}>
         <Lightbulb className={styles['icon']} aria-hidden="true" /> {step.action.label}
       </p>
       <Button kind="primary" icon={Play} onClick={() => controller.show()}>
@@ -174,7 +174,7 @@ function StepResult({ current: { progress, step } }: Pick<StepPanelProps, 'curre
       {progress.skippedAnimation ? (
         <p className={styles['hint']}>{ANIMATION_SKIPPED_MESSAGE}</p>
       ) : null}
-      <p ref={text} className={styles['out']}>
+      <p ref={text} className={styles['result']}>
         <StoryText text={step.outcome} values={progress.figures} precedingText={step.intro} />
       </p>
     </>
@@ -198,11 +198,11 @@ function StepNavigation({ current, controller, isFirstStep }: StepNavigationProp
   const isLastStep =
     stepIndex === chapter.steps.length - 1 && chapter === controller.chapters.at(-1);
   return (
-    <div className={styles['turn']}>
+    <div className={styles['navigation']}>
       <Button icon={ArrowLeft} aria-disabled={isFirstStep} onClick={() => controller.back()}>
         Back
       </Button>
-      <span className={styles['space']} />
+      <span className={styles['spacer']} />
       <Button
         kind={progress.done ? 'primary' : 'plain'}
         icon={ArrowRight}

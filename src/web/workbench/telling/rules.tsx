@@ -19,7 +19,7 @@ export function ViolationIndicator() {
     <>
       <button
         type="button"
-        className={styles['broken']}
+        className={styles['badge']}
         aria-expanded={open}
         onClick={() => setDismissedCount(open ? violations.length : 0)}
       >

@@ -18,7 +18,7 @@ export function CaptionBar() {
   const answer =
     foreseen && previewPlacementOf(foreseen.controlId) === 'stage' ? foreseen.result : null;
   return (
-    <div className={styles['telling']}>
+    <div className={styles['bar']}>
       {answer ? <PreviewCaption preview={answer} /> : <StatusCaption />}
       <ViolationIndicator />
     </div>
@@ -32,9 +32,9 @@ function PreviewCaption({
 }) {
   const [first, ...rest] = preview.sentences;
   return (
-    <div id={PREVIEW_ELEMENT_ID} className={styles['words']}>
-      <p className={styles['says']}>{first ?? 'Previewing the outcome…'}</p>
-      <p className={styles['more']}>{rest.join(' ')}</p>
+    <div id={PREVIEW_ELEMENT_ID} className={styles['caption']}>
+      <p className={styles['headline']}>{first ?? 'Previewing the outcome…'}</p>
+      <p className={styles['detail']}>{rest.join(' ')}</p>
     </div>
   );
 }
@@ -89,13 +89,13 @@ function StatusCaption() {
   return (
     <>
       <div
-        className={styles['words']}
+        className={styles['caption']}
         data-small={isSmall || undefined}
         data-long={headline.length > PHONE_MAX_LENGTH || undefined}
       >
-        <p className={styles['says']}>{killMode ? headline : <TermText text={headline} />}</p>
+        <p className={styles['headline']}>{killMode ? headline : <TermText text={headline} />}</p>
         {toast ? (
-          <p className={styles['more']} role="status">
+          <p className={styles['detail']} role="status">
             {toast.text}
           </p>
         ) : (
@@ -110,7 +110,7 @@ function StatusCaption() {
 
 function SecondLine({ text, headline }: { readonly text: string; readonly headline: string }) {
   return (
-    <p className={styles['more']}>
+    <p className={styles['detail']}>
       <TermText text={text} precedingText={headline} />
     </p>
   );

@@ -44,7 +44,7 @@ function ViolationDetails({ violation, isFirst }: ViolationDetailsProps) {
       </summary>
       <p>{says}</p>
       <EvidenceList evidence={evidence} />
-      <div className={styles['moment']}>
+      <div className={styles['actions']}>
         <Button kind="primary" onClick={() => player.seek(at)}>
           Go to {formatClockTime(at.timeUs)}
         </Button>
@@ -96,7 +96,7 @@ function ViolationCause({ violations }: { readonly violations: readonly Violatio
   const violated = new Set(violations.map(({ invariant }) => invariant));
   if (activeMutations.length === 0)
     return (
-      <p className={styles['whose']}>
+      <p className={styles['cause']}>
         {engine === ENGINE_VERSION
           ? 'No protocol rule was deliberately broken in this run, so this is a bug in Redoscope. Please report it with the link.'
           : 'This run uses an older engine version, including its bugs. You can replay it with the current engine in Scenario settings.'}
@@ -106,7 +106,7 @@ function ViolationCause({ violations }: { readonly violations: readonly Violatio
     caughtBy.some((id) => violated.has(id)),
   );
   return (
-    <p className={styles['whose']}>
+    <p className={styles['cause']}>
       {isExpected
         ? 'As expected, because this run deliberately breaks a protocol rule: '
         : 'This run deliberately breaks a protocol rule: '}

@@ -2,7 +2,7 @@ import type { ViewTab } from '../../../app/store/views.ts';
 import { lazyComponent } from '../kit/later.tsx';
 import styles from './view.module.css';
 
-const Placeholder = () => <div className={styles['room']} aria-busy />;
+const Placeholder = () => <div className={styles['placeholder']} aria-busy />;
 
 const TABLES_BY_VIEW = {
   cluster: lazyComponent(

@@ -20,7 +20,7 @@ export function prefetchView(tab: ViewTab): void {
   if (tab !== 'cluster') VIEW_LOADERS[tab]().catch(() => {});
 }
 
-const Placeholder = () => <div className={styles['room']} aria-busy />;
+const Placeholder = () => <div className={styles['placeholder']} aria-busy />;
 
 const PICTURES_BY_VIEW = {
   cluster: Placeholder,

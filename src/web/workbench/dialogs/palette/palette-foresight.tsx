@@ -36,11 +36,11 @@ export function PalettePreview({ entries, actions }: PalettePreviewProps) {
   return (
     <>
       {act ? (
-        <div className={styles['foot']} id={PREVIEW_ELEMENT_ID}>
+        <div className={styles['footer']} id={PREVIEW_ELEMENT_ID}>
           <PreviewText result={result} />
         </div>
       ) : hint ? (
-        <p className={styles['foot']}>{hint}</p>
+        <p className={styles['footer']}>{hint}</p>
       ) : null}
       <span role="status" aria-label="Predicted effect" className="visually-hidden">
         {result?.done ? result.sentences.join(' ') : ''}

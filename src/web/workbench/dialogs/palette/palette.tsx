@@ -20,7 +20,7 @@ export function PaletteDialog() {
   const actions = usePaletteActions(query);
   const entries = useSearchResults(query, actions);
   return (
-    <DialogFrame className={styles['palette']} overlayClassName={styles['veil']}>
+    <DialogFrame className={styles['palette']} overlayClassName={styles['backdrop']}>
       <DialogTitle className="visually-hidden">Search</DialogTitle>
       <Menu label="Commands and places" className={styles['menu']} shouldFilter={false} loop>
         <div className={styles['field']}>

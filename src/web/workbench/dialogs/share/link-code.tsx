@@ -20,7 +20,7 @@ export function LinkQrCode({ link }: { readonly link: string }) {
   }, [link]);
   return (
     <>
-      <div ref={container} className={styles['code']} role="img" aria-label="QR code of the link" />
+      <div ref={container} className={styles['qr']} role="img" aria-label="QR code of the link" />
       {isTooLong ? <p className={styles['note']}>This link is too long for a QR code.</p> : null}
     </>
   );

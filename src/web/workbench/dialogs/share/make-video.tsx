@@ -26,12 +26,12 @@ export function VideoExportControls({ page, exporter, spec }: VideoExportProps) 
     <>
       {format === null ? <EncodingUnsupportedNotice /> : null}
       {progress ? (
-        <div className={styles['making']}>
+        <div className={styles['progress']}>
           <ExperimentProgress unit="frame" verb="Rendering" state={progress} />
           <Button onClick={() => exporter.stop()}>Cancel</Button>
         </div>
       ) : (
-        <div className={styles['acts']}>
+        <div className={styles['actions']}>
           {format ? (
             <Button kind="primary" onClick={() => void saveVideo(page, exporter, spec, format)}>
               Create video ({formatShortDuration(videoDurationS(spec) * 1e6)})
@@ -75,7 +75,7 @@ export function FirstFramePreview({ page, exporter, spec }: VideoExportProps) {
     <>
       <div
         ref={preview}
-        className={styles['film']}
+        className={styles['video']}
         role="img"
         aria-busy={renderedKey !== specKey}
         aria-label={`The first frame, at ${formatClockTime(spec.fromUs)}`}

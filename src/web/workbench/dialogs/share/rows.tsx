@@ -62,7 +62,7 @@ export function DisclosureRow({ label, value, children }: DisclosureRowProps) {
   const [open, setOpen] = useState(false);
   return (
     <details
-      className={styles['fold']}
+      className={styles['disclosure']}
       onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
     >
       <summary className={styles['row']}>
@@ -70,7 +70,7 @@ export function DisclosureRow({ label, value, children }: DisclosureRowProps) {
         <span>{value}</span>
         <ChevronDown aria-hidden="true" />
       </summary>
-      {open ? <div className={styles['inside']}>{children}</div> : null}
+      {open ? <div className={styles['content']}>{children}</div> : null}
     </details>
   );
 }
@@ -94,7 +94,7 @@ export function CheckboxGroupRow<K extends string>(props: CheckboxGroupRowProps<
   return (
     <DisclosureRow label={label} value={checkedLabels.join(', ') || emptyText}>
       {options.map(([option, each]) => (
-        <label key={option} className={styles['check']}>
+        <label key={option} className={styles['checkbox']}>
           <input
             type="checkbox"
             checked={selected[option]}

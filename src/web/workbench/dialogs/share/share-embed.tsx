@@ -81,7 +81,7 @@ export function ShareEmbedTab() {
           <iframe key={frameUrl} src={frameUrl} title="Preview" />
         </div>
       </DisclosureRow>
-      <div className={styles['acts']}>
+      <div className={styles['actions']}>
         <Button kind="primary" onClick={() => copy('element')}>
           {buttonLabel('element', 'Copy code')}
         </Button>

@@ -71,7 +71,7 @@ export function ShareLinkTab() {
       {showsQrCode || start === 'question' ? null : (
         <LinkExtrasRow link={link} start={start} extras={extras} onChange={setExtras} />
       )}
-      <div className={styles['acts']}>
+      <div className={styles['actions']}>
         <Button kind="primary" autoFocus onClick={() => void clipboard.copy(link)}>
           {clipboard.lastCopy?.succeeded ? 'Copied' : 'Copy link'}
         </Button>
@@ -128,11 +128,11 @@ export function LinkTooLargeNotice() {
   const page = usePage();
   return (
     <>
-      <p className={styles['says']}>
+      <p className={styles['description']}>
         This run is too large for a link. Save it as a file, then drop the file on Redoscope to open
         it.
       </p>
-      <div className={styles['acts']}>
+      <div className={styles['actions']}>
         <Button kind="primary" autoFocus onClick={() => downloadRunFile(page)}>
           Save this run as a file
         </Button>

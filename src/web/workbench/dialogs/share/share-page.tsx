@@ -9,10 +9,10 @@ export function ShareWebPageTab() {
   const page = usePage();
   return (
     <>
-      <p className={styles['says']}>
+      <p className={styles['description']}>
         Save this run as a single HTML file that plays in any browser, even offline.
       </p>
-      <div className={styles['acts']}>
+      <div className={styles['actions']}>
         <Button kind="primary" onClick={() => void saveStandalonePage(page)}>
           Save web page
         </Button>

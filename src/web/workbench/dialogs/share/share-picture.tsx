@@ -115,7 +115,7 @@ function CurrentViewExport({
       <DisclosureRow label="Preview">
         <PicturePreview picture={picture} />
       </DisclosureRow>
-      <div className={styles['acts']}>
+      <div className={styles['actions']}>
         <Button kind="primary" onClick={() => void copy()}>
           Copy picture
         </Button>
@@ -173,7 +173,7 @@ function AllViewsExport({
   };
   return (
     <>
-      <div className={styles['acts']}>
+      <div className={styles['actions']}>
         <Button
           kind="primary"
           aria-disabled={isBusy}

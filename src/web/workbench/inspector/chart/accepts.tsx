@@ -30,7 +30,7 @@ export function AcceptedEvents({ view, selection, chart, lastEvent }: AcceptedEv
       {userEvents.length > 0 ? (
         <section>
           <h3 className={styles['title']}>Events you can send</h3>
-          <div role="group" aria-label="Events you can send" className={styles['deeds']}>
+          <div role="group" aria-label="Events you can send" className={styles['actions']}>
             {userEvents.map(({ event, action }) => (
               <ActionButton
                 key={event}

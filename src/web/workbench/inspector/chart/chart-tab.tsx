@@ -26,7 +26,7 @@ export function ChartTab({ view, selection, name }: ChartTabProps) {
   const taken = last?.transition ?? null;
   return (
     <div className={styles['tab']}>
-      <div ref={container} className={styles['room']}>
+      <div ref={container} className={styles['viewport']}>
         <StatePaths paths={activeStatePaths(chart)} />
         <ChartDiagram
           chart={chart}
@@ -49,7 +49,7 @@ export function ChartTab({ view, selection, name }: ChartTabProps) {
       <Button
         icon={Maximize2}
         aria-haspopup="dialog"
-        className={styles['whole']}
+        className={styles['expand']}
         onClick={() => store.getState().openDialog('chart')}
       >
         Full statechart

@@ -74,7 +74,7 @@ export function ChartDiagram({ chart, detail, label, minWidthPx = 0, taken }: Ch
         <Arrows layout={layout} focusedPath={focusedPath} taken={taken} />
         <TransitionLabels layout={layout} />
       </div>
-      <p className={styles['reading']} aria-hidden="true">
+      <p className={styles['description']} aria-hidden="true">
         {focusedPath === null
           ? 'Hover over a state, or use the arrow keys to move between states.'
           : describeState(chart, focusedPath)}
@@ -159,7 +159,7 @@ function Arrows({ layout: { arrows, widthPx, heightPx }, focusedPath, taken }: A
             data-taken={isTaken || undefined}
           >
             <path className={styles['line']} d={roundedArrowPath(arrow)} />
-            <path className={styles['tip']} d={`M${endX},${endY}l${arrowheadDx},-4v8z`} />
+            <path className={styles['arrowhead']} d={`M${endX},${endY}l${arrowheadDx},-4v8z`} />
           </g>
         );
       })}
@@ -169,7 +169,7 @@ function Arrows({ layout: { arrows, widthPx, heightPx }, focusedPath, taken }: A
 
 function TransitionLabels({ layout: { labels, boxes } }: { readonly layout: ChartLayout }) {
   return (
-    <div aria-hidden="true" className={styles['words']}>
+    <div aria-hidden="true" className={styles['labels']}>
       {labels.map(({ from, to, lines, x, y, side, isActive, w }) => (
         <span
           key={`${from} ${to}`}

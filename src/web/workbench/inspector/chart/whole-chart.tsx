@@ -58,14 +58,14 @@ function FullChartContent({
         <IconButton label="Zoom in" icon={Plus} kind="plain" onClick={() => zoomBy(ZOOM_STEP)} />
         <IconButton label="Zoom to fit" icon={Scan} kind="plain" onClick={fit} />
         <span className={styles['percent']}>{Math.round(zoom * 100)}%</span>
-        <ul className={styles['key']} aria-label="Legend">
+        <ul className={styles['legend']} aria-label="Legend">
           <li data-is="lit">current state</li>
           <li data-is="taken">last transition</li>
           <li data-is="initial">initial state</li>
         </ul>
       </div>
       <div ref={pane} className={styles['pane']} {...drag}>
-        <div style={{ zoom }} className={styles['sheet']}>
+        <div style={{ zoom }} className={styles['content']}>
           <ChartDiagram
             chart={chart}
             detail="whole"

@@ -40,7 +40,7 @@ export function SegmentLogRuler({ view, segment, showsGroup }: SegmentLogRulerPr
           {annulled ? '//' : '…'}
         </text>
       ))}
-      <line className={styles['ground']} x1="0" x2="100%" y1={BASELINE_Y} y2={BASELINE_Y} />
+      <line className={styles['baseline']} x1="0" x2="100%" y1={BASELINE_Y} y2={BASELINE_Y} />
       {layout.labels.map(({ kind, row, at, text, anchor }) => (
         <g key={`${kind} ${at}`} data-of={kind}>
           {kind !== 'complete' && kind !== 'safe' ? null : (

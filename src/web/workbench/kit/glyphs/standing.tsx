@@ -8,7 +8,7 @@ export const StatusBadge = ({
 }: {
   readonly status: ComponentStatus;
 }) => (
-  <span className={styles['standing']} data-tone={tone}>
+  <span className={styles['badge']} data-tone={tone}>
     {icon ? (
       <svg viewBox="0 0 24 24" aria-hidden="true">
         <path d={ICON_PATHS[icon]} />

@@ -27,7 +27,7 @@ interface SideBySideTableProps {
 /** Figures of both systems beside each other. */
 export function SideBySideTable({ name, rows, children }: SideBySideTableProps) {
   return (
-    <table className={styles['sides']} aria-label={name}>
+    <table className={styles['side-by-side']} aria-label={name}>
       <thead>
         <tr>
           <td>{children}</td>

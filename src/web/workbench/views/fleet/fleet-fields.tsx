@@ -53,7 +53,7 @@ export function FleetSearchBox({ onSearch }: Pick<FleetControlProps, 'onSearch'>
   };
   return (
     <form
-      className={styles['seek']}
+      className={styles['search']}
       role="search"
       aria-label="Find a protection group or storage node"
       onSubmit={submit}

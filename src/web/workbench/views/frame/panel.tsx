@@ -57,7 +57,7 @@ export function CollapsibleSection({
       onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
     >
       <summary>{name}</summary>
-      {isOpen ? <div className={styles['unfolded']}>{children}</div> : null}
+      {isOpen ? <div className={styles['expanded']}>{children}</div> : null}
     </details>
   );
 }

@@ -101,7 +101,7 @@ export function ViewCanvas<P extends Picture>(props: ViewCanvasProps<P>) {
         onPointerUp={(event) => drag.end() || hover(hitTest(event))}
       />
       <p
-        className={styles['reading']}
+        className={styles['readout']}
         id="view-reading"
         aria-live={hovered ? 'off' : 'polite'}
         data-low={(hovered !== null && hovered.y + hovered.h < READOUT_HEIGHT_PX) || undefined}

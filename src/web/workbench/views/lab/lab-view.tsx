@@ -60,7 +60,7 @@ function SelectedExperiment({ as }: { readonly as: 'picture' | 'table' }) {
   return (
     <>
       <ViewPanel>
-        <div className={styles['questions']}>
+        <div className={styles['tabs']}>
           <TabList label="Experiments" orientation="vertical">
             {EXPERIMENT_TABS.map(({ id, title }) => (
               <Tab
@@ -84,7 +84,7 @@ function SelectedExperiment({ as }: { readonly as: 'picture' | 'table' }) {
         key={experiment.id}
       >
         {problem ? (
-          <p role="alert" className={styles['not-taken']}>
+          <p role="alert" className={styles['invalid-setting']}>
             {problem} The default was used instead.
           </p>
         ) : null}

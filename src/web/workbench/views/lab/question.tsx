@@ -58,7 +58,7 @@ export function ExperimentLayout(props: ExperimentLayoutProps) {
     note: `${sampleText} ${assumptions}`.trim(),
   }));
   return (
-    <div className={styles['question']} aria-busy={isPending}>
+    <div className={styles['experiment']} aria-busy={isPending}>
       <header>
         <h2>
           <TermText text={question} />

@@ -101,7 +101,7 @@ interface MetricButtonProps {
 }
 
 const MetricButton = ({ label, value, isOpen, onOpen }: MetricButtonProps) => (
-  <button type="button" className={styles['figure']} aria-pressed={isOpen} onClick={onOpen}>
+  <button type="button" className={styles['metric']} aria-pressed={isOpen} onClick={onOpen}>
     <span>{label}</span> <b>{value}</b>
   </button>
 );

@@ -36,7 +36,7 @@ export function BrokenRuleChart() {
   return (
     <BrokenRuleExperimentLayout>
       {counterexample === null ? null : (
-        <div className={styles['room']}>
+        <div className={styles['chart']}>
           <ViewCanvas<CounterexamplePicture>
             label="The same actions with the rule broken and in place"
             hint="Arrow keys move between steps; Enter opens the run at that step."

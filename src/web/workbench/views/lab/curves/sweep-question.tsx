@@ -13,7 +13,7 @@ export function SweepChart(tab: SweepTab) {
   return (
     <SweepExperimentLayout {...tab}>
       {(report) => (
-        <div className={styles['room']}>
+        <div className={styles['chart']}>
           <ViewCanvas
             label={report ? `${tab.title}: ${report.yLabel}, by ${report.xLabel}` : tab.title}
             hint="Arrow keys move between points."

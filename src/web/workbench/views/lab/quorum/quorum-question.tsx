@@ -34,7 +34,7 @@ export function QuorumLossChart() {
   };
   return (
     <QuorumExperimentLayout {...{ experiment, loss, setLoss }}>
-      <div className={styles['room']}>
+      <div className={styles['chart']}>
         <ViewCanvas
           label="Lose a quorum: mean time between losses under each quorum rule"
           hint="Arrow keys move between quorum rules."

@@ -74,7 +74,7 @@ export function QuorumRulesChart() {
         />
       }
     >
-      <div className={styles['room']}>
+      <div className={styles['chart']}>
         <ViewCanvas<RuleComparisonPicture>
           label="Compare rules: one column per quorum rule"
           hint={`${METRIC_HINTS[metric]} Arrow keys move between spikes; Enter opens the run.`}
